@@ -2,10 +2,10 @@ package io.restante.atomic;
 
 import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.command.UnitOfWork;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.EnqueueReceipt;
@@ -13,7 +13,7 @@ import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.service.AtomicAcknowledgement;
 import io.restante.record.service.InboxEntry;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import io.restante.saga.SagaStatus;
@@ -39,19 +39,19 @@ record AtomicCommand(
     MemberList<MessageState> acks,
     MemberList<MessageDetails> messageChanges,
     MemberList<Purged> purges,
-    MemberList<Change<Long>> records,
+    MemberList<UpsertResult<Long>> records,
     MemberList<SagaStatus> sagas,
     MemberList<PublishReceipt> events,
     MemberList<EnqueueReceipt> messages,
     MemberList<SubmitReceipt> envelopes,
     Optional<Inbox> inbox,
     boolean keepRefusals,
-    Optional<StoredReplay<AtomicResult>> replay)
+    Optional<ReplayOptions<AtomicResult>> replay)
     implements Command<AtomicResult> {
   static final String INBOX = "inbox";
 
   /** With more units of work, the command is a large transaction of AMQP. */
-  private static final int USUAL_UNITS = 2_500;
+  private static final int LARGE_COMMAND_THRESHOLD = 2_500;
 
   /** The record of the inbox, and the renderer of its value. */
   record Inbox(InboxEntry entry, Function<AtomicResult.Committed, String> receipt) {}
@@ -70,12 +70,12 @@ record AtomicCommand(
   public RequestSize size() {
     return parts()
         .map(Command::size)
-        .reduce(inbox.isPresent() ? ONE : RequestSize.NONE, RequestSize::plus);
+        .reduce(inbox.isPresent() ? DEFAULT_SIZE : RequestSize.NONE, RequestSize::plus);
   }
 
   @Override
   public boolean isLarge() {
-    return parts().anyMatch(Command::isLarge) || size().units() > USUAL_UNITS;
+    return parts().anyMatch(Command::isLarge) || size().units() > LARGE_COMMAND_THRESHOLD;
   }
 
   @Override
@@ -135,7 +135,7 @@ record AtomicCommand(
   }
 
   private AtomicResult executeMembers(UnitOfWork work) {
-    Mark mark = work.mark(resources());
+    UnitOfWorkSavepoint savepoint = work.savepoint(resources());
     List<AtomicResult.Refusal> refusals = new ArrayList<>();
     AtomicResult.Committed result =
         new AtomicResult.Committed(
@@ -156,7 +156,7 @@ record AtomicCommand(
         refusals.add(new AtomicResult.Refusal(INBOX, refusal));
       }
     }
-    mark.returnTo();
+    savepoint.rollback();
     return new AtomicResult.Refused(refusals, keepRefusals);
   }
 

@@ -1,7 +1,7 @@
 package io.restante.atomic;
 
 import io.restante.mailbox.Submission;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
@@ -23,15 +23,15 @@ import java.util.function.Function;
  * @param keepRefusals whether a refusal for lack of room is stored for the idempotency key
  */
 public record AtomicMembers(
-    List<Decision<Ack>> acks,
-    List<Decision<MessageChange>> messageChanges,
-    List<Decision<Purge>> purges,
-    List<Decision<RecordChange>> records,
-    List<Decision<SagaRequest>> sagas,
-    List<Decision<OutgoingEvent>> events,
-    List<Decision<OutgoingMessage>> messages,
-    List<Decision<Submission>> envelopes,
-    Optional<Decision<Inbox>> inbox,
+    List<RequestDecision<Ack>> acks,
+    List<RequestDecision<MessageChange>> messageChanges,
+    List<RequestDecision<Purge>> purges,
+    List<RequestDecision<RecordChange>> records,
+    List<RequestDecision<SagaRequest>> sagas,
+    List<RequestDecision<OutgoingEvent>> events,
+    List<RequestDecision<OutgoingMessage>> messages,
+    List<RequestDecision<Submission>> envelopes,
+    Optional<RequestDecision<Inbox>> inbox,
     boolean keepRefusals) {
   /**
    * A delivery to acknowledge. Either the queue or the group is null.

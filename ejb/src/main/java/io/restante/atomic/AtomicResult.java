@@ -6,7 +6,7 @@ import io.restante.mailbox.SubmitReceipt;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageDetails;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.saga.SagaStatus;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.service.Purged;
@@ -20,7 +20,7 @@ public sealed interface AtomicResult {
       List<MessageState> acks,
       List<MessageDetails> messageChanges,
       List<Purged> purges,
-      List<Change<Long>> records,
+      List<UpsertResult<Long>> records,
       List<SagaStatus> sagas,
       List<PublishReceipt> events,
       List<EnqueueReceipt> messages,

@@ -5,10 +5,10 @@ import io.restante.audit.AuditEntry;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.mailbox.service.EnvelopeCommands;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.MessageState;
 import io.restante.queue.service.MessageChangeCommands;
@@ -50,10 +50,10 @@ public class AtomicService {
    *
    * @param replay how the answer is stored for retries
    */
-  public CompletionStage<Answer<AtomicResult>> run(
-      Caller caller, AtomicMembers members, Optional<Replay<AtomicResult>> replay) {
+  public CompletionStage<WriteAnswer<AtomicResult>> run(
+      Caller caller, AtomicMembers members, Optional<ReplayableRequest<AtomicResult>> replay) {
     String requestId = (String) MDC.get(AuditEntry.REQUEST_ID);
-    Optional<Decision<AtomicCommand.Inbox>> inbox =
+    Optional<RequestDecision<AtomicCommand.Inbox>> inbox =
         members.inbox().map(wanted -> wanted.then(valid -> inbox(caller, valid)));
     AtomicCommand command =
         new AtomicCommand(
@@ -76,13 +76,13 @@ public class AtomicService {
             MemberList.ofBatch("messages", members.messages(), all -> queues.enqueue(caller, all)),
             MemberList.ofBatch(
                 "envelopes", members.envelopes(), all -> envelopes.submit(caller, requestId, all)),
-            inbox.map(Decision::result),
+            inbox.map(RequestDecision::result),
             members.keepRefusals(),
             replay.map(how -> how.on("commands", false)));
     List<AtomicResult.Refusal> refusals = new ArrayList<>();
     command.lists().forEach(list -> list.check(refusals));
     inbox
-        .map(Decision::refusal)
+        .map(RequestDecision::refusal)
         .ifPresent(reason -> refusals.add(new AtomicResult.Refusal(AtomicCommand.INBOX, reason)));
     if (refusals.isEmpty() && command.resources().isEmpty()) {
       AtomicResult nothing =
@@ -96,12 +96,12 @@ public class AtomicService {
               List.of(),
               List.of(),
               clock.instant());
-      return CompletableFuture.completedStage(Answer.fresh(nothing, null));
+      return CompletableFuture.completedStage(WriteAnswer.fresh(nothing, null));
     }
     return refusals.isEmpty()
         ? bus.run(command)
         : CompletableFuture.completedStage(
-            Answer.fresh(new AtomicResult.Refused(refusals, false), null));
+            WriteAnswer.fresh(new AtomicResult.Refused(refusals, false), null));
   }
 
   private ItemsCommand<MessageState> acknowledge(Caller caller, AtomicMembers.Ack ack) {
@@ -119,11 +119,11 @@ public class AtomicService {
    * Limits the undo items that the members load, because the size of the request does not include
    * them.
    */
-  private MemberList<SagaStatus> sagas(Caller caller, List<Decision<SagaRequest>> members) {
-    List<Decision<ItemsCommand<SagaStatus>>> parts = new ArrayList<>();
+  private MemberList<SagaStatus> sagas(Caller caller, List<RequestDecision<SagaRequest>> members) {
+    List<RequestDecision<ItemsCommand<SagaStatus>>> parts = new ArrayList<>();
     RequestSize size = RequestSize.NONE;
-    for (Decision<SagaRequest> member : members) {
-      Decision<ItemsCommand<SagaStatus>> part =
+    for (RequestDecision<SagaRequest> member : members) {
+      RequestDecision<ItemsCommand<SagaStatus>> part =
           member.then(request -> sagas.of(caller, request, Optional.empty()));
       parts.add(part);
       size = part.refusal() == null ? size.plus(part.result().size()) : size;

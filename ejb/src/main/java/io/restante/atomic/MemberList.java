@@ -2,8 +2,8 @@ package io.restante.atomic;
 
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
-import io.restante.list.Parts;
-import io.restante.pipeline.Decision;
+import io.restante.list.ListChunks;
+import io.restante.pipeline.RequestDecision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  * @param parts one command for many members, or one for each. A part may be refused before the
  *     transaction
  */
-record MemberList<T>(String name, List<Decision<ItemsCommand<T>>> parts) {
-  private static final int BATCH = 100;
+record MemberList<T>(String name, List<RequestDecision<ItemsCommand<T>>> parts) {
+  private static final int BATCH_SIZE = 100;
 
   /** Returns a list with one command for each member. */
   static <M, T> MemberList<T> ofEach(
-      String name, List<Decision<M>> members, Function<M, ItemsCommand<T>> command) {
+      String name, List<RequestDecision<M>> members, Function<M, ItemsCommand<T>> command) {
     return new MemberList<>(name, members.stream().map(member -> member.then(command)).toList());
   }
 
@@ -29,11 +29,11 @@ record MemberList<T>(String name, List<Decision<ItemsCommand<T>>> parts) {
   static <M, T> MemberList<T> ofBatch(
       String name, List<M> members, Function<List<M>, ItemsCommand<T>> command) {
     return new MemberList<>(
-        name, Parts.of(members, BATCH).stream().map(command).map(Decision::of).toList());
+        name, ListChunks.of(members, BATCH_SIZE).stream().map(command).map(RequestDecision::of).toList());
   }
 
   Stream<ItemsCommand<T>> commands() {
-    return parts.stream().map(Decision::result);
+    return parts.stream().map(RequestDecision::result);
   }
 
   /** Adds the refusals that were clear before the transaction. */
@@ -50,13 +50,13 @@ record MemberList<T>(String name, List<Decision<ItemsCommand<T>>> parts) {
   }
 
   private List<T> decide(
-      Function<ItemsCommand<T>, List<Decision<T>>> step, List<AtomicResult.Refusal> refusals) {
+      Function<ItemsCommand<T>, List<RequestDecision<T>>> step, List<AtomicResult.Refusal> refusals) {
     List<T> results = new ArrayList<>();
-    for (Decision<ItemsCommand<T>> part : parts) {
-      Decision<List<Decision<T>>> whole = part.then(step);
-      List<Decision<T>> members =
-          whole.refusal() == null ? whole.result() : List.of(Decision.refused(whole.refusal()));
-      for (Decision<T> member : members) {
+    for (RequestDecision<ItemsCommand<T>> part : parts) {
+      RequestDecision<List<RequestDecision<T>>> whole = part.then(step);
+      List<RequestDecision<T>> members =
+          whole.refusal() == null ? whole.result() : List.of(RequestDecision.refused(whole.refusal()));
+      for (RequestDecision<T> member : members) {
         if (member.refusal() != null) {
           refusals.add(
               new AtomicResult.Refusal(name + "[" + results.size() + "]", member.refusal()));

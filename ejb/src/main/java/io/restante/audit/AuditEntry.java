@@ -104,6 +104,6 @@ public record AuditEntry(
 
   /** Adds one setting if it differs. Each value may be null or a record. */
   public AuditEntry withChange(String setting, Object before, Object after) {
-    return withChanges(Differences.between(setting, before, after));
+    return withChanges(SettingsDiff.between(setting, before, after));
   }
 }

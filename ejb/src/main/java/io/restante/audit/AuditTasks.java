@@ -1,6 +1,6 @@
 package io.restante.audit;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -10,7 +10,7 @@ import java.time.Duration;
 class AuditTasks {
   /** Deletes audit records older than {@code restante.audit.retention}. */
   @Produces
-  MaintenanceTask prune(AuditTrail audit, Settings settings) {
+  MaintenanceTask prune(AuditTrail audit, SettingsReader settings) {
     Duration retention =
         settings.duration(
             "restante.audit.retention",

@@ -1,6 +1,6 @@
 package io.restante.audit;
 
-import io.restante.database.FirstEntries;
+import io.restante.database.OldestEntryFinder;
 import io.restante.database.TimeIndex;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -22,7 +22,7 @@ public class AuditTrail {
   private static final TimeIndex BY_AGE = TimeIndex.of("audit_record", "audit_record_at", "at");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
   @Inject private Clock clock;
 
   /**
@@ -43,7 +43,7 @@ public class AuditTrail {
   /** Deletes up to {@code limit} entries that have reached an age. Returns how many. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public int prune(Duration age, int limit) {
-    return firstEntries.delete(BY_AGE, clock.instant().minus(age), limit);
+    return oldestEntries.delete(BY_AGE, clock.instant().minus(age), limit);
   }
 
   private void store(AuditEntry entry) {

@@ -29,8 +29,8 @@ public record BackOff(
   /** The state before the first settings. */
   public static final BackOff NEW = new BackOff(0, null, null, 0, null, null);
 
-  private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+  private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
+  private static final Duration MAX_DELAY = Duration.ofMinutes(5);
   private static final int MAX_DOUBLINGS = 9;
   private static final Duration ACCEPTED_PRECISION = Duration.ofSeconds(10);
 
@@ -122,12 +122,12 @@ public record BackOff(
   private static Duration waitAfter(SendReport report, int earlierFailures) {
     return report.retryAfter() == null
         ? within(
-            FIRST_WAIT.multipliedBy(1L << Math.min(earlierFailures, MAX_DOUBLINGS)), LONGEST_WAIT)
-        : within(report.retryAfter(), RetryAfter.LONGEST);
+            INITIAL_DELAY.multipliedBy(1L << Math.min(earlierFailures, MAX_DOUBLINGS)), MAX_DELAY)
+        : within(report.retryAfter(), RetryAfter.MAX_DELAY);
   }
 
   /** Returns a wait of at least one second. */
   public static Duration within(Duration wait, Duration longest) {
-    return Collections.min(List.of(Collections.max(List.of(FIRST_WAIT, wait)), longest));
+    return Collections.min(List.of(Collections.max(List.of(INITIAL_DELAY, wait)), longest));
   }
 }

@@ -14,14 +14,14 @@ import java.time.Duration;
  */
 public record SendReport(
     boolean accepted, String failure, Duration retryAfter, boolean idle, int keptFailures) {
-  public static final int ALL = Integer.MAX_VALUE;
+  public static final int ALL_FAILURES = Integer.MAX_VALUE;
 
-  public static final SendReport ACCEPTED = new SendReport(true, null, null, false, ALL);
-  public static final SendReport UNDECIDED = new SendReport(false, null, null, false, ALL);
-  public static final SendReport IDLE = new SendReport(false, null, null, true, ALL);
+  public static final SendReport ACCEPTED = new SendReport(true, null, null, false, ALL_FAILURES);
+  public static final SendReport UNDECIDED = new SendReport(false, null, null, false, ALL_FAILURES);
+  public static final SendReport IDLE = new SendReport(false, null, null, true, ALL_FAILURES);
 
   public static SendReport failed(String code, Duration retryAfter) {
-    return new SendReport(false, code, retryAfter, false, ALL);
+    return new SendReport(false, code, retryAfter, false, ALL_FAILURES);
   }
 
   /** Returns true if the target has accepted a message, or has shown otherwise that it works. */

@@ -28,7 +28,7 @@ public final class AmqpCodec {
   static final int MAX_DEPTH = 32;
 
   /** The encoder asks for more room than some values need. */
-  private static final int SLACK = 64;
+  private static final int SPARE_BYTES = 64;
 
   private static final byte MAP8 = (byte) 0xc1;
   private static final byte MAP32 = (byte) 0xd1;
@@ -45,7 +45,7 @@ public final class AmqpCodec {
   private final EncoderImpl encoder = new EncoderImpl(decoder);
 
   /** A value, and its place in the bytes of a message. */
-  record Placed(Object value, int start, int end) {}
+  record DecodedValue(Object value, int start, int end) {}
 
   private AmqpCodec() {
     AMQPDefinedTypes.registerAllTypes(decoder, encoder);
@@ -58,7 +58,7 @@ public final class AmqpCodec {
         codec -> {
           DroppingWritableBuffer counted = new DroppingWritableBuffer();
           codec.write(counted, values);
-          ByteBuffer bytes = ByteBuffer.allocate(counted.position() + SLACK);
+          ByteBuffer bytes = ByteBuffer.allocate(counted.position() + SPARE_BYTES);
           codec.write(new WritableBuffer.ByteBufferWrapper(bytes), values);
           return Arrays.copyOf(bytes.array(), bytes.position());
         });
@@ -69,7 +69,7 @@ public final class AmqpCodec {
    *
    * @throws ValidationFailedException if they are malformed, or have too many levels
    */
-  static List<Placed> decode(byte[] bytes, int start, int end, Predicate<Class<?>> wanted) {
+  static List<DecodedValue> decode(byte[] bytes, int start, int end, Predicate<Class<?>> wanted) {
     try {
       return use(codec -> codec.read(ByteBuffer.wrap(bytes, start, end - start), wanted));
     } catch (RuntimeException malformed) {
@@ -86,12 +86,12 @@ public final class AmqpCodec {
    * @param section null for none
    */
   static byte[] changeMap(
-      byte descriptor, byte[] bytes, Placed section, Predicate<Object> keeps, Map<?, ?> more) {
-    List<Placed> items = section == null ? List.of() : items(bytes, section);
+      byte descriptor, byte[] bytes, DecodedValue section, Predicate<Object> keeps, Map<?, ?> more) {
+    List<DecodedValue> items = section == null ? List.of() : items(bytes, section);
     ByteArrayOutputStream entries = new ByteArrayOutputStream();
     int count = more.size();
     for (int i = 0; i + 1 < items.size(); i += 2) {
-      Placed key = items.get(i);
+      DecodedValue key = items.get(i);
       if (keeps.test(key.value())) {
         entries.write(bytes, key.start(), items.get(i + 1).end() - key.start());
         count++;
@@ -131,8 +131,8 @@ public final class AmqpCodec {
    * Returns how many bytes a section has more than its shortest form without some keys, or 0 if it
    * has none of them.
    */
-  static int entryBytes(byte[] bytes, Placed section, Predicate<Object> keys) {
-    List<Placed> items = items(bytes, section);
+  static int entryBytes(byte[] bytes, DecodedValue section, Predicate<Object> keys) {
+    List<DecodedValue> items = items(bytes, section);
     boolean hasAny = false;
     int others = 0;
     for (int i = 0; i + 1 < items.size(); i += 2) {
@@ -147,7 +147,7 @@ public final class AmqpCodec {
   }
 
   /** Returns the keys and values of a section, in turn. */
-  private static List<Placed> items(byte[] bytes, Placed section) {
+  private static List<DecodedValue> items(byte[] bytes, DecodedValue section) {
     int code =
         decode(bytes, section.start() + 1, section.end(), type -> !Map.class.isAssignableFrom(type))
             .get(0)
@@ -178,13 +178,13 @@ public final class AmqpCodec {
     }
   }
 
-  private List<Placed> read(ByteBuffer bytes, Predicate<Class<?>> wanted) {
+  private List<DecodedValue> read(ByteBuffer bytes, Predicate<Class<?>> wanted) {
     decoder.setByteBuffer(bytes);
-    List<Placed> values = new ArrayList<>();
+    List<DecodedValue> values = new ArrayList<>();
     while (bytes.hasRemaining() && wanted.test(decoder.peekConstructor().getTypeClass())) {
       int start = bytes.position();
       Object value = decoder.readObject();
-      values.add(new Placed(value, start, bytes.position()));
+      values.add(new DecodedValue(value, start, bytes.position()));
     }
     return values;
   }

@@ -62,7 +62,7 @@ public final class AmqpMessage {
   private static final List<Class<?>> BODIES = ORDER.subList(5, 8);
 
   private final byte[] bytes;
-  private final List<AmqpCodec.Placed> sections;
+  private final List<AmqpCodec.DecodedValue> sections;
 
   private AmqpMessage(byte[] bytes, int start, Predicate<Class<?>> wanted) {
     this.bytes = bytes;
@@ -77,7 +77,7 @@ public final class AmqpMessage {
   public static AmqpMessage read(byte[] bytes) {
     AmqpMessage message = new AmqpMessage(bytes, 0, type -> true);
     Class<?> before = null;
-    for (AmqpCodec.Placed section : message.sections) {
+    for (AmqpCodec.DecodedValue section : message.sections) {
       Class<?> type = section.value() == null ? Void.class : section.value().getClass();
       if (!mayFollow(before, type)) {
         throw new ValidationFailedException(
@@ -198,7 +198,7 @@ public final class AmqpMessage {
 
   /** Returns the sections of the body. All have the same class. */
   public List<Object> body() {
-    return sections.stream().map(AmqpCodec.Placed::value).filter(AmqpMessage::isBody).toList();
+    return sections.stream().map(AmqpCodec.DecodedValue::value).filter(AmqpMessage::isBody).toList();
   }
 
   /** Returns the body if it is bytes: data sections, or a binary value. */
@@ -333,7 +333,7 @@ public final class AmqpMessage {
 
   private byte[] copy(Predicate<Object> wanted) {
     ByteArrayOutputStream copy = new ByteArrayOutputStream();
-    for (AmqpCodec.Placed section : sections) {
+    for (AmqpCodec.DecodedValue section : sections) {
       if (wanted.test(section.value())) {
         copy.write(bytes, section.start(), section.end() - section.start());
       }
@@ -349,8 +349,8 @@ public final class AmqpMessage {
     return placed(type).map(section -> type.cast(section.value()));
   }
 
-  private Optional<AmqpCodec.Placed> placed(Class<?> type) {
-    for (AmqpCodec.Placed section : sections) {
+  private Optional<AmqpCodec.DecodedValue> placed(Class<?> type) {
+    for (AmqpCodec.DecodedValue section : sections) {
       if (type.isInstance(section.value())) {
         return Optional.of(section);
       }

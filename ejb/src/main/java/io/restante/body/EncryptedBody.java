@@ -1,7 +1,7 @@
 package io.restante.body;
 
-import io.restante.database.Row;
-import io.restante.keys.Keys;
+import io.restante.database.ResultRow;
+import io.restante.keys.KeyRing;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,13 +13,13 @@ import java.util.function.Consumer;
  * @param encryptionKey the id of the key in its row
  */
 public record EncryptedBody(long encryptionKey, byte[] bytes) {
-  public static EncryptedBody encrypt(Keys keys, byte[] body, String purpose) {
+  public static EncryptedBody encrypt(KeyRing keys, byte[] body, String purpose) {
     byte[] encrypted = keys.encrypt(body, purpose);
-    return new EncryptedBody(Keys.encryptionKey(encrypted).orElseThrow(), encrypted);
+    return new EncryptedBody(KeyRing.encryptionKey(encrypted).orElseThrow(), encrypted);
   }
 
   /** Reads a body from the next two columns of a row. Returns null if there is none. */
-  public static EncryptedBody of(Row row) throws SQLException {
+  public static EncryptedBody of(ResultRow row) throws SQLException {
     Long key = row.numberOrNull();
     byte[] bytes = row.bytes();
     return key == null ? null : new EncryptedBody(key, bytes);
@@ -30,14 +30,14 @@ public record EncryptedBody(long encryptionKey, byte[] bytes) {
    *
    * @throws io.restante.keys.MissingKeyException if this node lacks its key
    */
-  public Optional<byte[]> decrypt(Keys keys, String purpose) {
+  public Optional<byte[]> decrypt(KeyRing keys, String purpose) {
     return keys.decrypt(bytes, encryptionKey, purpose);
   }
 
   /**
    * Encrypts the body with the current key, and stores it. Returns its size, or 0 if it is damaged.
    */
-  public int encryptAgain(Keys keys, String purpose, Consumer<EncryptedBody> store) {
+  public int encryptAgain(KeyRing keys, String purpose, Consumer<EncryptedBody> store) {
     Optional<EncryptedBody> again =
         decrypt(keys, purpose).map(clear -> encrypt(keys, clear, purpose));
     again.ifPresent(store);

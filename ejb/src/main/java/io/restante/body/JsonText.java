@@ -26,11 +26,11 @@ public final class JsonText {
   public static final int MAX_DEPTH = 64;
 
   /** The most levels that builds before migration 018 accept. */
-  public static final int FORMER_DEPTH = 16;
+  public static final int FORMER_MAX_DEPTH = 16;
 
   // The limits of the parser of REST requests.
-  private static final int LONGEST_NAME = 50_000;
-  private static final int LONGEST_NUMBER = 1_000;
+  private static final int MAX_NAME_LENGTH = 50_000;
+  private static final int MAX_NUMBER_LENGTH = 1_000;
 
   /** The methods of {@code Json} look up the provider with each call. */
   private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
@@ -135,14 +135,14 @@ public final class JsonText {
 
   private static void requireName(String field, String name, Set<String> earlier) {
     UnicodeText.require(field, name);
-    if (name.length() > LONGEST_NAME || !earlier.add(name)) {
+    if (name.length() > MAX_NAME_LENGTH || !earlier.add(name)) {
       throw new ValidationFailedException(
           field, "must have names that are unique in their object, with at most 50,000 characters");
     }
   }
 
   private static void requireNumber(String field, String number) {
-    if (number.length() > LONGEST_NUMBER) {
+    if (number.length() > MAX_NUMBER_LENGTH) {
       throw new ValidationFailedException(field, "must have numbers with at most 1,000 characters");
     }
   }

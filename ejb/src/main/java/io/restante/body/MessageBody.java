@@ -37,9 +37,9 @@ public record MessageBody(
   static final int AMQP = -1;
 
   /** The limit of the payload as JSON. Without it, a page could need many times its stored size. */
-  private static final int GROWTH = 3;
+  private static final int MAX_GROWTH_FACTOR = 3;
 
-  private static final int FREE_GROWTH = 64 << 10;
+  private static final int GROWTH_MARGIN_BYTES = 64 << 10;
 
   /** Creates content with a JSON payload. */
   public MessageBody(String payload, Map<String, String> headers) {
@@ -62,7 +62,7 @@ public record MessageBody(
       return asJson(payload);
     }
     byte[] message = amqp == null ? AmqpBodies.stored(this) : amqp.bytes();
-    if (payload.length() > (long) GROWTH * message.length + FREE_GROWTH) {
+    if (payload.length() > (long) MAX_GROWTH_FACTOR * message.length + GROWTH_MARGIN_BYTES) {
       throw new ValidationFailedException(
           "payload", "must have at most three times its size and 64 KiB if it is written as JSON");
     }

@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class PageMemory {
   /** The greatest size of a page, in bytes of its bodies. A single larger body is possible. */
-  public static final int LARGEST_PAGE = 16 << 20;
+  public static final int MAX_PAGE_BYTES = 16 << 20;
 
   /** A page may read this many bytes of bodies at any time. */
-  public static final int FREE = 1 << 20;
+  public static final int UNMETERED_BYTES = 1 << 20;
 
-  private static final int WAIT_SECONDS = 5;
+  private static final int ACQUIRE_TIMEOUT_SECONDS = 5;
 
   /** Limits the requests that wait for memory, because each of them holds a request thread. */
   private final Semaphore queue = new Semaphore(2);
@@ -54,7 +54,7 @@ public class PageMemory {
       return false;
     }
     try {
-      return permits.tryAcquire(needed, WAIT_SECONDS, TimeUnit.SECONDS);
+      return permits.tryAcquire(needed, ACQUIRE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -64,6 +64,6 @@ public class PageMemory {
   }
 
   private static int permits(long bytes) {
-    return (int) (bytes / FREE);
+    return (int) (bytes / UNMETERED_BYTES);
   }
 }

@@ -72,13 +72,13 @@ public class ProtectedContent {
     if (protection.isEmpty()) {
       return;
     }
-    if (Redaction.isOpaque(protection, content)) {
+    if (ContentRedactor.isOpaque(protection, content)) {
       throw new ValidationFailedException(
           "payload",
           "must be JSON, and not text or bytes of another media type, because fields are protected");
     }
     if (!access.allows(caller, Capability.PROTECTED_WRITE, resource)
-        && Redaction.finds(protection, content)) {
+        && ContentRedactor.finds(protection, content)) {
       access.requireAlso(
           caller,
           Capability.PROTECTED_WRITE,

@@ -3,7 +3,7 @@ package io.restante.command;
 import io.restante.dispatch.DispatchGate;
 import io.restante.dispatch.DispatchState;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.pipeline.RequestSize;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
@@ -32,7 +32,7 @@ public interface Command<T> {
   }
 
   /** The size of a command that is about one envelope or message, and carries no body. */
-  RequestSize ONE = new RequestSize(1, 256);
+  RequestSize DEFAULT_SIZE = new RequestSize(1, 256);
 
   default Phase phase() {
     return Phase.WRITE;
@@ -57,7 +57,7 @@ public interface Command<T> {
   Collection<ResourceId> resources();
 
   default RequestSize size() {
-    return ONE;
+    return DEFAULT_SIZE;
   }
 
   /** Returns true if the command takes so long that it must not occupy the usual workers. */
@@ -88,7 +88,7 @@ public interface Command<T> {
   }
 
   /** Returns how the answer is kept for retries, or nothing if the request has no key. */
-  default Optional<StoredReplay<T>> replay() {
+  default Optional<ReplayOptions<T>> replay() {
     return Optional.empty();
   }
 

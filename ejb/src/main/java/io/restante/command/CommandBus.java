@@ -2,7 +2,7 @@ package io.restante.command;
 
 import io.restante.dispatch.DispatchGate;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.Answer;
+import io.restante.idempotency.WriteAnswer;
 import io.restante.pipeline.WritePipeline;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -25,20 +25,20 @@ import java.util.function.Function;
 public class CommandBus {
   private static final int LINGER_MILLIS = 5;
 
-  private volatile Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> pipelines = Map.of();
+  private volatile Map<ResourceKind, WritePipeline<Command<?>, WriteAnswer<?>>> pipelines = Map.of();
 
-  private volatile Companions companions;
-  private volatile WritePipeline<Command<?>, Answer<?>> ofLarge;
+  private volatile LingeringCommands lingering;
+  private volatile WritePipeline<Command<?>, WriteAnswer<?>> ofLarge;
 
   @Inject private DispatchGate gate;
 
   void open(
-      Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> started,
-      WritePipeline<Command<?>, Answer<?>> large,
+      Map<ResourceKind, WritePipeline<Command<?>, WriteAnswer<?>>> started,
+      WritePipeline<Command<?>, WriteAnswer<?>> large,
       Consumer<Runnable> together) {
     ofLarge = large;
-    companions =
-        new Companions(
+    lingering =
+        new LingeringCommands(
             together,
             CompletableFuture.delayedExecutor(LINGER_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
     pipelines = started;
@@ -48,18 +48,18 @@ public class CommandBus {
    * Runs a command. Does not block. The stage completes after the commit, on a thread of an
    * executor.
    */
-  public <T> CompletionStage<Answer<T>> run(Command<T> command) {
-    return run(command, Lull.NONE);
+  public <T> CompletionStage<WriteAnswer<T>> run(Command<T> command) {
+    return run(command, ConsumerIdleState.NONE);
   }
 
   /** Runs a command of a consumer. During a lull, it first waits up to 5 ms for another command. */
   @SuppressWarnings("unchecked") // A command's answer has the command's type.
-  public <T> CompletionStage<Answer<T>> run(Command<T> command, Lull lull) {
+  public <T> CompletionStage<WriteAnswer<T>> run(Command<T> command, ConsumerIdleState idleState) {
     ResourceId resource = command.resources().iterator().next();
-    CompletableFuture<CompletionStage<Answer<?>>> submitted = new CompletableFuture<>();
+    CompletableFuture<CompletionStage<WriteAnswer<?>>> submitted = new CompletableFuture<>();
     Runnable submission = () -> submitted.complete(submit(resource.kind(), command));
-    companions.follow(resource, command.phase(), lull, submission);
-    return submitted.thenCompose(Function.identity()).thenApply(answer -> (Answer<T>) answer);
+    lingering.follow(resource, command.phase(), idleState, submission);
+    return submitted.thenCompose(Function.identity()).thenApply(answer -> (WriteAnswer<T>) answer);
   }
 
   /**
@@ -67,13 +67,13 @@ public class CommandBus {
    * runs share the transaction of that command. The task must not wait.
    */
   public void withNextCommand(ResourceId resource, Duration latest, Runnable task) {
-    companions.attach(
+    lingering.attach(
         resource,
         task,
         CompletableFuture.delayedExecutor(latest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run));
   }
 
-  private CompletionStage<Answer<?>> submit(ResourceKind kind, Command<?> command) {
+  private CompletionStage<WriteAnswer<?>> submit(ResourceKind kind, Command<?> command) {
     Optional<RestanteException> refusal = command.refusalIn(gate.state());
     return refusal.isPresent()
         ? CompletableFuture.failedStage(refusal.get())

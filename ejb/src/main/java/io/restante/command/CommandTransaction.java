@@ -1,17 +1,17 @@
 package io.restante.command;
 
 import io.restante.audit.AuditTrail;
-import io.restante.database.AfterCommit;
+import io.restante.database.AfterCommitAction;
 import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.Answer;
+import io.restante.idempotency.WriteAnswer;
 import io.restante.idempotency.IdempotencyStore;
-import io.restante.idempotency.StoredReplay;
-import io.restante.notification.Arrivals;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.notification.ArrivalNotifier;
 import io.restante.outbox.Outbox;
 import io.restante.pipeline.BatchTransaction;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.prepared.PreparedStore;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -48,7 +48,7 @@ public class CommandTransaction {
   @Inject private PreparedStore prepared;
   @Inject private Outbox outbox;
   @Inject private AuditTrail audit;
-  @Inject private Arrivals arrivals;
+  @Inject private ArrivalNotifier arrivals;
   @Inject private Clock clock;
   @Inject private DispatchGate gate;
 
@@ -62,18 +62,18 @@ public class CommandTransaction {
 
   /** Runs a batch: see {@link BatchTransaction}. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public List<Decision<Answer<?>>> run(
+  public List<RequestDecision<WriteAnswer<?>>> run(
       List<Command<?>> commands, BatchTransaction.Attempt attempt) {
     IdempotencyStore.KeptAnswers kept =
         idempotency.find(
             commands.stream()
                 .flatMap(command -> command.replay().stream())
-                .map(StoredReplay::key)
+                .map(ReplayOptions::key)
                 .distinct()
                 .toList());
-    UnitOfWork.Run run = attempt.isFirst() ? UnitOfWork.Run.FIRST : UnitOfWork.Run.REPEATED;
+    UnitOfWork.RunMode run = attempt.isFirst() ? UnitOfWork.RunMode.FIRST : UnitOfWork.RunMode.REPEATED;
     UnitOfWork work = open(commands, attempt.waitsForLocks(), run);
-    List<Decision<Answer<?>>> decisions = execute(commands, work, kept);
+    List<RequestDecision<WriteAnswer<?>>> decisions = execute(commands, work, kept);
     write(work);
     kept.store();
     attempt.committing();
@@ -86,7 +86,7 @@ public class CommandTransaction {
     if (refusal.isPresent()) {
       throw refusal.get();
     }
-    UnitOfWork work = open(List.of(command), true, UnitOfWork.Run.WITH_CALLER);
+    UnitOfWork work = open(List.of(command), true, UnitOfWork.RunMode.WITH_CALLER);
     T outcome = command.execute(work);
     write(work);
     return outcome;
@@ -99,13 +99,13 @@ public class CommandTransaction {
    * @param bypass null if the transaction has none
    */
   @TransactionAttribute(TransactionAttributeType.MANDATORY)
-  public void runAllWithCaller(List<Command<?>> deferred, Bypass bypass) {
+  public void runAllWithCaller(List<Command<?>> deferred, LockBypass bypass) {
     List<Command<?>> commands = new ArrayList<>(deferred);
     if (bypass != null) {
       bypass.beforeLocks().forEach(command -> JoinedCommands.join(commands, command));
     }
     if (commands.size() > 1) {
-      new UnitOfWork(factories, prepared, UnitOfWork.Run.WITH_CALLER)
+      new UnitOfWork(factories, prepared, UnitOfWork.RunMode.WITH_CALLER)
           .lock(resources(commands), true);
     }
     commands.forEach(this::runWithCaller);
@@ -119,7 +119,7 @@ public class CommandTransaction {
   }
 
   private UnitOfWork open(
-      List<? extends Command<?>> commands, boolean waiting, UnitOfWork.Run run) {
+      List<? extends Command<?>> commands, boolean waiting, UnitOfWork.RunMode run) {
     UnitOfWork work = new UnitOfWork(factories, prepared, run);
     commands.forEach(command -> command.announce(work));
     work.lock(resources(commands), waiting);
@@ -129,10 +129,10 @@ public class CommandTransaction {
   }
 
   /** Runs phase by phase. Returns the decisions in the order of the commands. */
-  private static List<Decision<Answer<?>>> execute(
+  private static List<RequestDecision<WriteAnswer<?>>> execute(
       List<Command<?>> commands, UnitOfWork work, IdempotencyStore.KeptAnswers kept) {
     @SuppressWarnings({"unchecked", "rawtypes"}) // Filled below, with elements of this type.
-    Decision<Answer<?>>[] decisions = new Decision[commands.size()];
+    RequestDecision<WriteAnswer<?>>[] decisions = new RequestDecision[commands.size()];
     for (Command.Phase phase : Command.Phase.values()) {
       IntStream.range(0, decisions.length)
           .filter(i -> commands.get(i).phase() == phase)
@@ -141,21 +141,21 @@ public class CommandTransaction {
     return Arrays.asList(decisions);
   }
 
-  private static Decision<Answer<?>> execute(
+  private static RequestDecision<WriteAnswer<?>> execute(
       Command<?> command, UnitOfWork work, IdempotencyStore.KeptAnswers kept) {
     Optional<ResourceId> lockedByOthers = work.lockedByOthers(command.resources());
     if (lockedByOthers.isEmpty()) {
-      return Decision.from(() -> answer(command, work, kept));
+      return RequestDecision.from(() -> answer(command, work, kept));
     }
     return command.waitsForLocks()
-        ? Decision.contended(lockedByOthers.get())
-        : Decision.refused(
+        ? RequestDecision.contended(lockedByOthers.get())
+        : RequestDecision.refused(
             new RestanteException(
                 ErrorCode.UNAVAILABLE,
                 "Another transaction has locked the resource. Nothing was changed. Try again."));
   }
 
-  private static <T> Answer<T> answer(
+  private static <T> WriteAnswer<T> answer(
       Command<T> command, UnitOfWork work, IdempotencyStore.KeptAnswers kept) {
     return kept.answer(command.replay(), () -> command.execute(work), command::isDecided);
   }
@@ -167,7 +167,7 @@ public class CommandTransaction {
     work.audits().forEach(audit::record);
     if (!work.afterCommit().isEmpty() || !work.notified().isEmpty()) {
       transaction.registerInterposedSynchronization(
-          new AfterCommit(
+          new AfterCommitAction(
               () -> {
                 work.afterCommit().forEach(Runnable::run);
                 work.notified().forEach(arrivals::committed);

@@ -1,12 +1,12 @@
 package io.restante.command;
 
-import io.restante.idempotency.Answer;
+import io.restante.idempotency.WriteAnswer;
 import io.restante.idempotency.IdempotencyConfig;
-import io.restante.keys.Keys;
-import io.restante.pipeline.Pipelines;
+import io.restante.keys.KeyRing;
+import io.restante.pipeline.PipelineFactory;
 import io.restante.pipeline.WritePipeline;
 import io.restante.resource.ResourceKind;
-import io.restante.time.StopLimit;
+import io.restante.time.ShutdownTimeout;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.ejb.ConcurrencyManagement;
@@ -36,19 +36,19 @@ import org.jboss.logging.Logger;
 public class CommandWorkers {
   private static final Logger LOG = Logger.getLogger("io.restante.command.CommandWorkers");
 
-  private final Map<ResourceKind, WritePipeline<Command<?>, Answer<?>>> pipelines =
+  private final Map<ResourceKind, WritePipeline<Command<?>, WriteAnswer<?>>> pipelines =
       new EnumMap<>(ResourceKind.class);
 
-  private WritePipeline<Command<?>, Answer<?>> ofLarge;
+  private WritePipeline<Command<?>, WriteAnswer<?>> ofLarge;
 
   @Inject @Any private Instance<ParticipantFactory> kinds;
-  @Inject private Pipelines factory;
+  @Inject private PipelineFactory factory;
   @Inject private CommandTransaction transaction;
   @Inject private CommandBus bus;
 
   /** Loads settings and keys, so that a mistake in them stops the deployment. */
   @Inject
-  void require(IdempotencyConfig idempotency, Keys keys) {
+  void require(IdempotencyConfig idempotency, KeyRing keys) {
     keys.requirePresent();
     LOG.infof("Answers are kept for retries for %s.", idempotency.retention());
   }
@@ -71,6 +71,6 @@ public class CommandWorkers {
   void stop() {
     WritePipeline.close(
         Stream.concat(pipelines.values().stream(), Stream.of(ofLarge)).toList(),
-        StopLimit.COMMANDS.fromNow());
+        ShutdownTimeout.COMMANDS.fromNow());
   }
 }

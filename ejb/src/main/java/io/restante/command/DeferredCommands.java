@@ -3,7 +3,7 @@ package io.restante.command;
 import io.restante.database.DatabaseErrors;
 import io.restante.database.TransactionRetry;
 import io.restante.database.pool.CallersConnection;
-import io.restante.database.pool.Pools;
+import io.restante.database.pool.ConnectionPools;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.annotation.Resource;
@@ -43,7 +43,7 @@ public class DeferredCommands {
   }
 
   /** Returns the bypass of the current transaction. It has only one, which the first call makes. */
-  public <B extends Bypass> B bypass(Class<B> type, Supplier<B> first) {
+  public <B extends LockBypass> B bypass(Class<B> type, Supplier<B> first) {
     Batch batch = batch();
     if (batch.bypass == null) {
       batch.bypass = first.get();
@@ -52,34 +52,34 @@ public class DeferredCommands {
   }
 
   /** Returns the detour for the writes that are added now. The first call makes it. */
-  public <D extends Detour> D detour(Class<D> type, Supplier<D> first) {
+  public <D extends AlternativeCommitPath> D alternativePath(Class<D> type, Supplier<D> first) {
     Batch batch = batch();
-    if (batch.detour == null) {
-      batch.detour = first.get();
+    if (batch.alternativePath == null) {
+      batch.alternativePath = first.get();
     }
-    return type.cast(batch.detour);
+    return type.cast(batch.alternativePath);
   }
 
   private Batch batch() {
     Batch batch = (Batch) registry.getResource(Batch.class);
     // A synchronization of the caller may add a command after the batch has run.
     if (batch == null || batch.begun) {
-      batch = new Batch(Pools.joinCaller());
+      batch = new Batch(ConnectionPools.joinCaller());
       registry.registerInterposedSynchronization(batch);
       registry.putResource(Batch.class, batch);
     }
     return batch;
   }
 
-  private void run(List<Command<?>> commands, Bypass bypass, Detour detour) {
+  private void run(List<Command<?>> commands, LockBypass bypass, AlternativeCommitPath alternativePath) {
     try {
       transaction.runAllWithCaller(commands, bypass);
     } catch (RuntimeException failure) {
       if (DatabaseErrors.isOfSecondDatasource(failure)) {
         throw new RestanteException(
             ErrorCode.UNSUPPORTED_CAPABILITY,
-            Optional.ofNullable(detour)
-                    .flatMap(Detour::obstacle)
+            Optional.ofNullable(alternativePath)
+                    .flatMap(AlternativeCommitPath::obstacle)
                     .orElse(
                         "RestanteDS cannot join this transaction, probably because it has used a second datasource that is not XA. Let the application's tables use java:jboss/datasources/RestanteDS.")
                 + " See the guide \"Move from Artemis\".");
@@ -91,8 +91,8 @@ public class DeferredCommands {
   private final class Batch implements Synchronization {
     private final List<Command<?>> commands = new ArrayList<>();
     private final CallersConnection connection;
-    private volatile Bypass bypass;
-    private Detour detour;
+    private volatile LockBypass bypass;
+    private AlternativeCommitPath alternativePath;
     private boolean isLast;
     private boolean begun;
     private boolean ended;
@@ -109,9 +109,9 @@ public class DeferredCommands {
     public void beforeCompletion() {
       if (isLast) {
         begun = true;
-        if (detour == null || !detour.take()) {
+        if (alternativePath == null || !alternativePath.take()) {
           connection.noteLocks();
-          run(commands, bypass, detour);
+          run(commands, bypass, alternativePath);
         }
       } else {
         isLast = true;

@@ -2,7 +2,7 @@ package io.restante.command;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,12 +37,12 @@ public final class ItemOrder {
   }
 
   /** Decides the items one after the other. The decider gets no item that must wait for another. */
-  public <I, T> List<Decision<T>> decide(List<I> items, Function<I, Decision<T>> decider) {
+  public <I, T> List<RequestDecision<T>> decide(List<I> items, Function<I, RequestDecision<T>> decider) {
     Set<String> blocked = new HashSet<>();
-    List<Decision<T>> decisions = new ArrayList<>();
+    List<RequestDecision<T>> decisions = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       String target = targets.isEmpty() ? null : targets.get(i);
-      Decision<T> decision = blocked.contains(target) ? conflict() : decider.apply(items.get(i));
+      RequestDecision<T> decision = blocked.contains(target) ? conflict() : decider.apply(items.get(i));
       if (decision.refusal() != null && target != null) {
         blocked.add(target);
       }
@@ -51,8 +51,8 @@ public final class ItemOrder {
     return decisions;
   }
 
-  private static <T> Decision<T> conflict() {
-    return Decision.refused(
+  private static <T> RequestDecision<T> conflict() {
+    return RequestDecision.refused(
         new RestanteException(
             ErrorCode.CONFLICT,
             "An earlier item with the same target was refused. Send this item again."));

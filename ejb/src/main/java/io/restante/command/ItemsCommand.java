@@ -1,18 +1,18 @@
 package io.restante.command;
 
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import java.util.List;
 
 /** A command for several items. Each has its own result. */
-public interface ItemsCommand<T> extends Command<List<Decision<T>>> {
+public interface ItemsCommand<T> extends Command<List<RequestDecision<T>>> {
   /**
    * Returns, for each item, the refusal that was clear before the transaction. The others have
    * neither a result nor a refusal.
    */
-  List<Decision<T>> refusals();
+  List<RequestDecision<T>> refusals();
 
   /** Throws the first refusal that is clear before the transaction. */
   default void requireNotRefused() {
-    refusals().forEach(Decision::require);
+    refusals().forEach(RequestDecision::require);
   }
 }

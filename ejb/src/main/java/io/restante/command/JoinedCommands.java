@@ -12,8 +12,8 @@ import java.util.List;
  */
 final class JoinedCommands implements Command<Void> {
 
-  private static final int MOST_UNITS = 100;
-  private static final long MOST_BYTES = 8 << 20;
+  private static final int MAX_UNITS = 100;
+  private static final long MAX_BYTES = 8 << 20;
 
   private final List<Command<?>> commands = new ArrayList<>();
   private RequestSize size = RequestSize.NONE;
@@ -29,7 +29,7 @@ final class JoinedCommands implements Command<Void> {
   }
 
   private boolean isFull() {
-    return size.units() >= MOST_UNITS || size.bytes() >= MOST_BYTES;
+    return size.units() >= MAX_UNITS || size.bytes() >= MAX_BYTES;
   }
 
   private void add(Command<?> command) {

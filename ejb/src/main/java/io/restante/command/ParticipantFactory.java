@@ -2,11 +2,11 @@ package io.restante.command;
 
 import io.restante.resource.ResourceKind;
 
-/** Creates the {@link Participant} of one kind of resource. Each kind has one such bean. */
+/** Creates the {@link UnitOfWorkParticipant} of one kind of resource. Each kind has one such bean. */
 public interface ParticipantFactory {
   ResourceKind kind();
 
-  Participant join(UnitOfWork work);
+  UnitOfWorkParticipant join(UnitOfWork work);
 
   /** Returns false if no command of the bus names a resource of this kind first. */
   default boolean needsWorkers() {

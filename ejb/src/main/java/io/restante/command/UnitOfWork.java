@@ -2,7 +2,7 @@ package io.restante.command;
 
 import io.restante.audit.AuditEntry;
 import io.restante.outbox.OutboxIntent;
-import io.restante.prepared.PreparedRows;
+import io.restante.prepared.PreparedCommitChanges;
 import io.restante.prepared.PreparedStore;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class UnitOfWork {
   private final Map<ResourceKind, ParticipantFactory> factories;
-  private final Map<ResourceKind, Participant> participants = new EnumMap<>(ResourceKind.class);
+  private final Map<ResourceKind, UnitOfWorkParticipant> participants = new EnumMap<>(ResourceKind.class);
   private final Set<ResourceId> lockedByOthers = new HashSet<>();
   private final SortedSet<Long> announcedEvents = new TreeSet<>();
   private final Set<Long> openEvents = new HashSet<>();
@@ -36,12 +36,12 @@ public final class UnitOfWork {
   private final List<AuditEntry> auditsOfChanges = new ArrayList<>();
   private final Set<ResourceId> notified = new LinkedHashSet<>();
   private final List<Runnable> afterCommit = new ArrayList<>();
-  private final Run run;
-  private final PreparedRows prepared;
+  private final RunMode run;
+  private final PreparedCommitChanges prepared;
   private Instant now;
 
   /** The transaction of a unit of work. */
-  enum Run {
+  enum RunMode {
     /** The first run of a batch. */
     FIRST,
     /** A later run of a batch, after a run that has failed. */
@@ -50,20 +50,20 @@ public final class UnitOfWork {
     WITH_CALLER
   }
 
-  UnitOfWork(Map<ResourceKind, ParticipantFactory> factories, PreparedStore store, Run run) {
-    this.prepared = new PreparedRows(store);
+  UnitOfWork(Map<ResourceKind, ParticipantFactory> factories, PreparedStore store, RunMode run) {
+    this.prepared = new PreparedCommitChanges(store);
     this.factories = factories;
     this.run = run;
   }
 
   /** Returns true in the transaction of a caller, and false in a batch. */
   public boolean isOfCaller() {
-    return run == Run.WITH_CALLER;
+    return run == RunMode.WITH_CALLER;
   }
 
-  /** Returns true if participants may use and store {@link RememberedStates}. */
+  /** Returns true if participants may use and store {@link ResourceStateCache}. */
   public boolean isRemembering() {
-    return run != Run.WITH_CALLER;
+    return run != RunMode.WITH_CALLER;
   }
 
   /**
@@ -71,7 +71,7 @@ public final class UnitOfWork {
    * the transaction fails, and is repeated with the check.
    */
   public boolean mayInsertUnchecked() {
-    return run == Run.FIRST;
+    return run == RunMode.FIRST;
   }
 
   /**
@@ -79,7 +79,7 @@ public final class UnitOfWork {
    */
   public boolean findDuplicates() {
     boolean found = false;
-    for (Participant participant : participants.values()) {
+    for (UnitOfWorkParticipant participant : participants.values()) {
       found |= participant.findDuplicates();
     }
     return found;
@@ -96,24 +96,24 @@ public final class UnitOfWork {
    *
    * @param resources the resources of the command
    */
-  public Mark mark(Collection<ResourceId> resources) {
-    Mark mark = new Mark();
-    byKind(resources).forEach((kind, ids) -> participants.get(kind).mark(mark, ids));
-    mark.keep(openEvents);
-    mark.keep(finishedEvents);
-    mark.keep(intents);
-    mark.keep(auditsOfChanges);
-    mark.keep(notified);
-    mark.keep(afterCommit);
-    return mark;
+  public UnitOfWorkSavepoint savepoint(Collection<ResourceId> resources) {
+    UnitOfWorkSavepoint savepoint = new UnitOfWorkSavepoint();
+    byKind(resources).forEach((kind, ids) -> participants.get(kind).addToSavepoint(savepoint, ids));
+    savepoint.keep(openEvents);
+    savepoint.keep(finishedEvents);
+    savepoint.keep(intents);
+    savepoint.keep(auditsOfChanges);
+    savepoint.keep(notified);
+    savepoint.keep(afterCommit);
+    return savepoint;
   }
 
-  public PreparedRows prepared() {
+  public PreparedCommitChanges prepared() {
     return prepared;
   }
 
   /** Returns the resources of one kind. */
-  public <P extends Participant> P participant(ResourceKind kind, Class<P> type) {
+  public <P extends UnitOfWorkParticipant> P participant(ResourceKind kind, Class<P> type) {
     return type.cast(participants.computeIfAbsent(kind, key -> factories.get(key).join(this)));
   }
 
@@ -166,7 +166,7 @@ public final class UnitOfWork {
     Map<ResourceKind, SortedSet<Long>> ids = byKind(resources);
     for (ResourceKind kind : ResourceKind.values()) {
       if (ids.containsKey(kind)) {
-        participant(kind, Participant.class)
+        participant(kind, UnitOfWorkParticipant.class)
             .lock(ids.get(kind), waiting)
             .forEach(id -> lockedByOthers.add(kind.resource(id)));
       }
@@ -186,7 +186,7 @@ public final class UnitOfWork {
 
   void read(Instant lockedAt) {
     now = lockedAt;
-    participants.values().forEach(Participant::read);
+    participants.values().forEach(UnitOfWorkParticipant::read);
   }
 
   SortedSet<Long> announcedEvents() {
@@ -204,7 +204,7 @@ public final class UnitOfWork {
 
   void write() {
     prepared.write();
-    participants.values().forEach(Participant::write);
+    participants.values().forEach(UnitOfWorkParticipant::write);
   }
 
   List<OutboxIntent> intents() {

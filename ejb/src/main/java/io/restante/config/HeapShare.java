@@ -30,7 +30,7 @@ public enum HeapShare {
   SELECTIONS(256, 4, 4);
 
   private static final long MIB = 1L << 20;
-  private static final Budget WAITING = new Budget(WAITING_WRITES.bytes());
+  private static final MemoryBudget WAITING = new MemoryBudget(WAITING_WRITES.bytes());
 
   private final int divisor;
   private final long least;
@@ -44,7 +44,7 @@ public enum HeapShare {
   }
 
   /** Returns the budget of {@link #WAITING_WRITES}. Each of its users also has its own limit. */
-  public static Budget waitingWrites() {
+  public static MemoryBudget waitingWrites() {
     return WAITING;
   }
 

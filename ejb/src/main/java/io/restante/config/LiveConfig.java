@@ -20,7 +20,7 @@ import org.jboss.logging.Logger;
  */
 public final class LiveConfig<T> {
   private static final Logger LOG = Logger.getLogger("io.restante.config.LiveConfig");
-  private static final long INTERVAL = Duration.ofSeconds(2).toNanos();
+  private static final long REFRESH_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final Supplier<T> reader;
   private final LongSupplier nanos;
@@ -58,13 +58,13 @@ public final class LiveConfig<T> {
   }
 
   private boolean isOld() {
-    return nanos.getAsLong() - readAt >= INTERVAL;
+    return nanos.getAsLong() - readAt >= REFRESH_INTERVAL_NANOS;
   }
 
   /** Returns false if the source of the settings hangs. The previous settings then stay. */
   private boolean awaitTurn() {
     try {
-      return reading.tryLock(INTERVAL, TimeUnit.NANOSECONDS);
+      return reading.tryLock(REFRESH_INTERVAL_NANOS, TimeUnit.NANOSECONDS);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       return false;

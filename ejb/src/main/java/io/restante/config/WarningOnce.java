@@ -8,13 +8,13 @@ import org.jboss.logging.Logger;
 public final class WarningOnce {
 
   private static final Logger LOG = Logger.getLogger("io.restante.config.WarningOnce");
-  private static final int MOST = 1_000;
+  private static final int MAX_TEXTS = 1_000;
   private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 
   private WarningOnce() {}
 
   public static void log(String text) {
-    if (LOGGED.size() < MOST && LOGGED.add(text)) {
+    if (LOGGED.size() < MAX_TEXTS && LOGGED.add(text)) {
       LOG.warn(text);
     }
   }

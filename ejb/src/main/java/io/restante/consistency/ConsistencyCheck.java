@@ -31,7 +31,7 @@ public class ConsistencyCheck {
    * @param hasMore whether there may be a next batch
    */
   public record Batch<F extends ResourceTotals<F>>(
-      long checked, List<Comparison<F>> found, long position, boolean hasMore) {}
+      long checked, List<CounterComparison<F>> found, long position, boolean hasMore) {}
 
   /**
    * Compares one batch: up to 100 resources, or about 200,000 rows.
@@ -42,7 +42,7 @@ public class ConsistencyCheck {
   public <F extends ResourceTotals<F>> Batch<F> run(
       CountStore<F> resources, String domain, NameRange names, long after) {
     List<Long> ids = transaction.ids(resources, domain, names, after, MAX_RESOURCES);
-    List<Comparison<F>> found = new ArrayList<>();
+    List<CounterComparison<F>> found = new ArrayList<>();
     long position = after;
     long checked = 0;
     long rows = 0;
@@ -50,9 +50,9 @@ public class ConsistencyCheck {
       if (rows >= MAX_ROWS) {
         return new Batch<>(checked, found, position, true);
       }
-      Optional<Comparison<F>> compared = transaction.compare(resources, id);
-      rows += compared.map(Comparison::rowsRead).orElse(0L);
-      if (compared.filter(Comparison::needsRepair).isPresent()) {
+      Optional<CounterComparison<F>> compared = transaction.compare(resources, id);
+      rows += compared.map(CounterComparison::rowsRead).orElse(0L);
+      if (compared.filter(CounterComparison::needsRepair).isPresent()) {
         compared = confirm(resources, id);
       }
       compared.filter(each -> each.needsRepair() || each.missingBodies() > 0).ifPresent(found::add);
@@ -63,7 +63,7 @@ public class ConsistencyCheck {
   }
 
   /** Compares one resource under its lock, and marks it if it is inconsistent. */
-  public <F extends ResourceTotals<F>> Optional<Comparison<F>> confirm(
+  public <F extends ResourceTotals<F>> Optional<CounterComparison<F>> confirm(
       CountStore<F> resources, long id) {
     return retry.call(() -> transaction.confirm(resources, id));
   }

@@ -1,8 +1,8 @@
 package io.restante.consistency;
 
 import io.restante.job.MaintenanceTask;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,13 +39,13 @@ class ConsistencyTasks {
    */
   @Produces
   MaintenanceTask count(
-      ConsistencyTransaction transaction, Meters meters, @Any Instance<CountStore<?>> kinds) {
+      ConsistencyTransaction transaction, MeterFactory meters, @Any Instance<CountStore<?>> kinds) {
     for (CountStore<?> resources : kinds) {
       AtomicLong count = new AtomicLong();
       marked.put(resources.kind(), count);
       String label = resources.kind().label();
       meters.gauge(
-          new Metric(
+          new MetricDefinition(
               "restante_" + label + "_inconsistent",
               "Resources of the kind " + label + " whose counters need a repair"),
           count::get);

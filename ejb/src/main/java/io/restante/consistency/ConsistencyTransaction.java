@@ -5,7 +5,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.error.NotFoundException;
-import io.restante.prepared.PreparedCheck;
+import io.restante.prepared.ReservationCheck;
 import io.restante.prepared.PreparedStore;
 import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
@@ -32,7 +32,7 @@ import java.util.Optional;
 @Stateless
 public class ConsistencyTransaction {
   @Inject @Any private Instance<SequencedResources> kinds;
-  @Inject private PreparedCheck reservations;
+  @Inject private ReservationCheck reservations;
   @Inject private PreparedStore prepared;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -45,14 +45,14 @@ public class ConsistencyTransaction {
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public <F extends ResourceTotals<F>> Optional<Comparison<F>> compare(
+  public <F extends ResourceTotals<F>> Optional<CounterComparison<F>> compare(
       CountStore<F> resources, long id) {
     return resources.compare(id);
   }
 
   /** Compares under the lock, and marks the resource if it is inconsistent. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public <F extends ResourceTotals<F>> Optional<Comparison<F>> confirm(
+  public <F extends ResourceTotals<F>> Optional<CounterComparison<F>> confirm(
       CountStore<F> resources, long id) {
     return resources.lock(id)
         ? resources
@@ -76,7 +76,7 @@ public class ConsistencyTransaction {
   }
 
   /** Corrects the counters of a resource by its rows, so that it accepts writes again. */
-  public <F extends ResourceTotals<F>> Repair<F> repair(
+  public <F extends ResourceTotals<F>> CounterRepair<F> repair(
       Caller caller, CountStore<F> resources, String domain, String name) {
     String action = resources.kind().label() + ".repair";
     access.requireAdministrator(caller, action);
@@ -84,7 +84,7 @@ public class ConsistencyTransaction {
     if (!resources.lock(id)) {
       throw new NotFoundException();
     }
-    Comparison<F> found = resources.compare(id).orElseThrow(NotFoundException::new);
+    CounterComparison<F> found = resources.compare(id).orElseThrow(NotFoundException::new);
     F counters = found.rows().notBelow(found.counters());
     resources.repair(id, counters);
     reservations.repair(resources.kind().resource(id));
@@ -93,7 +93,7 @@ public class ConsistencyTransaction {
             .in(domain)
             .on(resources.kind().path(name))
             .withDetail("before: " + found.counters().text() + "; after: " + counters.text()));
-    return new Repair<>(domain, name, found.counters(), counters);
+    return new CounterRepair<>(domain, name, found.counters(), counters);
   }
 
   /**
@@ -116,8 +116,8 @@ public class ConsistencyTransaction {
     return changed;
   }
 
-  private <F extends ResourceTotals<F>> Comparison<F> mark(
-      CountStore<F> resources, long id, Comparison<F> found) {
+  private <F extends ResourceTotals<F>> CounterComparison<F> mark(
+      CountStore<F> resources, long id, CounterComparison<F> found) {
     Instant now = clock.instant();
     resources.mark(id, now);
     audit.record(

@@ -1,8 +1,8 @@
 package io.restante.consistency;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
-import io.restante.prepared.PreparedCheck;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
+import io.restante.prepared.ReservationCheck;
 import io.restante.resource.NameRange;
 import io.restante.resource.ResourceKind;
 import jakarta.inject.Inject;
@@ -32,7 +32,7 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
       "SELECT COUNT(*) FROM %s c WHERE c.inconsistent_since IS NOT NULL";
 
   @PersistenceContext protected EntityManager entities;
-  @Inject private PreparedCheck prepared;
+  @Inject private ReservationCheck prepared;
 
   /**
    * The SQL of a kind.
@@ -41,11 +41,11 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
    * @param id the id of a resource in these tables
    * @param counters the table of the counters
    * @param key the id of a resource in this table
-   * @param comparison selects the components of a {@link Comparison} in their order, for the
+   * @param comparison selects the components of a {@link CounterComparison} in their order, for the
    *     resource with the id {@code ?1}
    */
   public record Tables(
-      ResourceKind kind, String named, String id, String counters, String key, Sql comparison) {}
+      ResourceKind kind, String named, String id, String counters, String key, SqlStatement comparison) {}
 
   protected abstract Tables tables();
 
@@ -58,7 +58,7 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
   public abstract void repair(long id, F counters);
 
   /** Reads the next columns of a comparison: those of the counters, or those of the rows. */
-  protected abstract F totals(Row row) throws SQLException;
+  protected abstract F totals(ResultRow row) throws SQLException;
 
   @Override
   public ResourceKind kind() {
@@ -72,28 +72,28 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
    * @param after the last id of the previous page, or 0
    */
   public List<Long> ids(String domain, NameRange names, long after, int limit) {
-    return Sql.numbered(IDS.formatted(tables().named(), tables().id()))
-        .list(entities, Row::number, after, names.lowest(), names.end(), domain, limit);
+    return SqlStatement.numbered(IDS.formatted(tables().named(), tables().id()))
+        .list(entities, ResultRow::number, after, names.lowest(), names.end(), domain, limit);
   }
 
   /** Compares a resource without a lock. */
-  public Optional<Comparison<F>> compare(long id) {
+  public Optional<CounterComparison<F>> compare(long id) {
     int faults = prepared.isConsistent(kind().resource(id)) ? 0 : 1;
     return tables().comparison().list(entities, row -> read(row, faults), id).stream().findFirst();
   }
 
   /** Marks a locked resource as inconsistent, so that it accepts no writes. */
   public void mark(long id, Instant now) {
-    new Sql(MARK.formatted(tables().counters(), tables().key())).execute(entities, now, id);
+    new SqlStatement(MARK.formatted(tables().counters(), tables().key())).execute(entities, now, id);
   }
 
   /** Returns how many resources are marked as inconsistent. */
   public long countMarked() {
-    return new Sql(MARKED.formatted(tables().counters())).list(entities, Row::number).get(0);
+    return new SqlStatement(MARKED.formatted(tables().counters())).list(entities, ResultRow::number).get(0);
   }
 
-  private Comparison<F> read(Row row, int faults) throws SQLException {
-    return new Comparison<>(
+  private CounterComparison<F> read(ResultRow row, int faults) throws SQLException {
+    return new CounterComparison<>(
         row.text(),
         row.text(),
         row.instant(),

@@ -1,6 +1,6 @@
 package io.restante.consumer;
 
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.node.ThisNode;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -29,12 +29,12 @@ import java.util.StringJoiner;
 @Stateless
 public class ConsumerStore {
 
-  private static final int MOST_CHARACTERS = 1 << 20;
-  private static final Duration SILENT = Duration.ofSeconds(30);
+  private static final int MAX_CHARACTERS = 1 << 20;
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(30);
   private static final JsonProvider JSON = JsonProvider.provider();
-  private static final Sql WRITE = new Sql("UPDATE node SET consumers = ? WHERE name = ?");
-  private static final Sql OF_OTHERS =
-      new Sql(
+  private static final SqlStatement WRITE = new SqlStatement("UPDATE node SET consumers = ? WHERE name = ?");
+  private static final SqlStatement SELECT_OTHER_NODES =
+      new SqlStatement(
           "SELECT name, consumers FROM node WHERE name <> ? AND seen_at > ? AND consumers IS NOT NULL");
 
   @PersistenceContext private EntityManager entities;
@@ -49,7 +49,7 @@ public class ConsumerStore {
     StringJoiner json = new StringJoiner(",", "[", "]");
     sources.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(importance.reversed()))
-        .takeWhile(any -> json.length() < MOST_CHARACTERS)
+        .takeWhile(any -> json.length() < MAX_CHARACTERS)
         .forEach(source -> json.add(textOf(source.getKey(), source.getValue())));
     WRITE.execute(entities, json.toString(), node.name());
   }
@@ -59,11 +59,11 @@ public class ConsumerStore {
   public Map<String, Consumption> withOtherNodes(Map<String, Consumption> own) {
     Map<String, Consumption> all = new HashMap<>(own);
     for (Map.Entry<String, String> other :
-        OF_OTHERS.list(
+        SELECT_OTHER_NODES.list(
             entities,
             row -> Map.entry(row.text(), row.text()),
             node.name(),
-            clock.instant().minus(SILENT))) {
+            clock.instant().minus(HEARTBEAT_TIMEOUT))) {
       try (JsonReader json = JSON.createReader(new StringReader(other.getValue()))) {
         json.readArray()
             .getValuesAs(JsonArray.class)

@@ -18,7 +18,7 @@ public record Consumption(
 
   static final Consumption NONE = new Consumption(null, 0, List.of());
 
-  private static final int LISTED = 100;
+  private static final int MAX_LISTED_CONSUMERS = 100;
 
   Consumption plus(Consumption other) {
     return new Consumption(
@@ -29,7 +29,7 @@ public record Consumption(
         waitingReceives + other.waitingReceives,
         Stream.concat(consumers.stream(), other.consumers.stream())
             .sorted(Comparator.comparing(consumer -> consumer.error() == null))
-            .limit(LISTED)
+            .limit(MAX_LISTED_CONSUMERS)
             .toList());
   }
 

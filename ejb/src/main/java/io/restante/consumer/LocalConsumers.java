@@ -3,8 +3,8 @@ package io.restante.consumer;
 import io.restante.identifier.Address;
 import io.restante.identifier.UnicodeText;
 import io.restante.node.ThisNode;
-import io.restante.notification.Arrivals;
-import io.restante.notification.LastReceives;
+import io.restante.notification.ArrivalNotifier;
+import io.restante.notification.LastReceiveTimes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -24,13 +24,13 @@ public class LocalConsumers {
   /** The address of a bean that has no source. */
   static final String NO_SOURCE = "";
 
-  private static final int LONGEST_TEXT = 500;
+  private static final int MAX_TEXT_LENGTH = 500;
 
-  @Inject private Arrivals arrivals;
+  @Inject private ArrivalNotifier arrivals;
   @Inject private ThisNode node;
-  @Inject private LastReceives receives;
+  @Inject private LastReceiveTimes receives;
 
-  private final Map<Kind, Supplier<Stream<Attached>>> reporters = new ConcurrentHashMap<>();
+  private final Map<Kind, Supplier<Stream<AttachedConsumer>>> reporters = new ConcurrentHashMap<>();
 
   /** The consumers that stay between their receives. */
   public enum Kind {
@@ -39,9 +39,9 @@ public class LocalConsumers {
   }
 
   /** A consumer as its protocol reports it. The source and the error may be null. */
-  public record Attached(String source, String name, String error) {}
+  public record AttachedConsumer(String source, String name, String error) {}
 
-  public void register(Kind kind, Supplier<Stream<Attached>> reporter) {
+  public void register(Kind kind, Supplier<Stream<AttachedConsumer>> reporter) {
     reporters.put(kind, reporter);
   }
 
@@ -66,7 +66,7 @@ public class LocalConsumers {
   Map<String, Consumption> attached(Kind... kinds) {
     Map<String, Consumption> all = new HashMap<>();
     for (Kind kind : kinds) {
-      for (Attached each : reporters.getOrDefault(kind, Stream::empty).get().toList()) {
+      for (AttachedConsumer each : reporters.getOrDefault(kind, Stream::empty).get().toList()) {
         SourceConsumer consumer =
             new SourceConsumer(
                 node.name(),
@@ -83,6 +83,6 @@ public class LocalConsumers {
   }
 
   private static String cut(String text) {
-    return text == null ? null : UnicodeText.cut(text, LONGEST_TEXT);
+    return text == null ? null : UnicodeText.cut(text, MAX_TEXT_LENGTH);
   }
 }

@@ -12,7 +12,7 @@ public final class BoundedSweep {
   /** The greatest number of rows in a batch. */
   public static final int BATCH_SIZE = 500;
 
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration BATCH_DELAY = Duration.ofMillis(20);
 
   private BoundedSweep() {}
 
@@ -38,6 +38,6 @@ public final class BoundedSweep {
 
   /** Waits between two batches, so that other transactions can run. */
   public static void pause() {
-    LockSupport.parkNanos(PAUSE.toNanos());
+    LockSupport.parkNanos(BATCH_DELAY.toNanos());
   }
 }

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
  * (ADR 11). A single row has a plain statement, which takes the database half the time.
  */
 public final class BulkUpdate {
-  private final Sql one;
-  private final Sql several;
+  private final SqlStatement one;
+  private final SqlStatement several;
 
   /**
    * @param table the table with its alias, such as {@code queue_counter c}
@@ -29,12 +29,12 @@ public final class BulkUpdate {
     List<String> names = typed.stream().map(line -> line.substring(0, line.indexOf(' '))).toList();
     String id = names.get(0);
     one =
-        Sql.numbered(
+        SqlStatement.numbered(
             "UPDATE %s SET %s WHERE %s = ?1"
                 .formatted(
                     table, each(1, names, i -> "%s = ?%d".formatted(names.get(i), i + 1)), id));
     several =
-        new Sql(
+        new SqlStatement(
             "UPDATE JSON_TABLE(?, '$[*]' COLUMNS ( %s)) k STRAIGHT_JOIN %s FORCE INDEX (PRIMARY) ON %s.%s = k.%4$s SET %s"
                 .formatted(
                     each(0, names, i -> "%s PATH '$[%d]'".formatted(typed.get(i), i)),

@@ -7,7 +7,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Logs failures of the database, and errors of the program. While the database is down, every
- * request fails. So such an {@link Outage} has two lines, and each other kind of failure is logged
+ * request fails. So such an {@link OutageTracker} has two lines, and each other kind of failure is logged
  * at most once in ten seconds, with a count.
  *
  * <p>The log has only error numbers and names of classes, because messages of exceptions may
@@ -17,8 +17,8 @@ public final class FailureLog {
   private static final Logger LOG = Logger.getLogger("io.restante.database.FailureLog");
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  private static final Map<String, Kind> KINDS = new ConcurrentHashMap<>();
-  private static final Outage OUTAGE = new Outage(System::nanoTime);
+  private static final Map<String, FailureCounter> KINDS = new ConcurrentHashMap<>();
+  private static final OutageTracker OUTAGE = new OutageTracker(System::nanoTime);
 
   private FailureLog() {}
 
@@ -35,7 +35,7 @@ public final class FailureLog {
       // The messages of all other failures may quote data.
       LOG.debug("Stack trace of a failure of the database", failure);
     } else {
-      KINDS.computeIfAbsent(kind, Kind::new).happened();
+      KINDS.computeIfAbsent(kind, FailureCounter::new).happened();
     }
   }
 
@@ -50,12 +50,12 @@ public final class FailureLog {
         .orElseGet(() -> failure.getClass().getName());
   }
 
-  private static final class Kind {
+  private static final class FailureCounter {
     private final String text;
     private long loggedAt = System.nanoTime() - INTERVAL.toNanos();
     private long unlogged;
 
-    Kind(String text) {
+    FailureCounter(String text) {
       this.text = text;
     }
 

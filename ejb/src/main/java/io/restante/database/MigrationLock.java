@@ -14,8 +14,8 @@ import org.jboss.logging.Logger;
 final class MigrationLock {
   private static final Logger LOG = Logger.getLogger("io.restante.database.MigrationLock");
   private static final String NAME = "CONCAT('restante migration ', MD5(DATABASE()))";
-  private static final int SECONDS_OF_A_TRY = 10;
-  private static final int TRIES = 360;
+  private static final int ATTEMPT_TIMEOUT_SECONDS = 10;
+  private static final int MAX_ATTEMPTS = 360;
 
   private final Connection connection;
 
@@ -25,8 +25,8 @@ final class MigrationLock {
 
   /** Takes the lock. Waits for up to an hour while another node has it. */
   static MigrationLock take(Connection connection) throws SQLException {
-    for (int i = 0; i < TRIES; i++) {
-      if (isTrue(connection, "SELECT GET_LOCK(" + NAME + ", " + SECONDS_OF_A_TRY + ")")) {
+    for (int i = 0; i < MAX_ATTEMPTS; i++) {
+      if (isTrue(connection, "SELECT GET_LOCK(" + NAME + ", " + ATTEMPT_TIMEOUT_SECONDS + ")")) {
         return new MigrationLock(connection);
       }
       LOG.info("Another node is changing the schema. This node waits for it.");

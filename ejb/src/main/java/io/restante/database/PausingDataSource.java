@@ -26,7 +26,7 @@ final class PausingDataSource {
   private static final Pattern ALTER = Pattern.compile("(?im)^\\s*ALTER\\s+TABLE\\b");
 
   /** A transaction that needs two of the tables can make the attempt a deadlock. */
-  private static final Duration ATTEMPTS = Duration.ofMinutes(1);
+  private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(1);
 
   /**
    * Flyway has locked the rows of its own table, on another connection. And a transaction that has
@@ -87,7 +87,7 @@ final class PausingDataSource {
         lock.add("`" + tables.getString(1).replace("`", "``") + "` WRITE");
       }
     }
-    Deadline deadline = Deadline.in(ATTEMPTS);
+    Deadline deadline = Deadline.in(RETRY_TIMEOUT);
     while (true) {
       try {
         statement.execute(lock.toString());

@@ -19,13 +19,13 @@ public final class RowLock<T> {
   private static final String IDS =
       "JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k STRAIGHT_JOIN ";
 
-  private final Sql.Reader<T> reader;
-  private final Sql one;
-  private final Sql several;
-  private final Sql oneIfFree;
-  private final Sql severalIfFree;
-  private final Sql existing;
-  private final Sql unlocked;
+  private final SqlStatement.RowMapper<T> reader;
+  private final SqlStatement one;
+  private final SqlStatement several;
+  private final SqlStatement oneIfFree;
+  private final SqlStatement severalIfFree;
+  private final SqlStatement existing;
+  private final SqlStatement unlocked;
 
   /**
    * @param columns the columns to read
@@ -33,20 +33,20 @@ public final class RowLock<T> {
    * @param id the primary key of the table, such as {@code c.queue_id}
    * @param joined joins of further tables, by their primary keys
    */
-  public RowLock(String columns, String table, String id, String joined, Sql.Reader<T> reader) {
+  public RowLock(String columns, String table, String id, String joined, SqlStatement.RowMapper<T> reader) {
     String select = "SELECT " + columns + " FROM ";
     String rows = table + " FORCE INDEX (PRIMARY)";
     String lockOne = select + rows + joined + " WHERE " + id + " = ? FOR UPDATE";
     String readSeveral = select + IDS + rows + " ON " + id + " = k.id" + joined;
     // Locks the rows in the order of the list.
     String lockSeveral = readSeveral + " FOR UPDATE";
-    this.unlocked = new Sql(readSeveral);
+    this.unlocked = new SqlStatement(readSeveral);
     this.reader = reader;
-    this.existing = new Sql("SELECT " + id + " FROM " + IDS + table + " ON " + id + " = k.id");
-    this.one = new Sql(lockOne);
-    this.several = new Sql(lockSeveral);
-    this.oneIfFree = new Sql(lockOne + SKIP_LOCKED);
-    this.severalIfFree = new Sql(lockSeveral + SKIP_LOCKED);
+    this.existing = new SqlStatement("SELECT " + id + " FROM " + IDS + table + " ON " + id + " = k.id");
+    this.one = new SqlStatement(lockOne);
+    this.several = new SqlStatement(lockSeveral);
+    this.oneIfFree = new SqlStatement(lockOne + SKIP_LOCKED);
+    this.severalIfFree = new SqlStatement(lockSeveral + SKIP_LOCKED);
   }
 
   /**
@@ -82,7 +82,7 @@ public final class RowLock<T> {
 
   /** Returns the ids of those rows that exist. Takes no lock. */
   public List<Long> existing(EntityManager entities, Collection<Long> ids) {
-    return existing.list(entities, Row::number, JsonList.ofIds(ids));
+    return existing.list(entities, ResultRow::number, JsonList.ofIds(ids));
   }
 
   /** Returns the rows that exist. Takes no lock. */

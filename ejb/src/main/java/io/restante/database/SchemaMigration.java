@@ -1,8 +1,8 @@
 package io.restante.database;
 
-import io.restante.config.Settings;
-import io.restante.database.pool.Pools;
-import io.restante.keys.Keys;
+import io.restante.config.SettingsReader;
+import io.restante.database.pool.ConnectionPools;
+import io.restante.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
@@ -11,14 +11,14 @@ import org.jboss.logging.Logger;
 /**
  * Brings the schema up to date before the application uses it. With {@code restante.db.migrate=off}
  * it only checks that no migration is missing. Then administrators must apply the migrations.
- * Several nodes may start at once; see {@link Migrations}.
+ * Several nodes may start at once; see {@link MigrationRunner}.
  */
 @ApplicationScoped
 public class SchemaMigration {
   private static final Logger LOG = Logger.getLogger("io.restante.database.SchemaMigration");
 
-  @Inject private Settings settings;
-  @Inject private Keys keys;
+  @Inject private SettingsReader settings;
+  @Inject private KeyRing keys;
 
   private boolean applies;
   private boolean repairsHistory;
@@ -37,7 +37,7 @@ public class SchemaMigration {
    */
   public void migrate() {
     try {
-      Migrations migrations = new Migrations(Pools.open());
+      MigrationRunner migrations = new MigrationRunner(ConnectionPools.open());
       if (repairsHistory) {
         migrations.repairHistory();
       }

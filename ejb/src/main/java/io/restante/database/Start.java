@@ -17,9 +17,9 @@ public class Start implements Extension {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
   /** Well below the five minutes after which WildFly gives up a deployment. */
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
+  private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
 
-  private static final Duration NEXT_LOOK = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final long began = System.nanoTime();
   private volatile Duration duration;
@@ -40,10 +40,10 @@ public class Start implements Extension {
   /** Waits for the start while the server itself starts, for a caller that is being deployed. */
   void awaitWithServer() {
     while (!isComplete()
-        && System.nanoTime() - began < LONGEST_WAIT.toNanos()
+        && System.nanoTime() - began < STARTUP_TIMEOUT.toNanos()
         && !Thread.currentThread().isInterrupted()
         && ProcessState.isStarting()) {
-      LockSupport.parkNanos(NEXT_LOOK.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 

@@ -5,7 +5,7 @@ package io.restante.database;
  * first entry between two times, and the SQL that deletes the rows between them. The names are
  * constants of the code.
  */
-public record TimeIndex(Sql first, Sql delete) {
+public record TimeIndex(SqlStatement first, SqlStatement delete) {
   /** Returns an index whose first column has the times. */
   public static TimeIndex of(String table, String index, String column) {
     return of(table, index, column, "");
@@ -20,9 +20,9 @@ public record TimeIndex(Sql first, Sql delete) {
   public static TimeIndex of(String table, String index, String column, String condition) {
     String range = " WHERE %2$s%1$s >= ? AND %1$s <= ?".formatted(column, condition);
     return new TimeIndex(
-        new Sql(
+        new SqlStatement(
             "SELECT %s FROM %s FORCE INDEX (%s)%s ORDER BY %1$s LIMIT 1"
                 .formatted(column, table, index, range)),
-        new Sql("DELETE FROM " + table + range + " LIMIT ?"));
+        new SqlStatement("DELETE FROM " + table + range + " LIMIT ?"));
   }
 }

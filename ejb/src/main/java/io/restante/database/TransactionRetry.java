@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class TransactionRetry {
   /** The first run and five repetitions. */
-  static final int MAX_RUNS = 6;
+  static final int MAX_ATTEMPTS = 6;
 
-  private static final Duration MAX_PAUSE = Duration.ofMillis(20);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(20);
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
@@ -44,7 +44,7 @@ public class TransactionRetry {
         if (!DatabaseErrors.isRepeatable(failure) || isInCallersTransaction()) {
           throw translate(failure);
         }
-        if (run == MAX_RUNS) {
+        if (run == MAX_ATTEMPTS) {
           throw translate(failure);
         }
         pause(run);
@@ -118,7 +118,7 @@ public class TransactionRetry {
 
   /** Waits for a short random time, so that two transactions do not collide again. */
   public static void pause(int run) {
-    long limit = Math.min(MAX_PAUSE.toNanos(), Duration.ofMillis(2).toNanos() << run);
+    long limit = Math.min(MAX_RETRY_DELAY.toNanos(), Duration.ofMillis(2).toNanos() << run);
     LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(limit));
   }
 

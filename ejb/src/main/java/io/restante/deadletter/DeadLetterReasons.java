@@ -2,8 +2,8 @@ package io.restante.deadletter;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
-import io.restante.database.Sql;
-import io.restante.resource.Cursors;
+import io.restante.database.SqlStatement;
+import io.restante.resource.CursorCodec;
 import io.restante.resource.DomainService;
 import io.restante.resource.NameRange;
 import io.restante.resource.NameRanges;
@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class DeadLetterReasons {
-  private static final int OF_A_RESOURCE = 10_000;
-  private static final int OF_A_PAGE = 50_000;
-  private static final int RESOURCES_OF_A_PAGE = 100;
+  private static final int MAX_ROWS_PER_RESOURCE = 10_000;
+  private static final int MAX_ROWS_PER_PAGE = 50_000;
+  private static final int MAX_RESOURCES_PER_PAGE = 100;
 
   private static final String COUNT =
       """
@@ -44,7 +44,7 @@ public class DeadLetterReasons {
   @Inject @Any private Instance<DeadLetterSource> sources;
   @Inject private AccessControl access;
   @Inject private DomainService domains;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
 
   /**
    * A page of counts.
@@ -68,7 +68,7 @@ public class DeadLetterReasons {
   }
 
   /** The counts of a resource, and how many dead letters were read for them. */
-  private record Counted(List<ReasonCount> reasons, long read) {}
+  private record ResourceCounts(List<ReasonCount> reasons, long read) {}
 
   /** A row of {@link #COUNT}. */
   private record Reason(String text, long read, long count, Instant first, Instant last) {}
@@ -79,42 +79,42 @@ public class DeadLetterReasons {
    *
    * @throws NotFoundException if there is no such domain, or the caller has no grant in it
    */
-  public Page page(Caller caller, ReasonQuery query) {
+  public Page page(Caller caller, DeadLetterReasonQuery query) {
     DeadLetterSource source =
         sources.stream()
             .filter(each -> query.of().startsWith(each.collection() + "/"))
             .findFirst()
-            .orElseThrow(ReasonQuery::wrongPattern);
+            .orElseThrow(DeadLetterReasonQuery::wrongPattern);
     List<String> granted =
         access.patterns(caller, List.of(source.reader()), query.domain(), source.collection());
     Position start =
         query.cursor() == null
             ? Position.FIRST
             : Position.parse(cursors.decryptText(query.list(), query.cursor()));
-    HolderSearch search =
-        new HolderSearch(
+    DeadLetterResourceQuery search =
+        new DeadLetterResourceQuery(
             query.domain(),
             domains.requireId(query.domain()),
             NameRanges.of(granted, source.collection(), NameRange.of(query.of())),
             start.rank(),
             start.name(),
-            RESOURCES_OF_A_PAGE + 1);
-    return page(source, source.holders(search), start, query);
+            MAX_RESOURCES_PER_PAGE + 1);
+    return page(source, source.resources(search), start, query);
   }
 
   private Page page(
       DeadLetterSource source,
-      List<DeadLetterSource.Holder> holders,
+      List<DeadLetterSource.RankedResource> holders,
       Position start,
-      ReasonQuery query) {
+      DeadLetterReasonQuery query) {
     List<ReasonCount> counts = new ArrayList<>();
     long read = 0;
     for (int i = 0; i < holders.size(); i++) {
-      DeadLetterSource.Holder holder = holders.get(i);
-      if (i == RESOURCES_OF_A_PAGE || read >= OF_A_PAGE || counts.size() == query.limit()) {
+      DeadLetterSource.RankedResource holder = holders.get(i);
+      if (i == MAX_RESOURCES_PER_PAGE || read >= MAX_ROWS_PER_PAGE || counts.size() == query.limit()) {
         return endingBefore(holder, 0, counts, query);
       }
-      Counted counted = count(source, holder, query);
+      ResourceCounts counted = count(source, holder, query);
       read += counted.read();
       int next = holder.name().equals(start.name()) ? start.skipped() : 0;
       for (; next < counted.reasons().size(); next++) {
@@ -128,16 +128,16 @@ public class DeadLetterReasons {
   }
 
   private Page endingBefore(
-      DeadLetterSource.Holder holder, int reason, List<ReasonCount> counts, ReasonQuery query) {
+      DeadLetterSource.RankedResource holder, int reason, List<ReasonCount> counts, DeadLetterReasonQuery query) {
     Position next = new Position(holder.rank(), reason, holder.name());
     return new Page(counts, cursors.encryptText(query.list(), next.text()));
   }
 
-  private Counted count(
-      DeadLetterSource source, DeadLetterSource.Holder holder, ReasonQuery query) {
+  private ResourceCounts count(
+      DeadLetterSource source, DeadLetterSource.RankedResource holder, DeadLetterReasonQuery query) {
     Instant since = Objects.requireNonNullElse(query.since(), Instant.EPOCH);
     List<Reason> reasons =
-        new Sql(COUNT.formatted(source.newest(), OF_A_RESOURCE))
+        new SqlStatement(COUNT.formatted(source.newest(), MAX_ROWS_PER_RESOURCE))
             .list(
                 entities,
                 row ->
@@ -146,12 +146,12 @@ public class DeadLetterReasons {
                 Stream.concat(Stream.of(since), holder.key().stream()).toArray());
     long read = reasons.stream().mapToLong(Reason::read).sum();
     boolean partial =
-        read == OF_A_RESOURCE
-            && !new Sql(source.newest() + " LIMIT 1 OFFSET " + OF_A_RESOURCE)
+        read == MAX_ROWS_PER_RESOURCE
+            && !new SqlStatement(source.newest() + " LIMIT 1 OFFSET " + MAX_ROWS_PER_RESOURCE)
                 .list(entities, row -> true, holder.key().toArray())
                 .isEmpty();
     String resource = source.collection() + "/" + holder.name();
-    return new Counted(
+    return new ResourceCounts(
         reasons.stream()
             .filter(each -> each.count() > 0)
             .filter(each -> query.reason() == null || query.reason().equals(each.text()))

@@ -11,7 +11,7 @@ public interface DeadLetterSource {
   Capability reader();
 
   /** Returns resources with dead letters, in the order of their ranks and then of their names. */
-  List<Holder> holders(HolderSearch search);
+  List<RankedResource> resources(DeadLetterResourceQuery search);
 
   /**
    * Returns a statement that selects {@code reason} and {@code sent_at} of the dead letters of a
@@ -25,5 +25,5 @@ public interface DeadLetterSource {
    * @param rank resources with a higher rank come first
    * @param name the part of the resource after its collection
    */
-  record Holder(long rank, String name, List<Object> key) {}
+  record RankedResource(long rank, String name, List<Object> key) {}
 }

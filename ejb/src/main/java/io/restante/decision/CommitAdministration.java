@@ -4,8 +4,8 @@ import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.command.CommandTransaction;
-import io.restante.command.prepared.EndCommand;
-import io.restante.command.prepared.Ending;
+import io.restante.command.prepared.EndCommitCommand;
+import io.restante.command.prepared.CommitOutcome;
 import io.restante.decision.table.ApplicationDatabases;
 import io.restante.decision.table.MissingDecision;
 import io.restante.error.ErrorCode;
@@ -33,15 +33,15 @@ import java.util.concurrent.TimeUnit;
  */
 @Stateless
 public class CommitAdministration {
-  private static final int LISTED = 1_000;
-  private static final int LISTED_MESSAGES = 10;
-  private static final Duration PROBE = Duration.ofSeconds(10);
+  private static final int MAX_LISTED_COMMITS = 1_000;
+  private static final int MAX_LISTED_MESSAGES = 10;
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   @Inject private PreparedStore store;
   @Inject private PreparedReader reader;
   @Inject private PreparedCommits commits;
   @Inject private ApplicationDatabases databases;
-  @Inject private SharedBatches batches;
+  @Inject private SharedCommitBatches batches;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
   @Inject private Clock clock;
@@ -67,9 +67,9 @@ public class CommitAdministration {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<CommitInDoubt> list(Caller caller) {
     access.requireAdministrator(caller, "commit.list");
-    Instant latest = clock.instant().minus(CommitFindings.IN_DOUBT);
+    Instant latest = clock.instant().minus(CommitFindings.IN_DOUBT_AGE);
     List<CommitInDoubt> found = new ArrayList<>();
-    for (PreparedCommit commit : store.commits(Instant.EPOCH, LISTED)) {
+    for (PreparedCommit commit : store.commits(Instant.EPOCH, MAX_LISTED_COMMITS)) {
       CommitId id = commit.id();
       String reason = commits.recovery().obstacleOf(id);
       if (reason != null || id.time().isBefore(latest)) {
@@ -84,7 +84,7 @@ public class CommitAdministration {
                 parts.sends(),
                 commit.isRestored(),
                 reason,
-                store.messages(id, LISTED_MESSAGES)));
+                store.messages(id, MAX_LISTED_MESSAGES)));
       }
     }
     return found;
@@ -125,13 +125,13 @@ public class CommitAdministration {
   public void end(Caller caller, String id, boolean finishes) {
     String action = finishes ? "commit.finish" : "commit.abort";
     access.requireAdministrator(caller, action);
-    EndCommand command =
-        new EndCommand(
+    EndCommitCommand command =
+        new EndCommitCommand(
             CommitId.parse(id).flatMap(reader::parts).orElseThrow(NotFoundException::new),
-            finishes ? Ending.FINISH : Ending.RELEASE,
+            finishes ? CommitOutcome.FINISH : CommitOutcome.RELEASE,
             false,
             AuditEntry.of(caller.principalId(), action).withDetail(id));
-    EndCommand.Result result = batches.counted(command, transaction.runWithCaller(command));
+    EndCommitCommand.Result result = batches.counted(command, transaction.runWithCaller(command));
     if (result.waitsFor() != null) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
@@ -149,7 +149,7 @@ public class CommitAdministration {
           databases
               .named(commit.datasource(), same -> true)
               .probe(commit)
-              .orTimeout(PROBE.toMillis(), TimeUnit.MILLISECONDS)
+              .orTimeout(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
               .join());
     } catch (CompletionException failure) {
       if (failure.getCause() instanceof MissingDecision) {

@@ -4,14 +4,14 @@ import io.micrometer.core.instrument.Counter;
 import io.restante.access.service.AccessControl;
 import io.restante.config.WarningOnce;
 import io.restante.decision.table.ApplicationDatabases;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.restante.node.ThisNode;
 import io.restante.overview.Attention;
 import io.restante.overview.AttentionReason;
 import io.restante.overview.OverviewFinding;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
+import io.restante.overview.OverviewBuilder;
 import io.restante.prepared.PreparedCommit;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,23 +30,23 @@ import java.util.stream.Stream;
 /** What operators see of the commits of applications: their paths, and those that are in doubt. */
 @ApplicationScoped
 public class CommitFindings implements OverviewPart {
-  static final Duration IN_DOUBT = Duration.ofMinutes(1);
+  static final Duration IN_DOUBT_AGE = Duration.ofMinutes(1);
 
-  private static final Duration TWO_PHASES_SHOWN = Duration.ofHours(1);
-  private static final Metric PATHS =
-      new Metric(
+  private static final Duration TWO_PHASE_FINDING_TTL = Duration.ofHours(1);
+  private static final MetricDefinition PATHS =
+      new MetricDefinition(
           "restante_application_commits_total",
           "Transactions of JMS on the server that began to commit, by their path");
-  private static final Metric DOUBTS =
-      new Metric(
+  private static final MetricDefinition COMMITS_IN_DOUBT =
+      new MetricDefinition(
           "restante_commits_in_doubt", "Commits that have been prepared for more than a minute");
 
   @Inject private PreparedCommits commits;
-  @Inject private SharedBatches batches;
+  @Inject private SharedCommitBatches batches;
   @Inject private ApplicationDatabases databases;
   @Inject private AccessControl access;
   @Inject private ThisNode node;
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
   @Inject private Clock clock;
 
   private final Map<CommitPath, Counter> paths = new EnumMap<>(CommitPath.class);
@@ -57,8 +57,8 @@ public class CommitFindings implements OverviewPart {
     for (CommitPath path : CommitPath.values()) {
       paths.put(path, meters.counter(PATHS, "path", path.name()));
     }
-    Recovery recovery = commits.recovery();
-    meters.gauge(DOUBTS, () -> inDoubt(recovery.commits()).count());
+    CommitRecovery recovery = commits.recovery();
+    meters.gauge(COMMITS_IN_DOUBT, () -> inDoubt(recovery.commits()).count());
   }
 
   /** Creates this bean, and so its meters. */
@@ -79,29 +79,29 @@ public class CommitFindings implements OverviewPart {
 
   /** The findings have a released reason, so that released clients can read them. */
   @Override
-  public void addTo(Survey survey) {
-    if (!access.isAdministrator(survey.caller())) {
+  public void addTo(OverviewBuilder overview) {
+    if (!access.isAdministrator(overview.caller())) {
       return;
     }
     inDoubt(batches.commits(Instant.EPOCH))
         .collect(Collectors.groupingBy(PreparedCommit::node))
         .forEach(
             (name, own) ->
-                survey.add(
+                overview.add(
                     new Attention(
                         AttentionReason.NODE,
                         "nodes/" + name,
                         (long) own.size(),
                         own.get(0).id().time(),
                         "COMMITS_IN_DOUBT")));
-    addCauses(survey);
+    addCauses(overview);
     for (String warning : databases.duplicateIds()) {
-      survey.add(
+      overview.add(
           new OverviewFinding(
               "DUPLICATE_DATABASE_ID", "nodes/" + node.name(), null, null, null, warning));
     }
-    if (lastTwoPhases.plus(TWO_PHASES_SHOWN).isAfter(clock.instant())) {
-      survey.add(
+    if (lastTwoPhases.plus(TWO_PHASE_FINDING_TTL).isAfter(clock.instant())) {
+      overview.add(
           new Attention(
               AttentionReason.NODE,
               "nodes/" + node.name(),
@@ -112,8 +112,8 @@ public class CommitFindings implements OverviewPart {
   }
 
   /** The cause is known as soon as the recovery has failed, and so before the minute is over. */
-  private void addCauses(Survey survey) {
-    Recovery recovery = commits.recovery();
+  private void addCauses(OverviewBuilder overview) {
+    CommitRecovery recovery = commits.recovery();
     Map<List<String>, List<PreparedCommit>> byCause = new HashMap<>();
     for (PreparedCommit commit : recovery.commits()) {
       String cause = recovery.obstacleOf(commit.id());
@@ -125,7 +125,7 @@ public class CommitFindings implements OverviewPart {
     }
     byCause.forEach(
         (key, same) ->
-            survey.add(
+            overview.add(
                 new OverviewFinding(
                     "COMMIT_IN_DOUBT",
                     "nodes/" + key.get(0),
@@ -136,7 +136,7 @@ public class CommitFindings implements OverviewPart {
   }
 
   private Stream<PreparedCommit> inDoubt(List<PreparedCommit> prepared) {
-    Instant latest = clock.instant().minus(IN_DOUBT);
+    Instant latest = clock.instant().minus(IN_DOUBT_AGE);
     return prepared.stream().filter(commit -> commit.id().time().isBefore(latest));
   }
 }

@@ -2,7 +2,7 @@ package io.restante.decision;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.database.DatabaseErrors;
 import io.restante.decision.table.ApplicationDatabases;
 import io.restante.decision.table.DecisionFailure;
@@ -32,12 +32,12 @@ public class DatabaseOutages {
   /**
    * The SQL states of a connection that is refused, closed or killed, and of a cancelled commit.
    */
-  private static final Pattern LOST = Pattern.compile("0800[1346]|08S01|57P0.|57014|70100");
+  private static final Pattern CONNECTION_LOST_STATES = Pattern.compile("0800[1346]|08S01|57P0.|57014|70100");
 
   @Inject private ApplicationDatabases databases;
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
 
-  private final Cache<Message, Boolean> losses =
+  private final Cache<ReceivedMessageId, Boolean> losses =
       Caffeine.newBuilder()
           .maximumSize(REMEMBERED_MESSAGES)
           .expireAfterWrite(Duration.ofHours(1))
@@ -46,7 +46,7 @@ public class DatabaseOutages {
   private boolean pausesBeans;
 
   /** Identifies a received message in all its deliveries. */
-  public record Message(Address source, String id) {}
+  public record ReceivedMessageId(Address source, String id) {}
 
   @PostConstruct
   void start() {
@@ -69,16 +69,16 @@ public class DatabaseOutages {
                         && (error.getCause() instanceof IOException
                             || error instanceof SQLRecoverableException
                             || error instanceof SQLNonTransientConnectionException
-                            || LOST.matcher(String.valueOf(error.getSQLState())).matches()));
+                            || CONNECTION_LOST_STATES.matcher(String.valueOf(error.getSQLState())).matches()));
   }
 
   /**
    * Notes that a transaction has lost its connection. Returns true if each of its messages has lost
    * one before.
    */
-  public boolean noteLoss(List<Message> received) {
+  public boolean noteLoss(List<ReceivedMessageId> received) {
     boolean isRepeated = !received.isEmpty();
-    for (Message message : received) {
+    for (ReceivedMessageId message : received) {
       isRepeated &= losses.asMap().put(message, true) != null;
     }
     return isRepeated;
@@ -90,7 +90,7 @@ public class DatabaseOutages {
    *
    * @param deciding the JNDI name of the datasource that has the decision, or null
    */
-  public boolean costsAttempt(Message message, Throwable failure, String deciding) {
+  public boolean costsAttempt(ReceivedMessageId message, Throwable failure, String deciding) {
     boolean isOfDeciding =
         DatabaseErrors.causes(failure).anyMatch(DecisionFailure.class::isInstance);
     String datasource = isOfDeciding ? deciding : ApplicationDatabases.RESTANTE_DS;

@@ -5,7 +5,7 @@ import io.restante.decision.table.ApplicationDatabases;
 import io.restante.node.ThisNode;
 import io.restante.overview.OverviewFinding;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
+import io.restante.overview.OverviewBuilder;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -17,10 +17,10 @@ public class FlushFindings implements OverviewPart {
   @Inject private ThisNode node;
 
   @Override
-  public void addTo(Survey survey) {
-    if (access.isAdministrator(survey.caller())) {
+  public void addTo(OverviewBuilder overview) {
+    if (access.isAdministrator(overview.caller())) {
       for (String warning : databases.flushWarnings()) {
-        survey.add(
+        overview.add(
             new OverviewFinding(
                 "COMMITS_NOT_DURABLE", "nodes/" + node.name(), null, null, null, warning));
       }

@@ -5,10 +5,10 @@ import io.restante.command.prepared.PrepareCommand;
 import io.restante.command.prepared.PreparedParts;
 import io.restante.config.HeapShare;
 import io.restante.decision.table.ApplicationDatabases;
-import io.restante.decision.table.Deciding;
-import io.restante.decision.table.Decisions;
+import io.restante.decision.table.DecidingTransaction;
+import io.restante.decision.table.DecisionLookup;
 import io.restante.dispatch.DispatchGate;
-import io.restante.idempotency.Answer;
+import io.restante.idempotency.WriteAnswer;
 import io.restante.installation.InstallationService;
 import io.restante.job.MaintenanceTask;
 import io.restante.node.ThisNode;
@@ -37,15 +37,15 @@ import java.util.concurrent.atomic.AtomicLong;
 @ApplicationScoped
 public class PreparedCommits {
   /** A decision is kept for this time, so that a failover which loses a finish does no harm. */
-  private static final Duration DECISIONS = Duration.ofHours(1);
+  private static final Duration DECISION_RETENTION = Duration.ofHours(1);
 
   /** How long a preparation waits for another commit with the id of one of its messages. */
-  private static final Duration RESERVED_ID = Duration.ofSeconds(5);
+  private static final Duration RESERVED_ID_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Executor SOON =
+  private static final Executor RETRY_EXECUTOR =
       CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
 
-  @Inject private SharedBatches batches;
+  @Inject private SharedCommitBatches batches;
   @Inject private CommandBus bus;
   @Inject private PreparedReader reader;
   @Inject private ApplicationDatabases databases;
@@ -57,8 +57,8 @@ public class PreparedCommits {
   private final AtomicLong numbers = new AtomicLong();
   private final UnfinishedCommits unfinished = new UnfinishedCommits();
   private PreparedCommit.ServerProcess process;
-  private Finishes finishes;
-  private Recovery recovery;
+  private CommitFinisher finisher;
+  private CommitRecovery recovery;
   private volatile Boolean isOn;
 
   /**
@@ -73,8 +73,8 @@ public class PreparedCommits {
     batches.register();
     databases.tidy();
     process = node.process();
-    finishes = new Finishes(batches, HeapShare.waitingWrites());
-    recovery = new Recovery(batches, name -> databases.named(name, recovery::has), process);
+    finisher = new CommitFinisher(batches, HeapShare.waitingWrites());
+    recovery = new CommitRecovery(batches, name -> databases.named(name, recovery::has), process);
   }
 
   /** It also runs in a pause, because a paused installation accepts sends and acknowledgements. */
@@ -100,7 +100,7 @@ public class PreparedCommits {
   }
 
   /** Returns a new commit for a transaction. */
-  public PreparedCommit newCommit(Deciding transaction) {
+  public PreparedCommit newCommit(DecidingTransaction transaction) {
     return transaction.describe(CommitId.at(clock.instant()), node.name(), process);
   }
 
@@ -108,21 +108,21 @@ public class PreparedCommits {
    * Begins the preparation of a commit. Its transaction must have inserted the decision, and be
    * active.
    */
-  public OpenCommit prepare(
+  public InFlightCommit prepare(
       PreparedCommit commit,
-      Decisions decisions,
+      DecisionLookup decisions,
       Writer writer,
       List<? extends PrepareCommand.Write> writes) {
     // A commit in doubt must not delay those that the same thread makes in another database.
     String order = commit.node() + ' ' + commit.database() + ' ' + writer.name();
-    OpenCommit open =
-        new OpenCommit(
+    InFlightCommit open =
+        new InFlightCommit(
             commit,
             run(
                 new PrepareCommand(commit, order, writes, numbers::incrementAndGet),
-                Deadline.in(RESERVED_ID)),
+                Deadline.in(RESERVED_ID_TIMEOUT)),
             decisions,
-            finishes,
+            finisher,
             writer.awaitsEnd());
     unfinished.add(open, writer.name());
     return open;
@@ -137,14 +137,14 @@ public class PreparedCommits {
   public CompletionStage<Void> earlierCommits(
       String writer, String database, Collection<ResourceId> targets) {
     return unfinished.endOf(
-        writer, database, targets, resource -> finishes.hurry(resource, Finishes.Pace.AT_ONCE));
+        writer, database, targets, resource -> finisher.hurry(resource, CommitFinisher.Urgency.AT_ONCE));
   }
 
   /**
    * Lets the finishes of a source join its next receive, which may need their keys or their room.
    */
   public void beforeReceive(ResourceId source) {
-    finishes.hurry(source, Finishes.Pace.NEXT_COMMAND);
+    finisher.hurry(source, CommitFinisher.Urgency.NEXT_COMMAND);
   }
 
   /** Returns a stage that completes when the present commits of this node have ended. */
@@ -152,18 +152,18 @@ public class PreparedCommits {
     return unfinished.endOfAll();
   }
 
-  Recovery recovery() {
+  CommitRecovery recovery() {
     return recovery;
   }
 
   private CompletableFuture<PreparedParts> run(PrepareCommand command, Deadline patience) {
     return bus.run(command)
-        .thenApply(Answer::outcome)
+        .thenApply(WriteAnswer::outcome)
         .exceptionallyCompose(
             failure ->
                 failure.getCause() instanceof ReservedIdException && !patience.isOver()
                     ? CompletableFuture.completedStage(command)
-                        .thenComposeAsync(same -> run(command, patience), SOON)
+                        .thenComposeAsync(same -> run(command, patience), RETRY_EXECUTOR)
                     : CompletableFuture.failedStage(failure))
         .toCompletableFuture();
   }
@@ -184,7 +184,7 @@ public class PreparedCommits {
     if (!isOn()) {
       readFeature();
     }
-    finishes.resume();
+    finisher.resume();
     recovery.run(clock.instant(), unfinished::isOpen);
     unfinished.forgetRecovered(reader::existing);
   }
@@ -195,7 +195,7 @@ public class PreparedCommits {
     databases.compareIds();
     Instant now = clock.instant();
     List<PreparedCommit> prepared = batches.commits(Instant.EPOCH);
-    if (prepared.size() < SharedBatches.MOST_COMMITS) {
+    if (prepared.size() < SharedCommitBatches.MAX_COMMITS) {
       databases.prune(database -> unneededBefore(database, prepared, now));
     }
   }
@@ -208,6 +208,6 @@ public class PreparedCommits {
         .filter(now::isAfter)
         .min(Comparator.naturalOrder())
         .orElse(now)
-        .minus(DECISIONS);
+        .minus(DECISION_RETENTION);
   }
 }

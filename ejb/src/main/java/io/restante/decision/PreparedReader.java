@@ -1,11 +1,11 @@
 package io.restante.decision;
 
-import io.restante.command.prepared.Part;
+import io.restante.command.prepared.CommitPart;
 import io.restante.command.prepared.PreparedParts;
-import io.restante.installation.Feature;
+import io.restante.installation.StorageFeature;
 import io.restante.installation.FeatureStore;
 import io.restante.prepared.CommitId;
-import io.restante.prepared.PartRow;
+import io.restante.prepared.PreparedPartRow;
 import io.restante.prepared.PreparedCommit;
 import io.restante.prepared.PreparedStore;
 import io.restante.resource.ResourceId;
@@ -31,18 +31,18 @@ import java.util.stream.Collectors;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class PreparedReader {
-  private final Map<ResourceKind, Part.Reader> kinds = new EnumMap<>(ResourceKind.class);
+  private final Map<ResourceKind, CommitPart.Reader> kinds = new EnumMap<>(ResourceKind.class);
 
   @Inject private PreparedStore store;
   @Inject private FeatureStore features;
 
   @Inject
-  void find(@Any Instance<Part.Reader> readers) {
+  void find(@Any Instance<CommitPart.Reader> readers) {
     readers.forEach(reader -> kinds.put(reader.kind(), reader));
   }
 
   public boolean isFeatureOn() {
-    return features.isUsable(Feature.PREPARED_COMMITS);
+    return features.isUsable(StorageFeature.PREPARED_COMMITS);
   }
 
   public List<PreparedCommit> commits(Instant from, int limit) {
@@ -62,12 +62,12 @@ public class PreparedReader {
    * order.
    */
   public Optional<PreparedParts> parts(CommitId id) {
-    List<PartRow> rows = store.parts(id);
-    Map<ResourceId, List<PartRow>> byResource =
+    List<PreparedPartRow> rows = store.parts(id);
+    Map<ResourceId, List<PreparedPartRow>> byResource =
         rows.stream()
             .collect(
-                Collectors.groupingBy(PartRow::resource, LinkedHashMap::new, Collectors.toList()));
-    List<Part> parts = new ArrayList<>();
+                Collectors.groupingBy(PreparedPartRow::resource, LinkedHashMap::new, Collectors.toList()));
+    List<CommitPart> parts = new ArrayList<>();
     byResource.forEach(
         (resource, own) -> parts.addAll(kinds.get(resource.kind()).read(resource.id(), own)));
     return rows.isEmpty()

@@ -1,6 +1,6 @@
 package io.restante.decision;
 
-import io.restante.decision.table.Deciding;
+import io.restante.decision.table.DecidingTransaction;
 import io.restante.prepared.CommitId;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
@@ -25,7 +25,7 @@ final class UnfinishedCommits {
     private final String database;
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private volatile List<ResourceId> resources = List.of();
-    private volatile Deciding.Report report;
+    private volatile DecidingTransaction.CommitReport report;
     private volatile boolean isLeft;
 
     private Entry(String writer, String database) {
@@ -34,7 +34,7 @@ final class UnfinishedCommits {
     }
   }
 
-  void add(OpenCommit open, String writer) {
+  void add(InFlightCommit open, String writer) {
     CommitId id = open.commit().id();
     Entry entry = new Entry(writer, open.commit().database());
     entries.put(id, entry);

@@ -4,7 +4,7 @@ import io.restante.access.Caller;
 import io.restante.body.AmqpBodies;
 import io.restante.body.AmqpMessage;
 import io.restante.body.MessageBody;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.identifier.JmsNames;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
@@ -33,7 +33,7 @@ public class Delays {
 
   @Inject private TopicCommands topics;
   @Inject private QueueAdministration queues;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
 
   /**
    * Returns the message that the caller must send. Creates its queue if that is missing, and takes

@@ -16,10 +16,10 @@ public class DispatchGate {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
   /** Each change makes a new object, so that a read sees that a change has overtaken it. */
-  private record Known(DispatchState state) {}
+  private record CachedState(DispatchState state) {}
 
-  private final AtomicReference<Known> known =
-      new AtomicReference<>(new Known(DispatchState.PAUSED));
+  private final AtomicReference<CachedState> known =
+      new AtomicReference<>(new CachedState(DispatchState.PAUSED));
 
   public DispatchState state() {
     return known.get().state();
@@ -35,13 +35,13 @@ public class DispatchGate {
 
   /** Sets the state that this node has just committed. */
   public void committed(DispatchState state) {
-    known.set(new Known(state));
+    known.set(new CachedState(state));
   }
 
   /** Sets the state to the result of a read, unless it was set during the read. */
   public void refresh(Supplier<DispatchState> read) {
-    Known before = known.get();
-    known.compareAndSet(before, new Known(read.get()));
+    CachedState before = known.get();
+    known.compareAndSet(before, new CachedState(read.get()));
   }
 
   /** Returns the refusal of a request in the state RESTORED. */

@@ -1,6 +1,6 @@
 package io.restante.encryption;
 
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -45,8 +45,8 @@ class EncryptedRows {
         .isEmpty();
   }
 
-  private static Sql sql(String text, EncryptedTable table) {
+  private static SqlStatement sql(String text, EncryptedTable table) {
     List<String> columns = table.primaryKey();
-    return new Sql(text.formatted(columns.get(0), columns.get(columns.size() - 1), table.name()));
+    return new SqlStatement(text.formatted(columns.get(0), columns.get(columns.size() - 1), table.name()));
   }
 }

@@ -5,7 +5,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.config.ConfigurationException;
 import io.restante.encryption.KeyState.Role;
 import io.restante.idempotency.IdempotencyConfig;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 @Stateless
 public class EncryptionKeys {
   @Inject @Any private Instance<EncryptedTable> tables;
-  @Inject private KeyUses uses;
-  @Inject private Keys keys;
+  @Inject private KeyUseStore uses;
+  @Inject private KeyRing keys;
   @Inject private AccessControl access;
   @Inject private IdempotencyConfig answers;
   @Inject private Clock clock;
@@ -59,7 +59,7 @@ public class EncryptionKeys {
         .map(EncryptedTable::name)
         .sorted()
         .forEach(table -> uses.confirm(table, keys.primaryEncryptionKey()));
-    uses.confirm(KeyUses.ANSWERS, keys.primaryEncryptionKey());
+    uses.confirm(KeyUseStore.IDEMPOTENCY_TABLE, keys.primaryEncryptionKey());
   }
 
   /** Returns the keys before the current one that tables may still need. */

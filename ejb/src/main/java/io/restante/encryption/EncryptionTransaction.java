@@ -18,13 +18,13 @@ import java.util.List;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class EncryptionTransaction {
-  private static final int ROWS = 100;
-  private static final int BYTES = 4 << 20;
+  private static final int MAX_BATCH_ROWS = 100;
+  private static final int MAX_BATCH_BYTES = 4 << 20;
 
   /** A page has more rows than a batch, because rows with other keys are only skipped. */
-  private static final int PAGE = 1_000;
+  private static final int PAGE_SIZE = 1_000;
 
-  @Inject private KeyUses uses;
+  @Inject private KeyUseStore uses;
   @Inject private EncryptedRows rows;
   @Inject private Clock clock;
 
@@ -37,12 +37,12 @@ public class EncryptionTransaction {
   }
 
   private boolean next(EncryptedTable table, KeyUse use) {
-    List<EncryptedRow> page = rows.page(table, use.position(), PAGE);
+    List<EncryptedRow> page = rows.page(table, use.position(), PAGE_SIZE);
     int found = 0;
     int bytes = 0;
     for (EncryptedRow row : page) {
       if (row.encryptionKey() != null && row.encryptionKey() == use.keyId()) {
-        if (found == ROWS || bytes >= BYTES) {
+        if (found == MAX_BATCH_ROWS || bytes >= MAX_BATCH_BYTES) {
           return true;
         }
         int size = rows.lock(table, row) ? table.encryptAgain(row.key()) : 0;
@@ -52,9 +52,9 @@ public class EncryptionTransaction {
       }
       use.moveTo(row.key());
     }
-    if (page.size() < PAGE && use.endPass()) {
+    if (page.size() < PAGE_SIZE && use.endPass()) {
       uses.remove(use);
     }
-    return page.size() == PAGE;
+    return page.size() == PAGE_SIZE;
   }
 }

@@ -1,6 +1,6 @@
 package io.restante.encryption;
 
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -19,7 +19,7 @@ public class KeyCounts {
   public static final long NO_KEY = 0;
 
   private static final List<String> TABLES =
-      List.of("envelope", "quarantined_envelope", KeyUses.ANSWERS, "mailbox_webhook", "queue_body");
+      List.of("envelope", "quarantined_envelope", KeyUseStore.IDEMPOTENCY_TABLE, "mailbox_webhook", "queue_body");
 
   private static final String COUNT =
       "SET STATEMENT max_statement_time = 60 FOR"
@@ -36,7 +36,7 @@ public class KeyCounts {
   }
 
   private List<Count> count(String table) {
-    return new Sql(COUNT.formatted(table))
+    return new SqlStatement(COUNT.formatted(table))
         .list(entities, row -> new Count(table, row.number(), row.number()));
   }
 }

@@ -17,10 +17,10 @@ import java.time.Instant;
 @Table(name = "encryption_key_use")
 class KeyUse {
   /** A key is not in use if it was not confirmed for this time. Nodes confirm it every minute. */
-  private static final Duration UNCONFIRMED = Duration.ofMinutes(2);
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofMinutes(2);
 
   /** The pause between two passes. The second finds only rows that cannot be decrypted. */
-  private static final Duration PAUSE = Duration.ofMinutes(10);
+  private static final Duration PASS_INTERVAL = Duration.ofMinutes(10);
 
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
@@ -78,7 +78,7 @@ class KeyUse {
 
   /** Returns true if a pass is running, or if a new one begins now. */
   boolean isPassing(Instant now) {
-    if (!isInPass && (passBeganAt == null || !passBeganAt.plus(PAUSE).isAfter(now))) {
+    if (!isInPass && (passBeganAt == null || !passBeganAt.plus(PASS_INTERVAL).isAfter(now))) {
       isInPass = true;
       passBeganAt = now;
       moveTo(RowKey.FIRST);
@@ -100,6 +100,6 @@ class KeyUse {
   /** Returns true if no row needs the key any more. */
   boolean endPass() {
     isInPass = false;
-    return found == 0 && confirmedAt.plus(UNCONFIRMED).isBefore(passBeganAt);
+    return found == 0 && confirmedAt.plus(CONFIRMATION_TIMEOUT).isBefore(passBeganAt);
   }
 }

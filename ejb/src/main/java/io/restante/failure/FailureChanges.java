@@ -1,6 +1,6 @@
 package io.restante.failure;
 
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,16 +8,16 @@ import java.util.Map;
 
 /** The details that a transaction has to store and to delete, in one table. */
 public final class FailureChanges {
-  private final FailureDetails table;
-  private final Map<Failure, String> stored = new LinkedHashMap<>();
-  private final List<Failure> deleted = new ArrayList<>();
+  private final FailureDetailStore table;
+  private final Map<FailureKey, String> stored = new LinkedHashMap<>();
+  private final List<FailureKey> deleted = new ArrayList<>();
 
-  public FailureChanges(FailureDetails table) {
+  public FailureChanges(FailureDetailStore table) {
     this.table = table;
   }
 
   /** Stores the detail of a new dead letter, unless it is null. */
-  public void store(Failure failure, String detail) {
+  public void store(FailureKey failure, String detail) {
     if (detail != null) {
       stored.put(failure, detail);
     }
@@ -28,12 +28,12 @@ public final class FailureChanges {
     stored
         .keySet()
         .removeIf(each -> each.resourceId() == resourceId && each.position() == position);
-    deleted.add(new Failure(resourceId, position, 0));
+    deleted.add(new FailureKey(resourceId, position, 0));
   }
 
-  public void mark(Mark mark) {
-    mark.keep(stored);
-    mark.keep(deleted);
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint) {
+    savepoint.keep(stored);
+    savepoint.keep(deleted);
   }
 
   public void write() {

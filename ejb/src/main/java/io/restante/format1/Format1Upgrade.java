@@ -1,6 +1,6 @@
 package io.restante.format1;
 
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -14,25 +14,25 @@ import org.jboss.logging.Logger;
  * of a table waits for other sessions for at most a minute. A batch locks only its own rows.
  *
  * <p>A crash leaves the history of format 1 with a failed migration, so no node of either format
- * serves. The next start continues after the last step in {@link Progress}. One statement at the
+ * serves. The next start continues after the last step in {@link UpgradeProgress}. One statement at the
  * end exchanges the histories.
  */
 public final class Format1Upgrade {
-  private static final String LIMIT_WAITS = "SET lock_wait_timeout = 60";
+  private static final String SET_LOCK_TIMEOUT = "SET lock_wait_timeout = 60";
 
   private static final Logger LOG = Logger.getLogger("io.restante.format1.Format1Upgrade");
   private static final int BATCH_ROWS = 1_000;
 
   private final Configuration migrations;
-  private final Keys keys;
+  private final KeyRing keys;
   private final int batchRows;
 
-  public Format1Upgrade(Configuration migrations, Keys keys) {
+  public Format1Upgrade(Configuration migrations, KeyRing keys) {
     this(migrations, keys, BATCH_ROWS);
   }
 
   /** For tests, which need many batches of few rows. */
-  public Format1Upgrade(Configuration migrations, Keys keys, int batchRows) {
+  public Format1Upgrade(Configuration migrations, KeyRing keys, int batchRows) {
     this.migrations = migrations;
     this.keys = keys;
     this.batchRows = batchRows;
@@ -40,7 +40,7 @@ public final class Format1Upgrade {
 
   /** Fails if the database has format 1. For a node that may not change the schema. */
   public static void refuseFormat1(Connection connection) throws SQLException {
-    if (new History(new Database(connection)).isOfFormat1()) {
+    if (new Format1History(new UpgradeConnection(connection)).isOfFormat1()) {
       throw new IllegalStateException(
           "This database has format 1, and restante.db.migrate is off. Nothing was changed. Start"
               + " one node with restante.db.migrate=true to upgrade it. See UPGRADING.md.");
@@ -53,23 +53,23 @@ public final class Format1Upgrade {
    * @param connection has the migration lock
    */
   public void run(Connection connection) throws SQLException {
-    Database database = new Database(connection);
-    Progress progress = new Progress(database);
-    Tables tables = new Tables(database, progress);
-    if (new History(database).isOfFormat1()) {
+    UpgradeConnection database = new UpgradeConnection(connection);
+    UpgradeProgress progress = new UpgradeProgress(database);
+    SchemaConverter tables = new SchemaConverter(database, progress);
+    if (new Format1History(database).isOfFormat1()) {
       upgrade(database, progress, tables);
     }
-    if (database.hasTable(Progress.TABLE)) {
-      database.execute(LIMIT_WAITS);
+    if (database.hasTable(UpgradeProgress.TABLE)) {
+      database.execute(SET_LOCK_TIMEOUT);
       tables.dropOld();
       LOG.info("Upgrade from format 1: done.");
     }
   }
 
-  private void upgrade(Database database, Progress progress, Tables tables) throws SQLException {
-    History history = new History(database);
+  private void upgrade(UpgradeConnection database, UpgradeProgress progress, SchemaConverter tables) throws SQLException {
+    Format1History history = new Format1History(database);
     KeysInUse keysInUse = new KeysInUse(database, progress);
-    database.execute(LIMIT_WAITS);
+    database.execute(SET_LOCK_TIMEOUT);
     history.requireReleased();
     keysInUse.requireAllIn(keys);
 
@@ -81,11 +81,11 @@ public final class Format1Upgrade {
     tables.alter();
     tables.create(migrations);
 
-    Batches batches = new Batches(database, progress, batchRows);
+    BatchConverter batches = new BatchConverter(database, progress, batchRows);
     keysInUse.convert();
-    new MailboxRows(database, batches, keys).convert();
-    new QueueRows(batches).convert();
-    new OutboxRows(batches).convert();
+    new MailboxConverter(database, batches, keys).convert();
+    new QueueConverter(batches).convert();
+    new OutboxConverter(batches).convert();
     batches.convert(
         "idempotency_record", List.of("key_hash"), batches.statements(Format1Answers.MARK));
     tables.switchHistories();

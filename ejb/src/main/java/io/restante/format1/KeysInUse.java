@@ -1,6 +1,6 @@
 package io.restante.format1;
 
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -8,11 +8,11 @@ import java.util.List;
  * The encryption keys that rows name. Format 1 has an index for them in each table, and format 2
  * has none. So the table {@code format_1_key} keeps them during the upgrade.
  */
-record KeysInUse(Database database, Progress progress) {
+record KeysInUse(UpgradeConnection database, UpgradeProgress progress) {
   private static final String STEP = "list keys";
 
   /** The keys of the tables of format 1, by the names that the tables have in format 2. */
-  private static final String NAMED =
+  private static final String KEYS_BY_TABLE =
       """
       (SELECT DISTINCT 'envelope' table_name, sealing_key key_id FROM envelope
        UNION SELECT DISTINCT 'quarantined_envelope', sealing_key FROM quarantined_envelope
@@ -22,12 +22,12 @@ record KeysInUse(Database database, Progress progress) {
       """;
 
   /** As in both formats, quarantined envelopes may wait for their key. */
-  void requireAllIn(Keys keys) throws SQLException {
+  void requireAllIn(KeyRing keys) throws SQLException {
     List<Long> missing =
         database
             .list(
                 "SELECT DISTINCT key_id FROM %s k"
-                        .formatted(progress.isDone(STEP) ? "format_1_key" : NAMED)
+                        .formatted(progress.isDone(STEP) ? "format_1_key" : KEYS_BY_TABLE)
                     + " WHERE key_id IS NOT NULL AND table_name <> 'quarantined_envelope'",
                 row -> row.getLong(1))
             .stream()
@@ -47,7 +47,7 @@ record KeysInUse(Database database, Progress progress) {
         () ->
             database.execute(
                 "CREATE OR REPLACE TABLE format_1_key ENGINE = InnoDB"
-                    + " SELECT * FROM %s k WHERE key_id IS NOT NULL".formatted(NAMED)));
+                    + " SELECT * FROM %s k WHERE key_id IS NOT NULL".formatted(KEYS_BY_TABLE)));
   }
 
   /** Without these rows, format 2 would show a needed key as one that may be retired. */

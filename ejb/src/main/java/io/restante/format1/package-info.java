@@ -3,7 +3,7 @@
  * tables of format 1.
  *
  * <p>The upgrade has its own SQL, and always produces version 15 of the schema. Of the other code,
- * it uses only {@link io.restante.keys.Keys}. So a later change of the schema needs no change here.
+ * it uses only {@link io.restante.keys.KeyRing}. So a later change of the schema needs no change here.
  * Start with {@link io.restante.format1.Format1Upgrade}.
  */
 package io.restante.format1;

@@ -1,7 +1,7 @@
 package io.restante.gauge;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -33,20 +33,20 @@ public class GaugeReader {
    * @param labels names and values in turn
    * @param values in the order of the measures. NaN if the resource does not have a number
    */
-  public record Measured(long id, String[] labels, double[] values) {}
+  public record ResourceValues(long id, String[] labels, double[] values) {}
 
   /** Returns resources by ascending id. */
-  public List<Measured> page(GaugedKind.Named kind, long after, int limit) {
+  public List<ResourceValues> page(GaugedKind.Named kind, long after, int limit) {
     List<String> labels = List.copyOf(kind.labels().keySet());
     String columns =
         Stream.concat(
-                labels.stream().map(kind.labels()::get), kind.measures().stream().map(Measure::sql))
+                labels.stream().map(kind.labels()::get), kind.measures().stream().map(GaugeDefinition::sql))
             .collect(Collectors.joining(", "));
-    return Sql.numbered(PAGE.formatted(kind.id(), columns, kind.tables()))
+    return SqlStatement.numbered(PAGE.formatted(kind.id(), columns, kind.tables()))
         .list(
             entities,
             row ->
-                new Measured(
+                new ResourceValues(
                     row.number(), labels(row, labels), values(row, kind.measures().size())),
             clock.instant(),
             after,
@@ -54,17 +54,17 @@ public class GaugeReader {
   }
 
   /** Returns the total of each measure over all rows. */
-  public double[] totals(String tables, List<Measure> measures) {
+  public double[] totals(String tables, List<GaugeDefinition> measures) {
     String columns =
         measures.stream()
             .map(each -> "COALESCE(%s(%s), 0)".formatted(each.adds() ? "SUM" : "MAX", each.sql()))
             .collect(Collectors.joining(", "));
-    return new Sql("SELECT " + columns + " FROM " + tables)
+    return new SqlStatement("SELECT " + columns + " FROM " + tables)
         .list(entities, row -> values(row, measures.size()))
         .get(0);
   }
 
-  private static String[] labels(Row row, List<String> names) throws SQLException {
+  private static String[] labels(ResultRow row, List<String> names) throws SQLException {
     List<String> labels = new ArrayList<>(List.of("domain", row.text()));
     for (String name : names) {
       labels.add(name);
@@ -73,7 +73,7 @@ public class GaugeReader {
     return labels.toArray(String[]::new);
   }
 
-  private static double[] values(Row row, int count) throws SQLException {
+  private static double[] values(ResultRow row, int count) throws SQLException {
     double[] values = new double[count];
     for (int i = 0; i < count; i++) {
       values[i] = row.realOrNaN();

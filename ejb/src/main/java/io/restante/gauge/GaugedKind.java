@@ -28,11 +28,11 @@ public sealed interface GaugedKind {
       String tables,
       String id,
       Map<String, String> labels,
-      List<Measure> measures)
+      List<GaugeDefinition> measures)
       implements GaugedKind {}
 
   /** A kind with only totals, because its names are confidential. */
-  record Unnamed(String plural, String tables, List<Measure> measures) implements GaugedKind {}
+  record Unnamed(String plural, String tables, List<GaugeDefinition> measures) implements GaugedKind {}
 
   /**
    * A kind with the number of resources in each state.

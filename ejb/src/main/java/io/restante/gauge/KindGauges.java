@@ -1,9 +1,9 @@
 package io.restante.gauge;
 
 import io.micrometer.core.instrument.Tags;
-import io.restante.gauge.GaugeReader.Measured;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.gauge.GaugeReader.ResourceValues;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,14 +13,14 @@ import java.util.stream.IntStream;
 /** The published gauges of one kind of resource. One thread at a time refreshes them. */
 final class KindGauges {
   /** The resources whose numbers are in memory at one time. */
-  private static final int PAGE = 5_000;
+  private static final int PAGE_SIZE = 5_000;
 
   private final GaugedKind kind;
-  private final Meters meters;
+  private final MeterFactory meters;
   private final GaugeReader reader;
   private final Map<String, LabelledGauge> gauges = new HashMap<>();
 
-  KindGauges(GaugedKind kind, Meters meters, GaugeReader reader) {
+  KindGauges(GaugedKind kind, MeterFactory meters, GaugeReader reader) {
     this.kind = kind;
     this.meters = meters;
     this.reader = reader;
@@ -37,32 +37,32 @@ final class KindGauges {
   }
 
   private void refreshNamed(GaugedKind.Named named) {
-    List<Measure> measures = named.measures();
-    List<Leaders> leaders = IntStream.range(0, measures.size()).mapToObj(Leaders::new).toList();
+    List<GaugeDefinition> measures = named.measures();
+    List<TopResources> leaders = IntStream.range(0, measures.size()).mapToObj(TopResources::new).toList();
     double[] totals = new double[measures.size()];
     long count = 0;
-    List<Measured> page = List.of();
+    List<ResourceValues> page = List.of();
     do {
-      page = reader.page(named, page.isEmpty() ? 0 : page.get(page.size() - 1).id(), PAGE);
+      page = reader.page(named, page.isEmpty() ? 0 : page.get(page.size() - 1).id(), PAGE_SIZE);
       count += page.size();
-      for (Measured resource : page) {
+      for (ResourceValues resource : page) {
         for (int i = 0; i < totals.length; i++) {
           leaders.get(i).offer(resource);
           double value = resource.values()[i];
           totals[i] = Double.isNaN(value) ? totals[i] : measures.get(i).combine(totals[i], value);
         }
       }
-    } while (page.size() == PAGE);
+    } while (page.size() == PAGE_SIZE);
     number().set((double) count);
     for (int i = 0; i < totals.length; i++) {
-      Measure measure = measures.get(i);
+      GaugeDefinition measure = measures.get(i);
       total(measure).set(totals[i]);
       gauge(named.singular() + "_" + measure.name(), measure.help()).set(leaders.get(i).values());
     }
   }
 
   private void refreshUnnamed(GaugedKind.Unnamed unnamed) {
-    List<Measure> measures = new ArrayList<>(unnamed.measures());
+    List<GaugeDefinition> measures = new ArrayList<>(unnamed.measures());
     measures.add(counting("TRUE"));
     double[] totals = reader.totals(unnamed.tables(), measures);
     number().set(totals[totals.length - 1]);
@@ -84,15 +84,15 @@ final class KindGauges {
     number().set(values);
   }
 
-  private static Measure counting(String condition) {
-    return Measure.sum("", "", condition);
+  private static GaugeDefinition counting(String condition) {
+    return GaugeDefinition.sum("", "", condition);
   }
 
   private LabelledGauge number() {
     return gauge(kind.plural(), "Number of " + kind.plural());
   }
 
-  private LabelledGauge total(Measure measure) {
+  private LabelledGauge total(GaugeDefinition measure) {
     return gauge(
         kind.plural() + "_" + measure.name(),
         measure.help() + (measure.adds() ? ". Sum of all " : ". Maximum of all ") + kind.plural());
@@ -100,6 +100,6 @@ final class KindGauges {
 
   private LabelledGauge gauge(String name, String help) {
     return gauges.computeIfAbsent(
-        name, key -> new LabelledGauge(meters, new Metric("restante_" + name, help)));
+        name, key -> new LabelledGauge(meters, new MetricDefinition("restante_" + name, help)));
   }
 }

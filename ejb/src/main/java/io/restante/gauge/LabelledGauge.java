@@ -2,8 +2,8 @@ package io.restante.gauge;
 
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import java.util.Map;
 
 /** A metric whose series change while the node runs. It has none before its first values. */
@@ -11,7 +11,7 @@ final class LabelledGauge {
   private final MultiGauge series;
   private volatile Map<Tags, Double> values = Map.of();
 
-  LabelledGauge(Meters meters, Metric metric) {
+  LabelledGauge(MeterFactory meters, MetricDefinition metric) {
     series = meters.gauges(metric);
   }
 

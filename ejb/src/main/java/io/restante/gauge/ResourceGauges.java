@@ -1,8 +1,8 @@
 package io.restante.gauge;
 
 import io.restante.job.MaintenanceTask;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -18,14 +18,14 @@ import java.util.List;
  */
 @ApplicationScoped
 class ResourceGauges {
-  private static final Metric AGE =
-      new Metric(
+  private static final MetricDefinition AGE =
+      new MetricDefinition(
           "restante_gauges_age_seconds",
           "Time since this node began its last complete reading of the gauges of resources");
 
   @Inject @Any private Instance<GaugedKind> kinds;
   @Inject private GaugeReader reader;
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
   @Inject private Ticker ticker;
 
   private List<KindGauges> gauges;

@@ -2,7 +2,7 @@ package io.restante.http;
 
 import io.restante.config.ConfigurationException;
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,7 +32,7 @@ public class AllowedOrigins {
   protected AllowedOrigins() {}
 
   @Inject
-  AllowedOrigins(Settings settings, Ticker ticker) {
+  AllowedOrigins(SettingsReader settings, Ticker ticker) {
     origins = new LiveConfig<>(() -> parse(settings.text(KEY).orElse("")), ticker::nanos);
   }
 

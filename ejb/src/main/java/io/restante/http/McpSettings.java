@@ -2,7 +2,7 @@ package io.restante.http;
 
 import io.restante.config.ConfigurationException;
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +31,7 @@ public class McpSettings {
   protected McpSettings() {}
 
   @Inject
-  McpSettings(Settings settings, Ticker ticker) {
+  McpSettings(SettingsReader settings, Ticker ticker) {
     values = new LiveConfig<>(() -> read(settings), ticker::nanos);
   }
 
@@ -64,7 +64,7 @@ public class McpSettings {
     return values.get();
   }
 
-  private static Values read(Settings settings) {
+  private static Values read(SettingsReader settings) {
     return new Values(
         mode(settings.text(MODE).orElse("off")),
         AllowedOrigins.parse(ORIGINS, settings.text(ORIGINS).orElse("")),

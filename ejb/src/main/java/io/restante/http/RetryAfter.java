@@ -16,7 +16,7 @@ import org.apache.hc.core5.http.HttpResponse;
 /** The header {@code Retry-After} of an answer, in the forms of RFC 9110. */
 public final class RetryAfter {
   /** The longest wait that a server can ask for. */
-  public static final Duration LONGEST = Duration.ofHours(1);
+  public static final Duration MAX_DELAY = Duration.ofHours(1);
 
   private static final int MAX_DIGITS = 18;
 
@@ -33,14 +33,14 @@ public final class RetryAfter {
   private RetryAfter() {}
 
   /**
-   * Returns the wait, at most {@link #LONGEST}, or null if the answer has no valid one. A date
+   * Returns the wait, at most {@link #MAX_DELAY}, or null if the answer has no valid one. A date
    * counts from the header {@code Date} if there is one, so that the clocks need not agree.
    */
   public static Duration of(HttpResponse answer, Instant now) {
     String value = value(answer, "Retry-After");
     if (value.matches("[0-9]+")) {
       return value.length() > MAX_DIGITS
-          ? LONGEST
+          ? MAX_DELAY
           : limited(Duration.ofSeconds(Long.parseLong(value)));
     }
     return date(value)
@@ -49,7 +49,7 @@ public final class RetryAfter {
   }
 
   private static Duration limited(Duration wait) {
-    return wait.isNegative() ? Duration.ZERO : Collections.min(List.of(wait, LONGEST));
+    return wait.isNegative() ? Duration.ZERO : Collections.min(List.of(wait, MAX_DELAY));
   }
 
   private static String value(HttpResponse answer, String name) {

@@ -1,6 +1,6 @@
 package io.restante.idempotency;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
@@ -12,16 +12,16 @@ import java.time.Duration;
  *     to 30 days
  */
 public record IdempotencyConfig(Duration retention) {
-  private static final Duration MIN = Duration.ofHours(24);
-  private static final Duration MAX = Duration.ofDays(30);
+  private static final Duration MIN_RETENTION = Duration.ofHours(24);
+  private static final Duration MAX_RETENTION = Duration.ofDays(30);
 
   /** Reads the settings. */
   @ApplicationScoped
   static class Reader {
     @Produces
-    IdempotencyConfig read(Settings settings) {
+    IdempotencyConfig read(SettingsReader settings) {
       return new IdempotencyConfig(
-          settings.duration("restante.idempotency.retention", MIN, MIN, MAX));
+          settings.duration("restante.idempotency.retention", MIN_RETENTION, MIN_RETENTION, MAX_RETENTION));
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.restante.idempotency;
 
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -56,7 +56,7 @@ class IdempotencyRecord {
     this.createdAt = createdAt;
     this.expiresAt = expiresAt;
     this.encryptionKey =
-        encrypted && response != null ? Keys.encryptionKey(response).orElse(null) : null;
+        encrypted && response != null ? KeyRing.encryptionKey(response).orElse(null) : null;
   }
 
   byte[] keyHash() {

@@ -1,12 +1,12 @@
 package io.restante.idempotency;
 
 import io.restante.database.DatabaseErrors;
-import io.restante.database.FirstEntries;
+import io.restante.database.OldestEntryFinder;
 import io.restante.database.TimeIndex;
 import io.restante.database.entity.EntityRows;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -44,9 +44,9 @@ public class IdempotencyStore {
       TimeIndex.of("idempotency_record", "idempotency_record_expires_at", "expires_at");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
   @Inject private IdempotencyConfig config;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
   @Inject private Clock clock;
 
   /**
@@ -72,7 +72,7 @@ public class IdempotencyStore {
   }
 
   int prune(int limit) {
-    return firstEntries.delete(BY_EXPIRY, clock.instant(), limit);
+    return oldestEntries.delete(BY_EXPIRY, clock.instant(), limit);
   }
 
   private List<IdempotencyRecord> select(Collection<IdempotencyKey> wanted) {
@@ -138,22 +138,22 @@ public class IdempotencyStore {
      * @param replay empty if the caller sent no Idempotency-Key
      * @throws RestanteException the errors of {@link #replay}, and those of the decision
      */
-    public <T> Answer<T> answer(
-        Optional<StoredReplay<T>> replay, Supplier<T> decision, Predicate<T> isDecided) {
+    public <T> WriteAnswer<T> answer(
+        Optional<ReplayOptions<T>> replay, Supplier<T> decision, Predicate<T> isDecided) {
       if (replay.isEmpty()) {
-        return Answer.fresh(decision.get(), null);
+        return WriteAnswer.fresh(decision.get(), null);
       }
-      StoredReplay<T> how = replay.get();
+      ReplayOptions<T> how = replay.get();
       Optional<StoredAnswer> earlier = replay(how.key());
       if (earlier.isPresent()) {
-        return Answer.replayed(earlier.get());
+        return WriteAnswer.replayed(earlier.get());
       }
       T outcome = decision.get();
       StoredAnswer rendered = how.renderer().render(outcome);
       if (isDecided.test(outcome)) {
         add(how.key(), rendered, how.encrypted(), how.resource());
       }
-      return Answer.fresh(outcome, rendered);
+      return WriteAnswer.fresh(outcome, rendered);
     }
 
     /**

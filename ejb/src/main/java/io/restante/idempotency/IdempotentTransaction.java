@@ -18,20 +18,20 @@ public class IdempotentTransaction {
    * Returns the stored answer of an earlier run. If there is none, runs the work and stores its
    * answer.
    */
-  public Answer<StoredAnswer> run(IdempotentWrite write, Supplier<StoredAnswer> work) {
+  public WriteAnswer<StoredAnswer> run(IdempotentWrite write, Supplier<StoredAnswer> work) {
     if (write.key().isEmpty()) {
-      return Answer.fresh(null, work.get());
+      return WriteAnswer.fresh(null, work.get());
     }
     IdempotencyKey key = write.key().get();
     IdempotencyStore.KeptAnswers kept = store.find(List.of(key));
     Optional<StoredAnswer> earlier = kept.replay(key);
     if (earlier.isPresent()) {
-      return Answer.replayed(earlier.get());
+      return WriteAnswer.replayed(earlier.get());
     }
     StoredAnswer answer = work.get();
     kept.add(key, answer, write.encrypted(), write.resource());
     kept.store();
-    return Answer.fresh(null, answer);
+    return WriteAnswer.fresh(null, answer);
   }
 
   /** Returns the stored answer, if there is one. */

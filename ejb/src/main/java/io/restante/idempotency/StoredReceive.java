@@ -1,8 +1,8 @@
 package io.restante.idempotency;
 
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.json.Json;
@@ -52,7 +52,7 @@ public record StoredReceive(Key key, byte[] fingerprint, String deliveries, Inst
     return new StoredReceive(key, fingerprint, deliveries, now);
   }
 
-  static StoredReceive read(Row row) throws SQLException {
+  static StoredReceive read(ResultRow row) throws SQLException {
     return new StoredReceive(
         new Key(row.number(), row.text(), row.text()), row.bytes(), row.text(), row.instant());
   }
@@ -81,7 +81,7 @@ public record StoredReceive(Key key, byte[] fingerprint, String deliveries, Inst
   }
 
   void bindTo(PreparedStatement row) throws SQLException {
-    Sql.bound(
+    SqlStatement.bound(
         row,
         key.resourceId(),
         key.principalId(),

@@ -1,9 +1,9 @@
 package io.restante.idempotency;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.FirstEntries;
+import io.restante.database.OldestEntryFinder;
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,12 +36,12 @@ public abstract class StoredReceiveStore {
           ON r.%3$s = k.%3$s AND r.principal_id = k.principal_id AND r.request_id = k.request_id
       """;
 
-  private final Sql find;
+  private final SqlStatement find;
   private final BulkInsert<StoredReceive> insert;
   private final TimeIndex byAge;
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
 
   /** The stored receives of queues. */
   @ApplicationScoped
@@ -62,7 +62,7 @@ public abstract class StoredReceiveStore {
   StoredReceiveStore(String table, String id) {
     List<String> columns =
         List.of(id, "principal_id", "request_id", "fingerprint", "deliveries", "created_at");
-    find = new Sql(FIND.formatted(Sql.columns("r", columns), table, id));
+    find = new SqlStatement(FIND.formatted(SqlStatement.columns("r", columns), table, id));
     insert = BulkInsert.into(table, columns, StoredReceive::bindTo);
     byAge = TimeIndex.of(table, table + "_created_at", "created_at");
   }
@@ -77,6 +77,6 @@ public abstract class StoredReceiveStore {
 
   /** Deletes up to {@code limit} receives that cannot be repeated any more. Returns how many. */
   public int prune(Instant now, int limit) {
-    return firstEntries.delete(byAge, now.minus(MAX_AGE), limit);
+    return oldestEntries.delete(byAge, now.minus(MAX_AGE), limit);
   }
 }

@@ -30,12 +30,12 @@ final class BeatFile {
     this.file = file;
   }
 
-  /** Returns {@link Beat#NONE} if the file is missing or damaged. */
-  Beat read() {
+  /** Returns {@link CommittedBeat#NONE} if the file is missing or damaged. */
+  CommittedBeat read() {
     try (InputStream content = Files.newInputStream(file)) {
       Matcher line = LINE.matcher(new String(content.readNBytes(MAX_BYTES), ISO_8859_1));
       if (line.matches() && checksum(line.group(1)).equals(line.group(5))) {
-        return new Beat(
+        return new CommittedBeat(
             line.group(2), Long.parseLong(line.group(3)), Boolean.parseBoolean(line.group(4)));
       }
       LOG.warnf("The file %s is damaged, so it cannot show a restore. It is replaced.", file);
@@ -44,11 +44,11 @@ final class BeatFile {
     } catch (IOException e) {
       LOG.warnf("The file %s cannot be read, so it cannot show a restore: %s", file, e);
     }
-    return Beat.NONE;
+    return CommittedBeat.NONE;
   }
 
   /** Replaces the file in one step. If this fails, the log has one warning until it succeeds. */
-  void write(Beat beat) {
+  void write(CommittedBeat beat) {
     String values = beat.installationId() + " " + beat.number() + " " + beat.startedRestored();
     Path next = file.resolveSibling(file.getFileName() + ".new");
     try {

@@ -37,7 +37,7 @@ public class FeatureService {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<FeatureStatus> list(Caller caller) {
     access.requireAdministrator(caller, "feature.list");
-    return Stream.of(Feature.values()).map(this::status).toList();
+    return Stream.of(StorageFeature.values()).map(this::status).toList();
   }
 
   /**
@@ -48,8 +48,8 @@ public class FeatureService {
    */
   public void enable(Caller caller, String name) {
     access.requireAdministrator(caller, "feature.enable");
-    Feature feature =
-        Stream.of(Feature.values())
+    StorageFeature feature =
+        Stream.of(StorageFeature.values())
             .filter(each -> each.label().equals(name))
             .findAny()
             .orElseThrow(NotFoundException::new);
@@ -59,7 +59,7 @@ public class FeatureService {
     }
   }
 
-  private FeatureStatus status(Feature feature) {
+  private FeatureStatus status(StorageFeature feature) {
     Optional<Instant> since = store.enabledAt(feature);
     return new FeatureStatus(feature.label(), since.isPresent(), since.orElse(null));
   }

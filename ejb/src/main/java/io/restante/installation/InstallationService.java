@@ -4,9 +4,9 @@ import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.consistency.ConsistencyTransaction;
-import io.restante.database.AfterCommit;
+import io.restante.database.AfterCommitAction;
 import io.restante.database.MixedVersions;
 import io.restante.dispatch.DispatchGate;
 import io.restante.dispatch.DispatchState;
@@ -48,7 +48,7 @@ public class InstallationService {
   @Inject private MixedVersions versions;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
   @Inject private Clock clock;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
@@ -56,7 +56,7 @@ public class InstallationService {
 
   /** Returns the row, if a node has inserted it. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public Optional<Installation> read() {
+  public Optional<InstallationRow> read() {
     return store.read();
   }
 
@@ -73,7 +73,7 @@ public class InstallationService {
    */
   public void pause(Caller caller) {
     access.requireAdministrator(caller, "dispatch.pause");
-    Installation row = store.lock(clock.instant());
+    InstallationRow row = store.lock(clock.instant());
     if (row.dispatch() == DispatchState.RUNNING) {
       versions.require(MIGRATION, "A pause of the installation");
       change(row, DispatchState.PAUSED, caller.principalId());
@@ -89,7 +89,7 @@ public class InstallationService {
    */
   public void resume(Caller caller) {
     access.requireAdministrator(caller, "dispatch.resume");
-    Installation row = store.lock(clock.instant());
+    InstallationRow row = store.lock(clock.instant());
     if (row.dispatch() == DispatchState.RESTORED) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
@@ -109,7 +109,7 @@ public class InstallationService {
   public Map<ResourceKind, Integer> restored(Caller caller, long skipped, Boolean resumes) {
     Map<ResourceKind, Integer> raised = resources.restored(caller, skipped);
     sampler.forgetGrowth();
-    Installation row = store.lock(clock.instant()).nextBeat().aboveLostBeats(store.databaseTime());
+    InstallationRow row = store.lock(clock.instant()).nextBeat().aboveLostBeats(store.databaseTime());
     boolean runs =
         switch (row.dispatch()) {
           case RUNNING -> true;
@@ -124,14 +124,14 @@ public class InstallationService {
    * Raises the beat. Sets RESTORED if the database has lost the node's last beat, or if the node
    * has the setting for the first time.
    *
-   * @param last a beat that was committed before this call, or {@link Beat#NONE}
+   * @param last a beat that was committed before this call, or {@link CommittedBeat#NONE}
    * @param startedRestored the value of {@code restante.start-restored}
    * @return the new beat, which the node may keep only if this call returns
    */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public Beat beat(Beat last, boolean startedRestored) {
-    Installation row = store.lock(clock.instant());
-    Installation next;
+  public CommittedBeat beat(CommittedBeat last, boolean startedRestored) {
+    InstallationRow row = store.lock(clock.instant());
+    InstallationRow next;
     if (last.isLostIn(row)) {
       next = notice(row.atLeast(last.number()), "the database has lost commits");
     } else if (startedRestored && !last.hasUsedSettingOn(row)) {
@@ -140,10 +140,10 @@ public class InstallationService {
       next = row.nextBeat();
       store.update(next);
     }
-    return new Beat(next.id(), next.beat(), startedRestored);
+    return new CommittedBeat(next.id(), next.beat(), startedRestored);
   }
 
-  private Installation notice(Installation row, String reason) {
+  private InstallationRow notice(InstallationRow row, String reason) {
     afterCommit(
         () ->
             LOG.warnf(
@@ -157,14 +157,14 @@ public class InstallationService {
         ": " + reason);
   }
 
-  private void change(Installation row, DispatchState state, String principalId) {
+  private void change(InstallationRow row, DispatchState state, String principalId) {
     change(row, state, principalId, "");
   }
 
   /** Stores the row with a state. Audits the state if it is another one. */
-  private Installation change(
-      Installation row, DispatchState state, String principalId, String remark) {
-    Installation next = row.become(state, clock.instant());
+  private InstallationRow change(
+      InstallationRow row, DispatchState state, String principalId, String remark) {
+    InstallationRow next = row.become(state, clock.instant());
     store.update(next);
     if (state != row.dispatch()) {
       audit.record(
@@ -183,6 +183,6 @@ public class InstallationService {
   }
 
   private void afterCommit(Runnable action) {
-    transaction.registerInterposedSynchronization(new AfterCommit(action));
+    transaction.registerInterposedSynchronization(new AfterCommitAction(action));
   }
 }

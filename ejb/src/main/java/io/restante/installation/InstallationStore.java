@@ -1,7 +1,7 @@
 package io.restante.installation;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.dispatch.DispatchState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -14,18 +14,18 @@ import java.util.UUID;
 /** Table {@code installation}, which has one row after the first start of a node. */
 @ApplicationScoped
 class InstallationStore {
-  private static final Sql READ =
-      new Sql("SELECT id, beat, dispatch, dispatch_since FROM installation WHERE slot = 1");
-  private static final Sql LOCK = new Sql(READ.text() + " FOR UPDATE");
-  private static final Sql INSERT =
-      new Sql(
+  private static final SqlStatement READ =
+      new SqlStatement("SELECT id, beat, dispatch, dispatch_since FROM installation WHERE slot = 1");
+  private static final SqlStatement LOCK = new SqlStatement(READ.text() + " FOR UPDATE");
+  private static final SqlStatement INSERT =
+      new SqlStatement(
           "INSERT INTO installation (slot, id, beat, dispatch, dispatch_since)"
               + " VALUES (1, ?, 0, 'RUNNING', ?) ON DUPLICATE KEY UPDATE slot = slot");
-  private static final Sql UPDATE =
-      new Sql("UPDATE installation SET beat = ?, dispatch = ?, dispatch_since = ? WHERE slot = 1");
-  private static final Sql NOW = new Sql("SELECT UTC_TIMESTAMP(3)");
-  private static final Sql WAITING =
-      new Sql(
+  private static final SqlStatement UPDATE =
+      new SqlStatement("UPDATE installation SET beat = ?, dispatch = ?, dispatch_since = ? WHERE slot = 1");
+  private static final SqlStatement NOW = new SqlStatement("SELECT UTC_TIMESTAMP(3)");
+  private static final SqlStatement WAITING =
+      new SqlStatement(
           """
           SELECT (SELECT COUNT(*) FROM saga WHERE state = 'RUNNING' AND deadline_at <= ?),
                  (SELECT COUNT(*) FROM schedule WHERE due_at <= ?),
@@ -35,12 +35,12 @@ class InstallationStore {
 
   @PersistenceContext private EntityManager entities;
 
-  Optional<Installation> read() {
+  Optional<InstallationRow> read() {
     return READ.list(entities, InstallationStore::row).stream().findFirst();
   }
 
   /** Locks the row. Inserts it first if it is missing. */
-  Installation lock(Instant now) {
+  InstallationRow lock(Instant now) {
     return LOCK.list(entities, InstallationStore::row).stream()
         .findFirst()
         .orElseGet(
@@ -50,17 +50,17 @@ class InstallationStore {
             });
   }
 
-  void update(Installation row) {
+  void update(InstallationRow row) {
     UPDATE.execute(entities, row.beat(), row.dispatch().name(), row.since());
   }
 
   /** Returns the time of the database, which is the same for all nodes. */
   Instant databaseTime() {
-    return NOW.list(entities, Row::instant).get(0);
+    return NOW.list(entities, ResultRow::instant).get(0);
   }
 
   /** Counts the work that a resume would start. Takes no locks. */
-  DispatchStatus status(Installation row, Instant now) {
+  DispatchStatus status(InstallationRow row, Instant now) {
     return WAITING
         .list(
             entities,
@@ -76,8 +76,8 @@ class InstallationStore {
         .get(0);
   }
 
-  private static Installation row(Row row) throws SQLException {
-    return new Installation(
+  private static InstallationRow row(ResultRow row) throws SQLException {
+    return new InstallationRow(
         row.text(), row.number(), DispatchState.valueOf(row.text()), row.instant());
   }
 }

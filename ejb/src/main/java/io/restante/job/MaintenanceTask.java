@@ -23,7 +23,7 @@ public record MaintenanceTask(
     boolean runsInAPause,
     boolean isUrgent) {
   /** The greatest number of batches in one run of a task that deletes. The next run continues. */
-  private static final int BATCHES = 100;
+  private static final int MAX_BATCHES = 100;
 
   /**
    * Returns a task that runs in each minute.
@@ -36,7 +36,7 @@ public record MaintenanceTask(
 
   /** Returns a task that deletes old rows in batches, each in its own transaction. */
   public static MaintenanceTask deleting(String seconds, String name, IntUnaryOperator batch) {
-    return at(seconds, name, () -> BoundedSweep.run(batch, BATCHES));
+    return at(seconds, name, () -> BoundedSweep.run(batch, MAX_BATCHES));
   }
 
   /** Returns a task that runs in some minutes of each hour. */

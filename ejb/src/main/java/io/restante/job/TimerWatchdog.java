@@ -24,7 +24,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class TimerWatchdog {
   private static final Logger LOG = Logger.getLogger("io.restante.job.TimerWatchdog");
-  private static final Duration TOLERATED = Duration.ofSeconds(30);
+  private static final Duration MAX_TIMER_DELAY = Duration.ofSeconds(30);
 
   /** As many as WildFly's pool has. They exist only while timers are late. */
   private static final int THREADS = 10;
@@ -54,7 +54,7 @@ public class TimerWatchdog {
   }
 
   void watch(Map<WatchedTask, Timer> timers) {
-    long millis = WatchedTask.TICK.toMillis();
+    long millis = WatchedTask.TICK_INTERVAL.toMillis();
     var unused =
         ticks.scheduleWithFixedDelay(() -> tick(timers), millis, millis, TimeUnit.MILLISECONDS);
   }
@@ -90,7 +90,7 @@ public class TimerWatchdog {
   }
 
   private void report(Duration latest) {
-    boolean isLate = latest.compareTo(TOLERATED) > 0;
+    boolean isLate = latest.compareTo(MAX_TIMER_DELAY) > 0;
     if (isLate && lateness == null) {
       LOG.warnf(
           "The EJB timers are late by %d s, so expiry and pruning wait. Deliveries continue. Check"

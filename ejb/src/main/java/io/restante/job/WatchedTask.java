@@ -13,12 +13,12 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * change of the clock, or a pause of the whole process, adds nothing to it.
  */
 final class WatchedTask {
-  static final Duration TICK = Duration.ofMillis(250);
+  static final Duration TICK_INTERVAL = Duration.ofMillis(250);
 
   /** A timer may be one second late before the watchdog runs its task. */
-  private static final long GRACE = Duration.ofSeconds(1).dividedBy(TICK);
+  private static final long GRACE_TICKS = Duration.ofSeconds(1).dividedBy(TICK_INTERVAL);
 
-  private static final long OVERLAP_SECONDS = 30;
+  private static final long LOCK_TIMEOUT_SECONDS = 30;
 
   private final MaintenanceTask task;
   private final Runnable work;
@@ -34,7 +34,7 @@ final class WatchedTask {
   WatchedTask(MaintenanceTask task, Runnable work) {
     this.task = task;
     this.work = work;
-    this.interval = task.interval().dividedBy(TICK);
+    this.interval = task.interval().dividedBy(TICK_INTERVAL);
   }
 
   MaintenanceTask task() {
@@ -45,7 +45,7 @@ final class WatchedTask {
   void runByTimer() {
     sinceTimer.set(0);
     try {
-      if (runs.readLock().tryLock(OVERLAP_SECONDS, TimeUnit.SECONDS)) {
+      if (runs.readLock().tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         try {
           work.run();
         } finally {
@@ -70,13 +70,13 @@ final class WatchedTask {
     }
     long late = sinceTimer.incrementAndGet() - interval;
     if (task.isUrgent()
-        && late > GRACE
+        && late > GRACE_TICKS
         && sinceFallback >= interval
         && isSubmitted.compareAndSet(false, true)) {
       sinceFallback = 0;
       fallback.execute(this::runAlone);
     }
-    return TICK.multipliedBy(Math.max(0, late));
+    return TICK_INTERVAL.multipliedBy(Math.max(0, late));
   }
 
   private void runAlone() {

@@ -20,11 +20,11 @@ import org.jose4j.lang.JoseException;
  */
 record JwksLocation(String text) {
   private static final String ALLOWED = "a readable file or an https URL";
-  private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
+  private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final int TIMEOUT_MILLIS = 2_000;
   private static final int MAX_BYTES = 512 << 10;
-  private static final Duration FILE_AGE = Duration.ofSeconds(10);
-  private static final Duration URL_AGE = Duration.ofMinutes(5);
+  private static final Duration FILE_REFRESH_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration URL_REFRESH_INTERVAL = Duration.ofMinutes(5);
 
   static JwksLocation parse(String setting, String text) {
     try {
@@ -41,7 +41,7 @@ record JwksLocation(String text) {
 
   /** Returns the age at which the keys must be read again. */
   Duration maxAge() {
-    return isUrl(text) ? URL_AGE : FILE_AGE;
+    return isUrl(text) ? URL_REFRESH_INTERVAL : FILE_REFRESH_INTERVAL;
   }
 
   /** Reads the keys. Leaves out keys of unknown types. */
@@ -74,6 +74,6 @@ record JwksLocation(String text) {
   /** Returns true if a URL uses TLS, or is on this machine. */
   static boolean isAllowed(URI url) {
     return url.getHost() != null
-        && ("https".equalsIgnoreCase(url.getScheme()) || THIS_MACHINE.contains(url.getHost()));
+        && ("https".equalsIgnoreCase(url.getScheme()) || LOOPBACK_HOSTS.contains(url.getHost()));
   }
 }

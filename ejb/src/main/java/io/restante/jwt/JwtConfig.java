@@ -1,7 +1,7 @@
 package io.restante.jwt;
 
 import io.restante.config.ConfigurationException;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -32,7 +32,7 @@ record JwtConfig(
   private static final String ALGORITHMS = "restante.jwt.algorithms";
 
   /** Only signatures with public keys: no shared secrets, and not {@code none}. */
-  private static final Set<String> KNOWN =
+  private static final Set<String> SUPPORTED_ALGORITHMS =
       Set.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512");
 
   JwtConfig {
@@ -40,7 +40,7 @@ record JwtConfig(
     algorithms = List.copyOf(algorithms);
   }
 
-  static JwtConfig read(Settings settings) {
+  static JwtConfig read(SettingsReader settings) {
     Optional<String> issuer = settings.text(ISSUER);
     List<String> audiences = settings.text(AUDIENCE).map(JwtConfig::list).orElse(List.of());
     Optional<String> jwks = settings.text(JWKS);
@@ -82,9 +82,9 @@ record JwtConfig(
 
   private static List<String> algorithms(String text) {
     List<String> algorithms = list(text);
-    if (algorithms.isEmpty() || !KNOWN.containsAll(algorithms)) {
+    if (algorithms.isEmpty() || !SUPPORTED_ALGORITHMS.containsAll(algorithms)) {
       throw new ConfigurationException(
-          ALGORITHMS, text, "some of " + KNOWN.stream().sorted().toList() + ", comma separated");
+          ALGORITHMS, text, "some of " + SUPPORTED_ALGORITHMS.stream().sorted().toList() + ", comma separated");
     }
     return algorithms;
   }

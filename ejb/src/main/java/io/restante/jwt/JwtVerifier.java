@@ -1,7 +1,7 @@
 package io.restante.jwt;
 
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,7 +45,7 @@ public class JwtVerifier {
    * Later expiry times are replaced by this one, because an {@link Instant} cannot have every time.
    * No cache keeps a token for so long.
    */
-  private static final long FARTHEST = Duration.ofDays(1).toSeconds();
+  private static final long MAX_VALIDITY_SECONDS = Duration.ofDays(1).toSeconds();
 
   private LiveConfig<JwtConfig> config;
   private Clock clock;
@@ -56,11 +56,11 @@ public class JwtVerifier {
   protected JwtVerifier() {}
 
   @Inject
-  public JwtVerifier(Settings settings, Clock clock, Ticker ticker) {
+  public JwtVerifier(SettingsReader settings, Clock clock, Ticker ticker) {
     this(settings, clock, ticker::nanos);
   }
 
-  JwtVerifier(Settings settings, Clock clock, LongSupplier nanos) {
+  JwtVerifier(SettingsReader settings, Clock clock, LongSupplier nanos) {
     this.config = new LiveConfig<>(() -> JwtConfig.read(settings), nanos);
     this.clock = clock;
     this.nanos = nanos;
@@ -139,7 +139,7 @@ public class JwtVerifier {
     }
     long seconds =
         Math.min(
-            claims.getExpirationTime().getValue(), clock.instant().getEpochSecond() + FARTHEST);
+            claims.getExpirationTime().getValue(), clock.instant().getEpochSecond() + MAX_VALIDITY_SECONDS);
     Instant expiresAt = Instant.ofEpochSecond(seconds);
     return Optional.of(new VerifiedSubject(subject, expiresAt.plus(provider.clockSkew())));
   }

@@ -1,7 +1,7 @@
 package io.restante.jwt;
 
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
@@ -32,16 +32,16 @@ public class SignIn {
   /** Callers need no token, so only few of them may hold a thread. */
   private final Semaphore exchanges = new Semaphore(4);
 
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
   @Inject private Ticker ticker;
   @Inject private JwtVerifier verifier;
-  @Inject private Discovery discovery;
-  @Inject private ProviderClient client;
+  @Inject private OidcDiscovery discovery;
+  @Inject private IdentityProviderClient client;
 
   private LiveConfig<SignInConfig> config;
-  private volatile Logged logged = new Logged("", 0);
+  private volatile LoggedWarning logged = new LoggedWarning("", 0);
 
-  private record Logged(String advice, long at) {}
+  private record LoggedWarning(String advice, long at) {}
 
   /**
    * What the page needs to begin a sign-in.
@@ -80,7 +80,7 @@ public class SignIn {
         .map(
             id ->
                 new SignInOffer(
-                    endpoints().map(Discovery.Endpoints::authorization).orElse(null),
+                    endpoints().map(OidcDiscovery.Endpoints::authorization).orElse(null),
                     id,
                     now.scope()));
   }
@@ -107,7 +107,7 @@ public class SignIn {
             "code", code,
             "code_verifier", codeVerifier,
             "redirect_uri", redirectUri);
-    ProviderClient.Answer answer =
+    IdentityProviderClient.Answer answer =
         post(form, now.clientSecret().map(secret -> basic(clientId, secret)));
     String error = answer.body().getString("error", null);
     if (answer.status() == 400
@@ -139,15 +139,15 @@ public class SignIn {
                 + named
                 + ". An administrator must check restante.operator.client-id, client-secret and scope.";
     // Callers need no token, so they must not be able to fill the log.
-    Logged last = logged;
+    LoggedWarning last = logged;
     if (!last.advice().equals(advice) || ticker.nanos() - last.at() > LOG_INTERVAL.toNanos()) {
-      logged = new Logged(advice, ticker.nanos());
+      logged = new LoggedWarning(advice, ticker.nanos());
       LOG.warnf("A sign-in to the console has failed: the identity provider %s", advice);
     }
     return new RestanteException(ErrorCode.UNAUTHENTICATED, "The identity provider " + advice);
   }
 
-  private ProviderClient.Answer post(Map<String, String> form, Optional<String> authorization) {
+  private IdentityProviderClient.Answer post(Map<String, String> form, Optional<String> authorization) {
     if (!exchanges.tryAcquire()) {
       throw new RestanteException(
           ErrorCode.OVERLOADED, "Too many operators sign in at once. Try again.");
@@ -161,8 +161,8 @@ public class SignIn {
     }
   }
 
-  private Optional<Discovery.Endpoints> endpoints() {
-    return verifier.issuer().filter(ProviderClient::isAllowed).flatMap(discovery::endpoints);
+  private Optional<OidcDiscovery.Endpoints> endpoints() {
+    return verifier.issuer().filter(IdentityProviderClient::isAllowed).flatMap(discovery::endpoints);
   }
 
   /** RFC 6749 encodes both parts as in a form. */

@@ -1,7 +1,7 @@
 package io.restante.jwt;
 
 import io.restante.config.ConfigurationException;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import java.util.Optional;
 
 /**
@@ -20,10 +20,10 @@ record SignInConfig(
   private static final String CLIENT_ID = "restante.operator.client-id";
   private static final String CONSOLE = "restante.operator.console";
 
-  static SignInConfig read(Settings settings) {
+  static SignInConfig read(SettingsReader settings) {
     Optional<String> clientId = settings.text(CLIENT_ID);
     if (clientId.isPresent()
-        && JwtConfig.read(settings).issuer().filter(ProviderClient::isAllowed).isEmpty()) {
+        && JwtConfig.read(settings).issuer().filter(IdentityProviderClient::isAllowed).isEmpty()) {
       throw new ConfigurationException(
           CLIENT_ID, clientId.get(), "empty, unless restante.jwt.issuer is an https URL");
     }

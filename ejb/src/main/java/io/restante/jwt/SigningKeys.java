@@ -20,14 +20,14 @@ import org.jose4j.lang.JoseException;
  */
 final class SigningKeys {
   private static final Logger LOG = Logger.getLogger("io.restante.jwt.SigningKeys");
-  private static final long PAUSE = Duration.ofSeconds(10).toNanos();
-  private static final long LONGEST = Duration.ofHours(1).toNanos();
-  private static final long WAIT_MILLIS = 500;
+  private static final long MIN_READ_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long MAX_AGE_NANOS = Duration.ofHours(1).toNanos();
+  private static final long LOCK_TIMEOUT_MILLIS = 500;
 
   private final JwksLocation location;
   private final LongSupplier nanos;
   private final ReentrantLock reading = new ReentrantLock();
-  private volatile Known known = new Known(List.of(), 0, false);
+  private volatile CachedKeys known = new CachedKeys(List.of(), 0, false);
   private volatile Attempt last;
 
   /**
@@ -44,7 +44,7 @@ final class SigningKeys {
 
   /** Returns the keys. Reads them first if the known ones are too old. */
   List<JsonWebKey> keys() {
-    Known now = known;
+    CachedKeys now = known;
     if (!now.present() || age(now) >= location.maxAge().toNanos()) {
       readAgain();
     }
@@ -58,8 +58,8 @@ final class SigningKeys {
   }
 
   private List<JsonWebKey> usable() {
-    Known now = known;
-    return now.present() && age(now) < LONGEST ? now.keys() : List.of();
+    CachedKeys now = known;
+    return now.present() && age(now) < MAX_AGE_NANOS ? now.keys() : List.of();
   }
 
   private void readAgain() {
@@ -77,7 +77,7 @@ final class SigningKeys {
 
   private boolean isDue() {
     Attempt attempt = last;
-    return attempt == null || nanos.getAsLong() - attempt.at() >= PAUSE;
+    return attempt == null || nanos.getAsLong() - attempt.at() >= MIN_READ_INTERVAL_NANOS;
   }
 
   /** Waits for the first read to end, because no request can succeed without keys. */
@@ -87,7 +87,7 @@ final class SigningKeys {
       return true;
     }
     try {
-      return reading.tryLock(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+      return reading.tryLock(LOCK_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -98,7 +98,7 @@ final class SigningKeys {
     boolean failedBefore = last != null && last.failed();
     boolean failed = false;
     try {
-      known = new Known(location.read(), nanos.getAsLong(), true);
+      known = new CachedKeys(location.read(), nanos.getAsLong(), true);
       if (failedBefore) {
         LOG.info("The keys of the identity provider can be read again.");
       }
@@ -114,11 +114,11 @@ final class SigningKeys {
     last = new Attempt(nanos.getAsLong(), failed);
   }
 
-  private long age(Known now) {
+  private long age(CachedKeys now) {
     return nanos.getAsLong() - now.readAt();
   }
 
-  private record Known(List<JsonWebKey> keys, long readAt, boolean present) {}
+  private record CachedKeys(List<JsonWebKey> keys, long readAt, boolean present) {}
 
   private record Attempt(long at, boolean failed) {}
 }

@@ -10,14 +10,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * MiB takes twenty times as long. The calls here take less time than one such message.
  */
 final class CipherWarmUp {
-  private static final int LARGE = 1 << 20;
+  private static final int THRESHOLD_BYTES = 1 << 20;
   private static final int CALLS = 30_000;
 
   private final AtomicBoolean hasBegun = new AtomicBoolean();
 
   /** Warms the cipher if the data are the first large ones. Other threads do not wait for that. */
   void before(byte[] data, Aead cipher) throws GeneralSecurityException {
-    if (data.length > LARGE && hasBegun.compareAndSet(false, true)) {
+    if (data.length > THRESHOLD_BYTES && hasBegun.compareAndSet(false, true)) {
       byte[] small = new byte[64];
       for (int call = 0; call < CALLS; call++) {
         cipher.decrypt(cipher.encrypt(small, small), small);

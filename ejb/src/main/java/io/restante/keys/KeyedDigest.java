@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class KeyedDigest {
   static final int BYTES = 32;
 
-  /** The length of {@link Keys#shortDigest}. */
+  /** The length of {@link KeyRing#shortDigest}. */
   static final int SHORT_BYTES = 12;
 
   static final int ID_BYTES = Integer.BYTES;

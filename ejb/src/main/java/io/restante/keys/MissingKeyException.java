@@ -10,7 +10,7 @@ import java.time.Duration;
  * to run it.
  */
 public final class MissingKeyException extends RestanteException {
-  private static final Duration RETRY = Duration.ofSeconds(5);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
   private static final long serialVersionUID = 1L;
 
@@ -19,6 +19,6 @@ public final class MissingKeyException extends RestanteException {
         ErrorCode.UNAVAILABLE,
         "This node does not have the encryption key of a stored record. Nothing was changed. Try"
             + " again, because another node may have the key.",
-        RETRY);
+        RETRY_AFTER);
   }
 }

@@ -2,8 +2,8 @@ package io.restante.move;
 
 import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
-import io.restante.queue.route.Route;
-import io.restante.queue.route.RouteStore;
+import io.restante.queue.route.DeadLetterRoute;
+import io.restante.queue.route.DeadLetterRouteStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class MoveTransactions {
   @Inject private CommandTransaction commands;
-  @Inject private RouteStore routes;
+  @Inject private DeadLetterRouteStore routes;
   @Inject private Clock clock;
 
   public <T> T move(Command<T> move, Optional<Command<?>> afterwards) {
@@ -32,8 +32,8 @@ public class MoveTransactions {
     return outcome;
   }
 
-  /** See {@link RouteStore#report}. */
-  public boolean report(Route route, String code, String problem) {
+  /** See {@link DeadLetterRouteStore#report}. */
+  public boolean report(DeadLetterRoute route, String code, String problem) {
     return routes.report(route, code, problem, clock.instant());
   }
 

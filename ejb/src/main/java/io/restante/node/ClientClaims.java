@@ -1,7 +1,7 @@
 package io.restante.node;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -21,21 +21,21 @@ import java.util.List;
 @Stateless
 public class ClientClaims {
 
-  private static final Sql LOCK =
-      new Sql("SELECT c.node_instance FROM amqp_client c WHERE c.client_hash = ? FOR UPDATE");
-  private static final Sql RUNNING =
-      new Sql(
+  private static final SqlStatement LOCK =
+      new SqlStatement("SELECT c.node_instance FROM amqp_client c WHERE c.client_hash = ? FOR UPDATE");
+  private static final SqlStatement RUNNING =
+      new SqlStatement(
           "SELECT n.instance FROM node n WHERE n.instance = ? AND n.seen_at > ?"
               + " AND NOT n.status <=> 'STOPPED'");
-  private static final Sql INSERT =
-      new Sql(
+  private static final SqlStatement INSERT =
+      new SqlStatement(
           "INSERT INTO amqp_client (node_instance, connection_id, client_hash) VALUES (?, ?, ?)");
-  private static final Sql TAKE_OVER =
-      new Sql("UPDATE amqp_client SET node_instance = ?, connection_id = ? WHERE client_hash = ?");
-  private static final Sql DELETE =
-      new Sql("DELETE FROM amqp_client WHERE client_hash = ? AND connection_id = ?");
-  private static final Sql OWN_OR_FORGOTTEN =
-      new Sql(
+  private static final SqlStatement TAKE_OVER =
+      new SqlStatement("UPDATE amqp_client SET node_instance = ?, connection_id = ? WHERE client_hash = ?");
+  private static final SqlStatement DELETE =
+      new SqlStatement("DELETE FROM amqp_client WHERE client_hash = ? AND connection_id = ?");
+  private static final SqlStatement OWN_OR_FORGOTTEN =
+      new SqlStatement(
           "SELECT c.client_hash, c.connection_id FROM amqp_client c WHERE c.node_instance = ?"
               + " OR c.node_instance NOT IN (SELECT n.instance FROM node n)");
 
@@ -51,7 +51,7 @@ public class ClientClaims {
    * connections of this node, so a row of this node is replaced.
    */
   public boolean store(Claim claim) {
-    List<String> holders = LOCK.list(entities, Row::text, (Object) claim.clientHash());
+    List<String> holders = LOCK.list(entities, ResultRow::text, (Object) claim.clientHash());
     if (holders.stream().anyMatch(holder -> !holder.equals(node.instance()) && isRunning(holder))) {
       return false;
     }
@@ -73,7 +73,7 @@ public class ClientClaims {
 
   private boolean isRunning(String instance) {
     return !RUNNING
-        .list(entities, Row::text, instance, clock.instant().minus(NodeRegistry.SILENT))
+        .list(entities, ResultRow::text, instance, clock.instant().minus(NodeRegistry.HEARTBEAT_TIMEOUT))
         .isEmpty();
   }
 }

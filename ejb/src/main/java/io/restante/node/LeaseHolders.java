@@ -46,10 +46,10 @@ public class LeaseHolders {
   private static final int MIGRATION = 30;
 
   /** Longer than each lease of an application. After this time, none is left of an earlier run. */
-  private static final Duration LONGEST_LEASE = Duration.ofSeconds(61);
+  private static final Duration MAX_LEASE_DURATION = Duration.ofSeconds(61);
 
-  private static final Duration WAIT = Duration.ofSeconds(10);
-  private static final Set<ErrorCode> OUTAGES =
+  private static final Duration EXPIRE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Set<ErrorCode> OUTAGE_CODES =
       Set.of(ErrorCode.UNAVAILABLE, ErrorCode.OVERLOADED, ErrorCode.UNKNOWN_OUTCOME);
 
   @Inject private HolderStore store;
@@ -67,7 +67,7 @@ public class LeaseHolders {
       Caffeine.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(10)).build();
 
   private final ReentrantLock ending = new ReentrantLock();
-  private final Deadline lastEarlierLease = Deadline.in(LONGEST_LEASE);
+  private final Deadline lastEarlierLease = Deadline.in(MAX_LEASE_DURATION);
   private volatile boolean hasEnded;
 
   /**
@@ -101,7 +101,7 @@ public class LeaseHolders {
       return;
     }
     try {
-      if (!ending.tryLock(WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!ending.tryLock(EXPIRE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw notEnded();
       }
       try {
@@ -127,17 +127,17 @@ public class LeaseHolders {
     if (lastEarlierLease.isOver()) {
       return;
     }
-    Instant until = clock.instant().plus(LONGEST_LEASE);
+    Instant until = clock.instant().plus(MAX_LEASE_DURATION);
     List<? extends Command<?>> commands = retry.call(() -> dead.expireLeases(holder, until));
     try {
       for (Command<?> command : commands) {
-        bus.run(command).toCompletableFuture().get(WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        bus.run(command).toCompletableFuture().get(EXPIRE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (TimeoutException late) {
       throw notEnded();
     } catch (ExecutionException failure) {
       if (failure.getCause() instanceof RestanteException refusal
-          && OUTAGES.contains(refusal.code())) {
+          && OUTAGE_CODES.contains(refusal.code())) {
         throw notEnded();
       }
       LOG.debugf("The leases of %s will expire: %s", holder.id(), failure.getCause());

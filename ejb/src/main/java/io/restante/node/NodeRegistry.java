@@ -1,9 +1,9 @@
 package io.restante.node;
 
-import io.restante.database.Entities;
+import io.restante.database.EntityLookup;
 import io.restante.database.MixedVersions.NodeBuild;
 import io.restante.database.SchemaMigration;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -24,13 +24,13 @@ import java.util.List;
  */
 @Stateless
 public class NodeRegistry {
-  static final Duration SILENT = Duration.ofSeconds(30);
-  private static final Duration FORGOTTEN = Duration.ofDays(1);
+  static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration ROW_RETENTION = Duration.ofDays(1);
 
   @PersistenceContext private EntityManager entities;
   @Inject private ThisNode node;
   @Inject private SchemaMigration schema;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
   @Inject private Clock clock;
 
   /**
@@ -42,7 +42,7 @@ public class NodeRegistry {
   public List<String> report(boolean first) {
     Instant now = clock.instant();
     List<String> conflicts = new ArrayList<>();
-    Node row = Entities.lock(entities, Node.class, node.name());
+    Node row = EntityLookup.lock(entities, Node.class, node.name());
     if (row == null) {
       row = new Node(node.name());
       row.seen(node, schema.lastMigration(), keys.primaryEncryptionKey(), now);
@@ -68,7 +68,7 @@ public class NodeRegistry {
   public List<NodeBuild> earlierBuilds() {
     return entities
         .createQuery("select n from Node n where n.seenAt > :since order by n.name", Node.class)
-        .setParameter("since", clock.instant().minus(SILENT))
+        .setParameter("since", clock.instant().minus(HEARTBEAT_TIMEOUT))
         .getResultList()
         .stream()
         .map(Node::build)
@@ -78,7 +78,7 @@ public class NodeRegistry {
 
   /** Records the health of this node, unless another run has taken over its row. */
   public void report(NodeHealth health) {
-    Node row = Entities.lock(entities, Node.class, node.name());
+    Node row = EntityLookup.lock(entities, Node.class, node.name());
     if (row != null && row.isInstance(node.instance())) {
       row.report(health);
     }
@@ -87,7 +87,7 @@ public class NodeRegistry {
   /** Returns all nodes that have run within the last day, by name. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<NodeState> all() {
-    Instant silentUntil = clock.instant().minus(SILENT);
+    Instant silentUntil = clock.instant().minus(HEARTBEAT_TIMEOUT);
     return entities
         .createQuery("select n from Node n order by n.name", Node.class)
         .getResultList()
@@ -100,7 +100,7 @@ public class NodeRegistry {
   public void forgetOthers() {
     entities
         .createQuery("delete from Node n where n.seenAt < :until")
-        .setParameter("until", clock.instant().minus(FORGOTTEN))
+        .setParameter("until", clock.instant().minus(ROW_RETENTION))
         .executeUpdate();
   }
 
@@ -110,7 +110,7 @@ public class NodeRegistry {
             "select n.name from Node n where n.seenAt > :since and n.encryptionKey not in :known"
                 + " order by n.name",
             String.class)
-        .setParameter("since", now.minus(SILENT))
+        .setParameter("since", now.minus(HEARTBEAT_TIMEOUT))
         .setParameter("known", keys.encryptionKeys())
         .getResultList();
   }

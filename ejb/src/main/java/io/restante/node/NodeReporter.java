@@ -2,7 +2,7 @@ package io.restante.node;
 
 import io.restante.database.MixedVersions;
 import io.restante.database.TransactionRetry;
-import io.restante.installation.RestoreWatch;
+import io.restante.installation.RestoreDetector;
 import io.restante.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -21,7 +21,7 @@ public class NodeReporter {
 
   @Inject private NodeRegistry registry;
   @Inject private MixedVersions versions;
-  @Inject private RestoreWatch restores;
+  @Inject private RestoreDetector restores;
   @Inject private TransactionRetry retry;
 
   /** Null until the first report. */

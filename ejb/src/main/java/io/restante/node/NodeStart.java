@@ -6,7 +6,7 @@ import io.restante.database.SchemaMigration;
 import io.restante.database.Start;
 import io.restante.due.service.DueTimer;
 import io.restante.encryption.EncryptionKeys;
-import io.restante.installation.RestoreWatch;
+import io.restante.installation.RestoreDetector;
 import io.restante.job.MaintenanceTimers;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -52,7 +52,7 @@ import org.jboss.logging.Logger;
 @TransactionManagement(TransactionManagementType.BEAN)
 public class NodeStart {
   private static final Logger LOG = Logger.getLogger(NodeStart.class);
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
   private static final Duration PROGRESS_INTERVAL = Duration.ofMinutes(1);
 
@@ -62,7 +62,7 @@ public class NodeStart {
   @Inject private SchemaMigration schema;
   @Inject private EncryptionKeys keys;
   @Inject private AdministratorBootstrap administrator;
-  @Inject private RestoreWatch restores;
+  @Inject private RestoreDetector restores;
   @Inject private NodeReporter reporter;
   @Inject private StopReport stopReport;
   @Inject private MaintenanceTimers timers;
@@ -115,7 +115,7 @@ public class NodeStart {
     long logged = System.nanoTime();
     while (!Thread.currentThread().isInterrupted()) {
       try {
-        attempt(PAUSE);
+        attempt(RETRY_DELAY);
         return;
       } catch (TimeoutException e) {
         // A launcher takes this line as progress.
@@ -128,7 +128,7 @@ public class NodeStart {
           LOG.warnf("The node waits to start. %s", problems.describe(failure));
           logged = System.nanoTime();
         }
-        LockSupport.parkNanos(PAUSE.toNanos());
+        LockSupport.parkNanos(RETRY_DELAY.toNanos());
       }
     }
   }

@@ -1,6 +1,6 @@
 package io.restante.node;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.database.DatabaseErrors;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -8,7 +8,7 @@ import jakarta.inject.Inject;
 /** Describes in one sentence why this node does not start. */
 @ApplicationScoped
 public class StartProblems {
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
 
   /**
    * Returns the exception that stops the deployment. {@code restante.ear.failed} has its message.

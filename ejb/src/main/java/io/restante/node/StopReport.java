@@ -1,7 +1,7 @@
 package io.restante.node;
 
-import io.restante.database.pool.Pools;
-import io.restante.time.StopLimit;
+import io.restante.database.pool.ConnectionPools;
+import io.restante.time.ShutdownTimeout;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.Dependent;
@@ -35,7 +35,7 @@ class StopReport {
     FutureTask<Integer> update = new FutureTask<>(this::update);
     try {
       threads.newThread(update).start();
-      update.get(StopLimit.REPORT.fromNow().millis(), TimeUnit.MILLISECONDS);
+      update.get(ShutdownTimeout.REPORT.fromNow().millis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException | RuntimeException e) {
       Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
       LOG.infof("The stop of this node was not recorded: %s.", cause.getClass().getSimpleName());
@@ -45,7 +45,7 @@ class StopReport {
   }
 
   private int update() throws SQLException {
-    try (Connection connection = Pools.connection();
+    try (Connection connection = ConnectionPools.connection();
         PreparedStatement statement = connection.prepareStatement(UPDATE)) {
       statement.setString(1, NodeStatus.STOPPED.name());
       statement.setString(2, node.name());

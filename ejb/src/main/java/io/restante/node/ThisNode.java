@@ -1,6 +1,6 @@
 package io.restante.node;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.keys.Sha256;
 import io.restante.prepared.PreparedCommit;
 import io.restante.resource.HolderStore;
@@ -31,7 +31,7 @@ public class ThisNode {
    * would be too long, the launcher shortens it, and passes the whole name in a property.
    */
   @Inject
-  public ThisNode(Settings settings) {
+  public ThisNode(SettingsReader settings) {
     name =
         settings
             .text("restante.node.name")
@@ -51,14 +51,14 @@ public class ThisNode {
   }
 
   /** Returns this run. Two servers with one name, by mistake, still differ in host or directory. */
-  HolderStore.Run run() {
+  HolderStore.NodeRun run() {
     String server =
         String.join(
             " ",
             name,
             System.getProperty("jboss.qualified.host.name"),
             System.getProperty("jboss.server.data.dir"));
-    return new HolderStore.Run(Sha256.of(server), name, instance);
+    return new HolderStore.NodeRun(Sha256.of(server), name, instance);
   }
 
   /** Returns the process of this server. Unlike the instance, it outlives a deployment. */

@@ -1,7 +1,7 @@
 package io.restante.notification;
 
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.ejb.Stateless;
@@ -18,23 +18,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reads the {@link ArrivalNumber} of resources. Takes no locks. */
+/** Reads the {@link ArrivalCounterColumn} of resources. Takes no locks. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class ArrivalReader {
   /** A resource that was deleted has the highest number, so that its consumers are notified. */
   private static final String DELETED = Long.toString(Long.MAX_VALUE);
 
-  private Sql numbers;
+  private SqlStatement numbers;
 
   @PersistenceContext private EntityManager entities;
 
   @Inject
-  void read(@Any Instance<ArrivalNumber> kinds) {
-    List<ArrivalNumber> sorted =
-        kinds.stream().sorted(Comparator.comparing(ArrivalNumber::kind)).toList();
+  void read(@Any Instance<ArrivalCounterColumn> kinds) {
+    List<ArrivalCounterColumn> sorted =
+        kinds.stream().sorted(Comparator.comparing(ArrivalCounterColumn::kind)).toList();
     numbers =
-        new Sql(
+        new SqlStatement(
             "SELECT k.kind, k.id, COALESCE("
                 + join(sorted, "of_%1$s.%4$s, ")
                 + DELETED
@@ -63,7 +63,7 @@ public class ArrivalReader {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private static String join(List<ArrivalNumber> numbers, String part) {
+  private static String join(List<ArrivalCounterColumn> numbers, String part) {
     return numbers.stream()
         .map(
             number ->

@@ -17,10 +17,10 @@ public final class LongPoll {
   private final long end;
   private final WaitingClient client;
   private final Executor usual;
-  private final Arrivals arrivals;
+  private final ArrivalNotifier arrivals;
   private final long endsBefore;
 
-  LongPoll(Duration wait, WaitingClient client, Executor usual, Arrivals arrivals) {
+  LongPoll(Duration wait, WaitingClient client, Executor usual, ArrivalNotifier arrivals) {
     this.end = System.nanoTime() + wait.toNanos();
     this.client = client;
     this.usual = usual;
@@ -65,7 +65,7 @@ public final class LongPoll {
       CompletionStage<S> signal, Function<S, CompletionStage<T>> round) {
     return signal
         .thenComposeAsync(round, client.executor(usual))
-        .exceptionallyCompose(LongPolls::unavailableIfStopping);
+        .exceptionallyCompose(LongPollRunner::unavailableIfStopping);
   }
 
   /**
@@ -78,7 +78,7 @@ public final class LongPoll {
         .thenComposeAsync(round, client.executor(usual))
         .exceptionallyCompose(
             failure ->
-                LongPolls.isStopping(failure)
+                LongPollRunner.isStopping(failure)
                     ? CompletableFuture.completedStage(empty.get())
                     : CompletableFuture.failedStage(failure));
   }

@@ -1,6 +1,6 @@
 package io.restante.notification;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import java.time.Duration;
 
 /**
@@ -15,7 +15,7 @@ import java.time.Duration;
  */
 public record StreamConfig(
     Duration heartbeat, Duration writeTimeout, int perPrincipal, int perNode) {
-  static StreamConfig read(Settings settings) {
+  static StreamConfig read(SettingsReader settings) {
     return new StreamConfig(
         settings.duration(
             "restante.stream.heartbeat",

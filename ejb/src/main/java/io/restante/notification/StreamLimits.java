@@ -1,7 +1,7 @@
 package io.restante.notification;
 
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.time.Ticker;
@@ -17,7 +17,7 @@ import java.util.Map;
  */
 @ApplicationScoped
 public class StreamLimits {
-  private static final Duration FULL = Duration.ofSeconds(10);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
   private LiveConfig<StreamConfig> config;
   private final Map<String, Integer> open = new HashMap<>();
@@ -27,7 +27,7 @@ public class StreamLimits {
   protected StreamLimits() {}
 
   @Inject
-  StreamLimits(Settings settings, Ticker ticker) {
+  StreamLimits(SettingsReader settings, Ticker ticker) {
     config = new LiveConfig<>(() -> StreamConfig.read(settings), ticker::nanos);
   }
 
@@ -51,7 +51,7 @@ public class StreamLimits {
           own >= limit.perPrincipal()
               ? "This principal has too many open event streams. Close one and try again."
               : "This node has too many open event streams. Try again later.",
-          FULL);
+          RETRY_AFTER);
     }
     open.put(principalId, own + 1);
     all++;

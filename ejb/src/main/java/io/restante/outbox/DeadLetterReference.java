@@ -101,7 +101,7 @@ public record DeadLetterReference(
   }
 
   /** Returns the reference that an event publishes. */
-  static DeadLetterReference of(DueEvent event) {
+  static DeadLetterReference of(DueOutboxEvent event) {
     return ofJson(event.detail());
   }
 

@@ -1,7 +1,7 @@
 package io.restante.outbox;
 
-import io.restante.config.LimitedLog;
-import io.restante.database.AfterCommit;
+import io.restante.config.RateLimitedLog;
+import io.restante.database.AfterCommitAction;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,8 +20,8 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class Outbox {
-  private static final LimitedLog DEAD_LETTERS =
-      new LimitedLog(Logger.getLogger("io.restante.outbox.DeadLetterReference"));
+  private static final RateLimitedLog DEAD_LETTERS =
+      new RateLimitedLog(Logger.getLogger("io.restante.outbox.DeadLetterReference"));
 
   @Inject private OutboxStore store;
   @Inject private OutboxDispatch dispatch;
@@ -45,7 +45,7 @@ public class Outbox {
         intents.stream().filter(intent -> intent.type() == EventType.DEAD_LETTER).toList();
     if (!dead.isEmpty()) {
       transaction.registerInterposedSynchronization(
-          new AfterCommit(() -> dead.forEach(Outbox::log)));
+          new AfterCommitAction(() -> dead.forEach(Outbox::log)));
     }
   }
 
@@ -56,7 +56,7 @@ public class Outbox {
 
   /** Publishes the events that this transaction makes due, after the commit. */
   void publishAfterCommit() {
-    transaction.registerInterposedSynchronization(new AfterCommit(dispatch::publishSoon));
+    transaction.registerInterposedSynchronization(new AfterCommitAction(dispatch::publishSoon));
   }
 
   /** Locks events, and returns those that are not finished. Waits for other transactions. */

@@ -15,7 +15,7 @@ import java.util.EnumSet;
 /** Lets administrators see the outbox, and retry dead events. */
 @Stateless
 public class OutboxAdministration {
-  private static final int DEAD = 100;
+  private static final int MAX_LISTED_DEAD = 100;
 
   @Inject private OutboxStore store;
   @Inject private Outbox outbox;
@@ -29,7 +29,7 @@ public class OutboxAdministration {
     access.requireAdministrator(caller, "outbox.read");
     return new OutboxState(
         store.count(EnumSet.allOf(OutboxEvent.State.class)),
-        store.newestDead(DEAD).stream().map(OutboxEvent::dead).toList());
+        store.newestDead(MAX_LISTED_DEAD).stream().map(OutboxEvent::dead).toList());
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.restante.outbox;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
@@ -20,7 +20,7 @@ public record OutboxConfig(Duration doneMaxAge, Duration deadMaxAge) {
   @ApplicationScoped
   static class Reader {
     @Produces
-    OutboxConfig read(Settings settings) {
+    OutboxConfig read(SettingsReader settings) {
       return new OutboxConfig(
           settings.duration("restante.outbox.done.max-age", Duration.ofDays(1), MIN, MAX),
           settings.duration("restante.outbox.dead.max-age", Duration.ofDays(30), MIN, MAX));

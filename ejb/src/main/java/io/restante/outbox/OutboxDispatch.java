@@ -1,6 +1,6 @@
 package io.restante.outbox;
 
-import io.restante.config.Own;
+import io.restante.config.DedicatedExecutor;
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
 import io.restante.dispatch.DispatchGate;
@@ -24,13 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 @ApplicationScoped
 public class OutboxDispatch {
   /** The greatest number of batches of one type in a run. */
-  private static final int BATCHES = 20;
+  private static final int MAX_BATCHES = 20;
 
   @Inject private OutboxService events;
-  @Inject private UnwrittenFailures unwritten;
-  @Inject private Broker broker;
+  @Inject private FailedAttemptBuffer unwritten;
+  @Inject private ArtemisBroker broker;
   @Inject private DispatchGate gate;
-  @Inject @Own private ManagedExecutorService executor;
+  @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
   /** The number of requested runs. It is 0 if no run is active. */
   private final AtomicInteger requests = new AtomicInteger();
@@ -63,7 +63,7 @@ public class OutboxDispatch {
       return;
     }
     unwritten.write();
-    BoundedSweep.run(this::publishEachType, BATCHES);
+    BoundedSweep.run(this::publishEachType, MAX_BATCHES);
   }
 
   /**
@@ -76,7 +76,7 @@ public class OutboxDispatch {
       return 0;
     }
     int largest = 0;
-    try (EventPublisher publisher = broker.open()) {
+    try (OutboxPublisher publisher = broker.open()) {
       for (EventType type : due) {
         largest = Math.max(largest, publish(publisher, type, limit));
       }
@@ -84,11 +84,11 @@ public class OutboxDispatch {
     return largest;
   }
 
-  private int publish(EventPublisher publisher, EventType type, int limit) {
-    List<DueEvent> claimed = gate.isRunning() ? events.claim(type, limit) : List.of();
+  private int publish(OutboxPublisher publisher, EventType type, int limit) {
+    List<DueOutboxEvent> claimed = gate.isRunning() ? events.claim(type, limit) : List.of();
     if (!claimed.isEmpty()) {
       Set<Long> published = publisher.publish(claimed);
-      List<Long> refused = new ArrayList<>(claimed.stream().map(DueEvent::id).toList());
+      List<Long> refused = new ArrayList<>(claimed.stream().map(DueOutboxEvent::id).toList());
       refused.removeAll(published);
       events.published(type, published, refused);
     }

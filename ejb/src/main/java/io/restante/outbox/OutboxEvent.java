@@ -26,10 +26,10 @@ class OutboxEvent {
   /** The error of an event that was published, but not carried out in time. */
   static final String NOT_HANDLED = "NOT_HANDLED";
 
-  private static final Duration LEASE = Duration.ofSeconds(30);
-  private static final Duration HANDLING = Duration.ofMinutes(2);
-  private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+  private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration CONSUMER_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
 
   /** The states of an event. The names are stored. */
   enum State {
@@ -84,8 +84,8 @@ class OutboxEvent {
     return id;
   }
 
-  DueEvent due() {
-    return new DueEvent(id, type, subjectId, detail);
+  DueOutboxEvent due() {
+    return new DueOutboxEvent(id, type, subjectId, detail);
   }
 
   /** Returns true if the event is still to be carried out. */
@@ -107,7 +107,7 @@ class OutboxEvent {
   }
 
   /** Returns the reference to this dead event. */
-  DeadLetterReference reference(SubjectNames.Name subject) {
+  DeadLetterReference reference(OutboxSubjectNames.Name subject) {
     return new DeadLetterReference(
         type.kind().orElseThrow(),
         subject.domain(),
@@ -140,7 +140,7 @@ class OutboxEvent {
     if (!countsOnlyCalls() || leaseUntil == null) {
       attempts++;
     }
-    leaseUntil = now.plus(LEASE);
+    leaseUntil = now.plus(CLAIM_TIMEOUT);
     coalesceKey = null;
   }
 
@@ -152,7 +152,7 @@ class OutboxEvent {
     if (state == State.PENDING && leaseUntil != null) {
       state = State.PUBLISHED;
       leaseUntil = null;
-      availableAt = now.plus(HANDLING);
+      availableAt = now.plus(CONSUMER_TIMEOUT);
     }
   }
 
@@ -203,7 +203,7 @@ class OutboxEvent {
     } else if (error.equals(lastError)) {
       returnUncounted(now);
     } else {
-      postpone(error, now.plus(pause(SHORTEST_PAUSE)));
+      postpone(error, now.plus(pause(MIN_RETRY_DELAY)));
     }
   }
 
@@ -227,7 +227,7 @@ class OutboxEvent {
     } else {
       state = State.PENDING;
       leaseUntil = null;
-      availableAt = now.plus(pause(SHORTEST_PAUSE.multipliedBy(1L << Math.max(0, attempts - 1))));
+      availableAt = now.plus(pause(MIN_RETRY_DELAY.multipliedBy(1L << Math.max(0, attempts - 1))));
     }
   }
 
@@ -261,7 +261,7 @@ class OutboxEvent {
    */
   private static Duration pause(Duration wanted) {
     long limit =
-        Math.max(SHORTEST_PAUSE.toMillis(), Math.min(LONGEST_PAUSE.toMillis(), wanted.toMillis()));
+        Math.max(MIN_RETRY_DELAY.toMillis(), Math.min(MAX_RETRY_DELAY.toMillis(), wanted.toMillis()));
     return Duration.ofMillis(ThreadLocalRandom.current().nextLong(limit / 2, limit + 1));
   }
 

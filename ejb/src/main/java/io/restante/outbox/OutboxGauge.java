@@ -1,7 +1,7 @@
 package io.restante.outbox;
 
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,10 +20,10 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 @ApplicationScoped
 public class OutboxGauge {
-  private static final Metric EVENTS =
-      new Metric("restante_outbox_events", "Outbox events of the database that are not done");
-  private static final Metric OLDEST =
-      new Metric("restante_outbox_oldest_seconds", "Age of the oldest outbox event");
+  private static final MetricDefinition EVENTS =
+      new MetricDefinition("restante_outbox_events", "Outbox events of the database that are not done");
+  private static final MetricDefinition OLDEST =
+      new MetricDefinition("restante_outbox_oldest_seconds", "Age of the oldest outbox event");
 
   private static final List<OutboxEvent.State> STATES =
       List.of(OutboxEvent.State.PENDING, OutboxEvent.State.PUBLISHED, OutboxEvent.State.DEAD);
@@ -32,7 +32,7 @@ public class OutboxGauge {
 
   @Inject private OutboxService events;
   @Inject private Clock clock;
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
 
   @PostConstruct
   void publish() {
@@ -44,7 +44,7 @@ public class OutboxGauge {
     }
   }
 
-  private void publish(Metric metric, EventType type, String state) {
+  private void publish(MetricDefinition metric, EventType type, String state) {
     meters.gauge(metric, value(metric, type, state)::get, "type", type.name(), "state", state);
   }
 
@@ -59,7 +59,7 @@ public class OutboxGauge {
     }
   }
 
-  private AtomicLong value(Metric metric, EventType type, String state) {
+  private AtomicLong value(MetricDefinition metric, EventType type, String state) {
     return values.computeIfAbsent(
         metric.name() + ' ' + type + ' ' + state, key -> new AtomicLong());
   }

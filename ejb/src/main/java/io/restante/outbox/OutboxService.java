@@ -29,11 +29,11 @@ public class OutboxService {
    * The greatest number of published events of a type. If consumers carry out 50 in a second, all
    * of them are done within their two minutes.
    */
-  private static final int WINDOW = 5_000;
+  private static final int MAX_PUBLISHED = 5_000;
 
   @Inject private OutboxStore store;
   @Inject private Outbox outbox;
-  @Inject @Any private Instance<SubjectNames> subjects;
+  @Inject @Any private Instance<OutboxSubjectNames> subjects;
   @Inject private OutboxConfig config;
   @Inject private Clock clock;
 
@@ -48,9 +48,9 @@ public class OutboxService {
    * Claims due events, the oldest first. Several nodes get different ones. Claims no more than the
    * consumers can carry out before the events are taken back.
    */
-  public List<DueEvent> claim(EventType type, int limit) {
+  public List<DueOutboxEvent> claim(EventType type, int limit) {
     Instant now = clock.instant();
-    int max = Math.min(limit, WINDOW - store.published(type, now, WINDOW));
+    int max = Math.min(limit, MAX_PUBLISHED - store.published(type, now, MAX_PUBLISHED));
     List<OutboxEvent> due = store.lockDue(OutboxEvent.State.PENDING, type, now, Math.max(0, max));
     due.forEach(event -> event.claim(now));
     return due.stream().map(OutboxEvent::due).toList();
@@ -75,7 +75,7 @@ public class OutboxService {
 
   /** Returns an event, unless it is finished or deleted. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public Optional<DueEvent> open(long eventId) {
+  public Optional<DueOutboxEvent> open(long eventId) {
     return store.read(eventId).filter(OutboxEvent::isOpen).map(OutboxEvent::due);
   }
 
@@ -192,11 +192,11 @@ public class OutboxService {
     }
   }
 
-  private SubjectNames.Name nameOf(OutboxEvent event) {
+  private OutboxSubjectNames.Name nameOf(OutboxEvent event) {
     return subjects.stream()
         .filter(each -> each.subjectType().equals(event.subjectType()))
         .findFirst()
         .map(each -> each.nameOf(event.subjectId()))
-        .orElse(SubjectNames.Name.NONE);
+        .orElse(OutboxSubjectNames.Name.NONE);
   }
 }

@@ -1,11 +1,11 @@
 package io.restante.outbox;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.Entities;
-import io.restante.database.FirstEntries;
+import io.restante.database.EntityLookup;
+import io.restante.database.OldestEntryFinder;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * transaction that also needs other rows locks these first, and outbox rows last, lowest id first.
  *
  * <p>Many events are finished all the time, so a search begins at the first remaining one: see
- * {@link FirstEntries}.
+ * {@link OldestEntryFinder}.
  */
 @ApplicationScoped
 class OutboxStore {
@@ -56,16 +56,16 @@ class OutboxStore {
         ORDER BY o.due_at LIMIT :limit FOR UPDATE SKIP LOCKED
       """;
 
-  private static final Sql PUBLISHED =
-      new Sql(
+  private static final SqlStatement PUBLISHED =
+      new SqlStatement(
           """
           SELECT COUNT(*) FROM
             (SELECT 1 FROM outbox o FORCE INDEX (outbox_due)
               WHERE o.event_type = ? AND o.due_at > ? AND o.state = 'PUBLISHED' LIMIT ?) p
           """);
 
-  private static final Sql WAITING =
-      new Sql(
+  private static final SqlStatement WAITING =
+      new SqlStatement(
           """
           SELECT o.coalesce_key FROM JSON_TABLE(?, '$[*]' COLUMNS
               (coalesce_key VARCHAR(64) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k
@@ -74,8 +74,8 @@ class OutboxStore {
           """);
 
   /** The condition has all types, because the index has the type before the time. */
-  private static final Sql UNFINISHED =
-      new Sql(
+  private static final SqlStatement UNFINISHED =
+      new SqlStatement(
           """
           SELECT o.event_type, o.state, COUNT(*), MIN(o.created_at)
             FROM outbox o FORCE INDEX (outbox_due)
@@ -100,7 +100,7 @@ class OutboxStore {
                           "outbox", "outbox_due", "due_at", "event_type = '" + type + "' AND ")));
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
 
   /** Stores intents in the current transaction. */
   void insert(Collection<OutboxIntent> intents) {
@@ -117,7 +117,7 @@ class OutboxStore {
     return keys.isEmpty()
         ? Set.of()
         : new HashSet<>(
-            WAITING.list(entities, Row::text, JsonList.of(keys, (key, json) -> json.write(key))));
+            WAITING.list(entities, ResultRow::text, JsonList.of(keys, (key, json) -> json.write(key))));
   }
 
   /** Locks those events that exist. Waits for other transactions. */
@@ -138,7 +138,7 @@ class OutboxStore {
    * @param state PENDING, or PUBLISHED for events that were not carried out in time
    */
   List<OutboxEvent> lockDue(OutboxEvent.State state, EventType type, Instant now, int limit) {
-    return firstEntries
+    return oldestEntries
         .find(DUE_BY_TYPE.get(type), now)
         .map(first -> lockDue(state, type, first, now, limit))
         .orElse(List.of());
@@ -159,7 +159,7 @@ class OutboxStore {
 
   /** Returns true if an event of the type is due or claimed. Takes no lock. */
   boolean anyDue(EventType type, Instant now) {
-    return firstEntries.find(DUE_BY_TYPE.get(type), now).isPresent();
+    return oldestEntries.find(DUE_BY_TYPE.get(type), now).isPresent();
   }
 
   /**
@@ -167,17 +167,17 @@ class OutboxStore {
    * were not carried out in time.
    */
   int published(EventType type, Instant now, int limit) {
-    return PUBLISHED.list(entities, Row::integer, type.name(), now, limit).get(0);
+    return PUBLISHED.list(entities, ResultRow::integer, type.name(), now, limit).get(0);
   }
 
   /** Reads an event without a lock. It may change at any time. */
   Optional<OutboxEvent> read(long id) {
-    return Optional.ofNullable(Entities.find(entities, OutboxEvent.class, id));
+    return Optional.ofNullable(EntityLookup.find(entities, OutboxEvent.class, id));
   }
 
   /** Returns an event that this transaction has locked. */
   OutboxEvent locked(long id) {
-    return Entities.find(entities, OutboxEvent.class, id);
+    return EntityLookup.find(entities, OutboxEvent.class, id);
   }
 
   List<OutboxState.Count> count(Collection<OutboxEvent.State> states) {
@@ -195,7 +195,7 @@ class OutboxStore {
   List<OutboxState.Count> countUnfinished(Instant now) {
     Instant first =
         DUE_BY_TYPE.values().stream()
-            .flatMap(index -> firstEntries.find(index, now).stream())
+            .flatMap(index -> oldestEntries.find(index, now).stream())
             .min(Comparator.naturalOrder())
             .orElse(now);
     return UNFINISHED.list(
@@ -218,15 +218,15 @@ class OutboxStore {
   }
 
   Optional<OutboxEvent> find(long id) {
-    return Optional.ofNullable(Entities.find(entities, OutboxEvent.class, id));
+    return Optional.ofNullable(EntityLookup.find(entities, OutboxEvent.class, id));
   }
 
   Optional<OutboxEvent> lock(long id) {
-    return Optional.ofNullable(Entities.lock(entities, OutboxEvent.class, id));
+    return Optional.ofNullable(EntityLookup.lock(entities, OutboxEvent.class, id));
   }
 
   int prune(OutboxEvent.State state, Instant finishedUntil, int limit) {
-    return firstEntries.delete(state == OutboxEvent.State.DONE ? DONE : DEAD, finishedUntil, limit);
+    return oldestEntries.delete(state == OutboxEvent.State.DONE ? DONE : DEAD, finishedUntil, limit);
   }
 
   private static TimeIndex finished(OutboxEvent.State state) {

@@ -30,7 +30,7 @@ public class RedriveConsumer implements MessageListener {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public void onMessage(Message message) {
     try {
-      service.redrive(EventMessages.reference(message));
+      service.redrive(OutboxMessages.reference(message));
     } catch (JMSException e) {
       throw new IllegalStateException("The message in restante.redrive cannot be read.", e);
     }

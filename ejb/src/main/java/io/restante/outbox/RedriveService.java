@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** Redrives dead letters whose references an administrator moves in the broker. */
 @Stateless
 public class RedriveService {
-  @Inject @Any private Instance<Redriver> redrivers;
+  @Inject @Any private Instance<DeadLetterRedriver> redrivers;
   @Inject private Outbox outbox;
   @Inject private AuditTrail audit;
 
@@ -51,11 +51,11 @@ public class RedriveService {
    */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public Set<DeadLetterReference> stale(Collection<DeadLetterReference> references) {
-    Map<String, Redriver> byKind = new HashMap<>();
+    Map<String, DeadLetterRedriver> byKind = new HashMap<>();
     return references.stream().filter(each -> isStale(each, byKind)).collect(Collectors.toSet());
   }
 
-  private boolean isStale(DeadLetterReference reference, Map<String, Redriver> byKind) {
+  private boolean isStale(DeadLetterReference reference, Map<String, DeadLetterRedriver> byKind) {
     try {
       return !byKind.computeIfAbsent(reference.kind(), this::redriverOf).isCurrent(reference);
     } catch (IllegalArgumentException | ValidationFailedException notOfRestante) {
@@ -63,7 +63,7 @@ public class RedriveService {
     }
   }
 
-  private Redriver redriverOf(String kind) {
+  private DeadLetterRedriver redriverOf(String kind) {
     return redrivers.stream()
         .filter(each -> each.handles(kind))
         .findFirst()

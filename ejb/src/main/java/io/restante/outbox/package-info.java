@@ -3,8 +3,8 @@
  * event, which is carried out after the commit, at least once.
  *
  * <p>{@link io.restante.outbox.OutboxDispatch} publishes events to Artemis. For each type, a
- * subclass of {@link io.restante.outbox.EventConsumer} carries them out. If an event fails for
+ * subclass of {@link io.restante.outbox.OutboxConsumer} carries them out. If an event fails for
  * good, administrators see a {@link io.restante.outbox.DeadLetterReference}, and a {@link
- * io.restante.outbox.Redriver} can redrive it.
+ * io.restante.outbox.DeadLetterRedriver} can redrive it.
  */
 package io.restante.outbox;

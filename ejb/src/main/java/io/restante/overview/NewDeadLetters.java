@@ -1,7 +1,7 @@
 package io.restante.overview;
 
 import io.restante.sample.SampleReader;
-import io.restante.sample.Series;
+import io.restante.sample.ChartSeries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -23,18 +23,18 @@ public class NewDeadLetters {
    * @param counters the columns of the kind
    * @param others the further conditions of the kind
    */
-  public void check(Survey survey, Survey.Rows rows, Counters counters, Condition... others) {
-    List<Survey.Found> found =
+  public void check(OverviewBuilder overview, OverviewBuilder.Rows rows, Counters counters, AttentionCondition... others) {
+    List<OverviewBuilder.ResourceAttention> found =
         rows.find(
             Stream.concat(Stream.of(counters.condition()), Stream.of(others))
-                .toArray(Condition[]::new));
+                .toArray(AttentionCondition[]::new));
     Map<Long, Long> sampled =
         samples.recently(
-            Series.PARKED,
+            ChartSeries.PARKED,
             counters.kind(),
-            found.stream().filter(NewDeadLetters::isOfDeadLetters).map(Survey.Found::id).toList());
-    for (Survey.Found each : found) {
-      survey.add(
+            found.stream().filter(NewDeadLetters::isOfDeadLetters).map(OverviewBuilder.ResourceAttention::id).toList());
+    for (OverviewBuilder.ResourceAttention each : found) {
+      overview.add(
           isOfDeadLetters(each)
               ? counted(each.entry(), sampled.getOrDefault(each.id(), 0L))
               : each.entry());
@@ -50,18 +50,18 @@ public class NewDeadLetters {
    */
   public record Counters(int kind, String parked, String present) {
     /** Selects the growth since the last sample as count, and the present number as code. */
-    private Condition condition() {
+    private AttentionCondition condition() {
       String unsampled = "GREATEST(0, " + parked + " - COALESCE(s.total_parked, 0))";
-      return Condition.of(
+      return AttentionCondition.of(
               AttentionReason.DEAD_LETTERS,
               "(%s > 0 AND (%s > 0 OR s.parked_at > clock.now - INTERVAL %d SECOND))"
-                  .formatted(present, unsampled, SampleReader.RECENT.toSeconds()))
+                  .formatted(present, unsampled, SampleReader.ATTENTION_WINDOW.toSeconds()))
           .withCount(unsampled)
           .withCode(present);
     }
   }
 
-  private static boolean isOfDeadLetters(Survey.Found found) {
+  private static boolean isOfDeadLetters(OverviewBuilder.ResourceAttention found) {
     return found.entry().reason() == AttentionReason.DEAD_LETTERS;
   }
 

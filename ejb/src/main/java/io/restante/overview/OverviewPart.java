@@ -2,5 +2,5 @@ package io.restante.overview;
 
 /** The part of an overview that one kind of resource contributes. It reads no messages. */
 public interface OverviewPart {
-  void addTo(Survey survey);
+  void addTo(OverviewBuilder overview);
 }

@@ -32,15 +32,15 @@ public class Overviews {
    *
    * @throws NotFoundException if there is no such domain, or the caller has no grant in it
    */
-  public Overview read(Caller caller, String domain) {
+  public DomainOverview read(Caller caller, String domain) {
     Identifiers.require("domain", domain);
     Function<List<Capability>, List<String>> grants =
         readers -> access.patterns(caller, readers, domain, "overview");
     // The refusal must not depend on whether the domain exists.
     access.patterns(caller, List.of(Capability.QUEUE_INSPECT), domain, "overview");
-    Survey survey =
-        new Survey(entities, caller, domain, domains.requireId(domain), clock.instant(), grants);
-    parts.forEach(part -> part.addTo(survey));
-    return survey.result();
+    OverviewBuilder overview =
+        new OverviewBuilder(entities, caller, domain, domains.requireId(domain), clock.instant(), grants);
+    parts.forEach(part -> part.addTo(overview));
+    return overview.result();
   }
 }

@@ -5,8 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.Grant;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -20,8 +20,8 @@ import java.util.Optional;
 @ApplicationScoped
 class UnusableGrants implements OverviewPart {
 
-  private static final Sql UNUSUAL =
-      new Sql(
+  private static final SqlStatement UNUSUAL =
+      new SqlStatement(
           """
           SELECT p.principal_id, g.domain, g.capability, g.resource FROM access_grant g
           STRAIGHT_JOIN principal p ON p.id = g.principal AND p.disabled_at IS NULL
@@ -36,11 +36,11 @@ class UnusableGrants implements OverviewPart {
       Caffeine.newBuilder().maximumSize(100).expireAfterWrite(Duration.ofSeconds(30)).build();
 
   @Override
-  public void addTo(Survey survey) {
-    if (access.isAdministrator(survey.caller())) {
+  public void addTo(OverviewBuilder overview) {
+    if (access.isAdministrator(overview.caller())) {
       found
-          .get(access.changes() + " " + survey.domain(), same -> search(survey.domain()))
-          .forEach(survey::add);
+          .get(access.changes() + " " + overview.domain(), same -> search(overview.domain()))
+          .forEach(overview::add);
     }
   }
 
@@ -54,7 +54,7 @@ class UnusableGrants implements OverviewPart {
         .toList();
   }
 
-  private static Optional<OverviewFinding> read(Row row) throws SQLException {
+  private static Optional<OverviewFinding> read(ResultRow row) throws SQLException {
     String principal = "principals/" + row.text();
     return GrantWarnings.of(
             new Grant(row.text(), Capability.parse("capability", row.text()), row.text()))

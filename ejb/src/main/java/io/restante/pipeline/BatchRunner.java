@@ -19,14 +19,14 @@ import java.util.List;
  * </ul>
  */
 final class BatchRunner<Q, R> {
-  private static final int REPETITIONS = 5;
+  private static final int MAX_RETRIES = 5;
 
   /**
    * If an application locks in another order, a waiting batch loses each deadlock with it, because
    * the batch has written nothing yet. That can happen once for each resource. The repetitions
    * occupy no worker.
    */
-  private static final int DEADLOCK_REPETITIONS = 30;
+  private static final int MAX_DEADLOCK_RETRIES = 30;
 
   private final String name;
   private final BatchTransaction<Q, R> transaction;
@@ -44,23 +44,23 @@ final class BatchRunner<Q, R> {
    * @param waiting whether the batch waits for rows that another transaction has locked. If not,
    *     requests that need such rows are contended
    */
-  List<Decision<R>> run(List<Ticket<Q, R>> batch, boolean waiting) {
+  List<RequestDecision<R>> run(List<RequestTicket<Q, R>> batch, boolean waiting) {
     metrics.begins(batch);
-    List<Q> requests = batch.stream().map(Ticket::request).toList();
+    List<Q> requests = batch.stream().map(RequestTicket::request).toList();
     if (waiting) {
       metrics.contended(batch.size());
     }
     return metrics.timed(() -> decide(requests, waiting));
   }
 
-  private List<Decision<R>> decide(List<Q> requests, boolean waiting) {
+  private List<RequestDecision<R>> decide(List<Q> requests, boolean waiting) {
     for (int repetition = 0; ; repetition++) {
       BatchTransaction.Attempt attempt = new BatchTransaction.Attempt(waiting, repetition == 0);
       try {
         return transaction.run(requests, attempt);
       } catch (RuntimeException | Error failure) {
         int limit =
-            waiting && DatabaseErrors.isDeadlock(failure) ? DEADLOCK_REPETITIONS : REPETITIONS;
+            waiting && DatabaseErrors.isDeadlock(failure) ? MAX_DEADLOCK_RETRIES : MAX_RETRIES;
         if (DatabaseErrors.isRepeatable(failure) && repetition < limit) {
           metrics.repeated();
           TransactionRetry.pause(repetition);
@@ -70,7 +70,7 @@ final class BatchRunner<Q, R> {
               .map(request -> decide(List.of(request), waiting).get(0))
               .toList();
         } else {
-          Decision<R> refused = Decision.refused(refusal(failure, attempt));
+          RequestDecision<R> refused = RequestDecision.refused(refusal(failure, attempt));
           return requests.stream().map(request -> refused).toList();
         }
       }

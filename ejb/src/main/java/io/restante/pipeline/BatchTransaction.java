@@ -18,7 +18,7 @@ public interface BatchTransaction<Q, R> {
    * @param attempt the implementation must call {@link Attempt#committing} after its last statement
    * @return a decision for each request, in the same order
    */
-  List<Decision<R>> run(List<Q> requests, Attempt attempt);
+  List<RequestDecision<R>> run(List<Q> requests, Attempt attempt);
 
   /** One run of a batch. */
   final class Attempt {
@@ -33,7 +33,7 @@ public interface BatchTransaction<Q, R> {
 
     /**
      * Returns true if the run waits for rows that another transaction has locked. If false,
-     * requests that need such rows are {@link Decision#contended}.
+     * requests that need such rows are {@link RequestDecision#contended}.
      */
     public boolean waitsForLocks() {
       return waiting;

@@ -1,6 +1,6 @@
 package io.restante.pipeline;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 
 /**
  * The size and the limits of a pipeline.
@@ -16,7 +16,7 @@ public record PipelineConfig(
   private static final long MIB = 1L << 20;
 
   /** Reads {@code restante.pipeline.*}. */
-  public static PipelineConfig read(Settings settings) {
+  public static PipelineConfig read(SettingsReader settings) {
     int halfOfCores = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     return new PipelineConfig(
         (int) settings.number("restante.pipeline.workers", halfOfCores, 1, 64),
@@ -33,6 +33,6 @@ public record PipelineConfig(
    */
   PipelineConfig forLarge() {
     return new PipelineConfig(
-        1, batchUnits, batchBytes, waitingRequests, Admission.SHARES * waitingBytes);
+        1, batchUnits, batchBytes, waitingRequests, PipelineAdmission.LANE_LIMIT_DIVISOR * waitingBytes);
   }
 }

@@ -3,38 +3,38 @@ package io.restante.pipeline;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Timer;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** The metrics of a pipeline, labelled with its name. */
 final class PipelineMetrics {
-  private static final Metric WAITING =
-      new Metric(
+  private static final MetricDefinition WAITING =
+      new MetricDefinition(
           "restante_pipeline_waiting_requests", "Write requests that wait for their transaction");
-  private static final Metric REQUESTS =
-      new Metric("restante_pipeline_batch_requests", "Requests that share a transaction");
-  private static final Metric WAITS =
-      new Metric(
+  private static final MetricDefinition REQUESTS =
+      new MetricDefinition("restante_pipeline_batch_requests", "Requests that share a transaction");
+  private static final MetricDefinition WAITS =
+      new MetricDefinition(
           "restante_pipeline_wait_seconds",
           "Time from the arrival of a request until its transaction began");
-  private static final Metric TRANSACTIONS =
-      new Metric(
+  private static final MetricDefinition TRANSACTIONS =
+      new MetricDefinition(
           "restante_pipeline_transaction_seconds",
           "Time of a transaction, with its commit and repetitions");
-  private static final Metric REPETITIONS =
-      new Metric("restante_pipeline_repetitions_total", "Transactions that were repeated");
-  private static final Metric SPLITS =
-      new Metric(
+  private static final MetricDefinition REPETITIONS =
+      new MetricDefinition("restante_pipeline_repetitions_total", "Transactions that were repeated");
+  private static final MetricDefinition SPLITS =
+      new MetricDefinition(
           "restante_pipeline_splits_total", "Batches that failed, and were run request by request");
-  private static final Metric CONTENDED =
-      new Metric(
+  private static final MetricDefinition CONTENDED =
+      new MetricDefinition(
           "restante_pipeline_contended_total",
           "Requests that waited for rows which another transaction had locked");
-  private static final Metric OVERLOADS =
-      new Metric("restante_pipeline_overloads_total", "Requests that were refused with OVERLOADED");
+  private static final MetricDefinition OVERLOADS =
+      new MetricDefinition("restante_pipeline_overloads_total", "Requests that were refused with OVERLOADED");
 
   private final DistributionSummary requests;
   private final Timer waits;
@@ -44,7 +44,7 @@ final class PipelineMetrics {
   private final Counter contended;
   private final Counter overloads;
 
-  PipelineMetrics(Meters meters, String pipeline, Admission admission) {
+  PipelineMetrics(MeterFactory meters, String pipeline, PipelineAdmission admission) {
     String[] label = {"pipeline", pipeline};
     meters.gauge(WAITING, admission::waiting, label);
     requests = meters.summary(REQUESTS, label);
@@ -56,7 +56,7 @@ final class PipelineMetrics {
     overloads = meters.counter(OVERLOADS, label);
   }
 
-  void begins(List<? extends Ticket<?, ?>> batch) {
+  void begins(List<? extends RequestTicket<?, ?>> batch) {
     requests.record(batch.size());
     long now = System.nanoTime();
     batch.forEach(ticket -> waits.record(now - ticket.since(), TimeUnit.NANOSECONDS));

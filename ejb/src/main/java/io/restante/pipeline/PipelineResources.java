@@ -1,6 +1,6 @@
 package io.restante.pipeline;
 
-import io.restante.metrics.Meters;
+import io.restante.metrics.MeterFactory;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
@@ -14,4 +14,4 @@ import java.util.concurrent.ThreadFactory;
  * @param lanes the lanes, which all pipelines of the node share
  */
 public record PipelineResources(
-    ThreadFactory threads, Executor executor, Executor lockWaits, Meters meters, Lanes lanes) {}
+    ThreadFactory threads, Executor executor, Executor lockWaits, MeterFactory meters, ResourceLanes lanes) {}

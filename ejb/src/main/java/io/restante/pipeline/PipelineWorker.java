@@ -14,18 +14,18 @@ import java.util.concurrent.RejectedExecutionException;
  */
 final class PipelineWorker<Q, R> implements Runnable {
   /** Small answers share a task, because waking a thread costs more than sending one of them. */
-  private static final int UNITS_OF_A_TASK = 32;
+  private static final int UNITS_PER_TASK = 32;
 
-  private final Admission admission;
+  private final PipelineAdmission admission;
   private final BatchRunner<Q, R> runner;
   private final PipelineResources resources;
-  private final Backlog<Q, R> backlog;
+  private final PipelineBacklog<Q, R> backlog;
   private int unsentAnswers;
   private Thread thread;
 
   PipelineWorker(
-      Backlog<Q, R> backlog,
-      Admission admission,
+      PipelineBacklog<Q, R> backlog,
+      PipelineAdmission admission,
       BatchRunner<Q, R> runner,
       PipelineResources resources) {
     this.admission = admission;
@@ -59,27 +59,27 @@ final class PipelineWorker<Q, R> implements Runnable {
 
   @Override
   public void run() {
-    List<Ticket<Q, R>> batch = backlog.take();
+    List<RequestTicket<Q, R>> batch = backlog.take();
     while (!batch.isEmpty()) {
       run(batch, false);
       batch = backlog.take();
     }
   }
 
-  private void run(List<Ticket<Q, R>> batch, boolean waitingForLocks) {
+  private void run(List<RequestTicket<Q, R>> batch, boolean waitingForLocks) {
     batch.forEach(ticket -> admission.leave(ticket.home(), ticket.size().bytes()));
     settle(batch, runner.run(batch, waitingForLocks));
   }
 
   /** Sends the answers on other threads, because a slow client must not hold the worker. */
-  private void settle(List<Ticket<Q, R>> batch, List<Decision<R>> decisions) {
-    Map<Ticket<Q, R>, ResourceId> contended = new LinkedHashMap<>();
-    List<Ticket<Q, R>> done = new ArrayList<>(batch.size());
+  private void settle(List<RequestTicket<Q, R>> batch, List<RequestDecision<R>> decisions) {
+    Map<RequestTicket<Q, R>, ResourceId> contended = new LinkedHashMap<>();
+    List<RequestTicket<Q, R>> done = new ArrayList<>(batch.size());
     List<Runnable> answers = new ArrayList<>();
     int units = 0;
     for (int i = 0; i < batch.size(); i++) {
-      Ticket<Q, R> ticket = batch.get(i);
-      Decision<R> decision = decisions.get(i);
+      RequestTicket<Q, R> ticket = batch.get(i);
+      RequestDecision<R> decision = decisions.get(i);
       if (decision.isContended()) {
         contended.put(ticket, decision.lockedByOthers());
         admission.enter(ticket.home(), ticket.size().bytes());
@@ -88,7 +88,7 @@ final class PipelineWorker<Q, R> implements Runnable {
         answers.add(() -> ticket.settle(decision));
         units += ticket.size().units();
       }
-      if (!answers.isEmpty() && (units >= UNITS_OF_A_TASK || i == batch.size() - 1)) {
+      if (!answers.isEmpty() && (units >= UNITS_PER_TASK || i == batch.size() - 1)) {
         send(answers);
         answers = new ArrayList<>();
         units = 0;
@@ -99,7 +99,7 @@ final class PipelineWorker<Q, R> implements Runnable {
   }
 
   /** Runs a request on a thread that may wait for locks. */
-  private void runWaiting(Ticket<Q, R> first) {
+  private void runWaiting(RequestTicket<Q, R> first) {
     Runnable batch = () -> run(backlog.takeWith(first), true);
     try {
       resources.lockWaits().execute(batch);

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public class RunningBatches {
 
   /** A batch takes milliseconds, and the database ends a wait for a row lock after 5 s. */
-  private static final Duration STUCK = Duration.ofSeconds(7);
+  private static final Duration STUCK_TIMEOUT = Duration.ofSeconds(7);
 
   private final Map<Thread, Deadline> workers = new ConcurrentHashMap<>();
 
@@ -24,7 +24,7 @@ public class RunningBatches {
   <Q, R> BatchTransaction<Q, R> observe(BatchTransaction<Q, R> transaction) {
     return (requests, attempt) -> {
       if (!attempt.waitsForLocks()) {
-        workers.put(Thread.currentThread(), Deadline.in(STUCK));
+        workers.put(Thread.currentThread(), Deadline.in(STUCK_TIMEOUT));
       }
       try {
         return transaction.run(requests, attempt);

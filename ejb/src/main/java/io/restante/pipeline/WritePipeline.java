@@ -18,7 +18,7 @@ import org.jboss.logging.Logger;
 /**
  * Runs concurrent requests in shared transactions.
  *
- * <p>A worker takes all requests that may run ({@link Lanes}), up to the limits, as one batch. The
+ * <p>A worker takes all requests that may run ({@link ResourceLanes}), up to the limits, as one batch. The
  * next batch has the requests that arrive until this one is committed. No worker waits for a batch
  * to become larger.
  *
@@ -32,11 +32,11 @@ import org.jboss.logging.Logger;
 public final class WritePipeline<Q, R> {
   private static final Logger LOG = Logger.getLogger("io.restante.pipeline.WritePipeline");
 
-  private final Admission admission;
+  private final PipelineAdmission admission;
   private final Function<Q, Collection<ResourceId>> lanes;
   private final Function<Q, RequestSize> size;
   private final PipelineMetrics metrics;
-  private final Backlog<Q, R> backlog;
+  private final PipelineBacklog<Q, R> backlog;
   private final List<PipelineWorker<Q, R>> workers;
 
   /**
@@ -55,9 +55,9 @@ public final class WritePipeline<Q, R> {
       BatchTransaction<Q, R> transaction,
       PipelineResources resources) {
     this.admission =
-        new Admission(config.waitingRequests(), config.waitingBytes(), HeapShare.waitingWrites());
+        new PipelineAdmission(config.waitingRequests(), config.waitingBytes(), HeapShare.waitingWrites());
     this.lanes = lanes;
-    this.backlog = new Backlog<>(config, resources.lanes());
+    this.backlog = new PipelineBacklog<>(config, resources.lanes());
     this.size = size;
     this.metrics = new PipelineMetrics(resources.meters(), name, admission);
     BatchRunner<Q, R> runner = new BatchRunner<>(name, transaction, metrics);
@@ -77,8 +77,8 @@ public final class WritePipeline<Q, R> {
    * refusal. If too many requests are waiting, it fails at once with OVERLOADED.
    */
   public CompletionStage<R> submit(Q request) {
-    Ticket<Q, R> ticket =
-        new Ticket<>(
+    RequestTicket<Q, R> ticket =
+        new RequestTicket<>(
             backlog, request, new LinkedHashSet<>(lanes.apply(request)), size.apply(request));
     if (!admission.admit(ticket.home(), ticket.size().bytes())) {
       return overloaded();

@@ -1,9 +1,9 @@
 package io.restante.prepared;
 
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -14,15 +14,15 @@ import java.util.Map;
 /** The encrypted table of prepared commits. Its rows stay for long only while they are in doubt. */
 @ApplicationScoped
 class EncryptedParts implements EncryptedTable {
-  private static final Sql READ =
-      new Sql(
+  private static final SqlStatement READ =
+      new SqlStatement(
           "SELECT nonce, purpose, encryption_key, body FROM prepared_part WHERE millis = ? AND part = ?");
-  private static final Sql STORE =
-      new Sql(
+  private static final SqlStatement STORE =
+      new SqlStatement(
           "UPDATE prepared_part SET body = ?, encryption_key = ? WHERE millis = ? AND nonce = ? AND part = ?");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
 
   @Override
   public String name() {
@@ -38,13 +38,13 @@ class EncryptedParts implements EncryptedTable {
   @Override
   public int encryptAgain(RowKey key) {
     int bytes = 0;
-    for (Map.Entry<Long, PartRow.Body> stored :
+    for (Map.Entry<Long, PreparedPartRow.Body> stored :
         READ.list(
             entities,
-            row -> Map.entry(row.number(), PartRow.Body.read(row)),
+            row -> Map.entry(row.number(), PreparedPartRow.Body.read(row)),
             key.id(),
             key.sequence())) {
-      PartRow.Body again = stored.getValue().encryptedAgain(keys).orElse(null);
+      PreparedPartRow.Body again = stored.getValue().encryptedAgain(keys).orElse(null);
       if (again != null) {
         STORE.execute(
             entities,

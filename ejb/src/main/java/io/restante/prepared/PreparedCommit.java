@@ -1,6 +1,6 @@
 package io.restante.prepared;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import java.sql.SQLException;
 
 /**
@@ -45,9 +45,9 @@ public record PreparedCommit(
     }
   }
 
-  static PreparedCommit read(Row row) throws SQLException {
+  static PreparedCommit read(ResultRow row) throws SQLException {
     CommitId id = new CommitId(row.number(), row.number());
-    Facts origin = Facts.parse(row.text());
+    RecoveryFacts origin = RecoveryFacts.parse(row.text());
     return new PreparedCommit(
         id,
         origin.text(0),
@@ -58,8 +58,8 @@ public record PreparedCommit(
         origin.get(5, text -> CommitId.parse(text).orElse(null)));
   }
 
-  Facts origin() {
-    return Facts.of(
+  RecoveryFacts origin() {
+    return RecoveryFacts.of(
         datasource,
         database,
         node,

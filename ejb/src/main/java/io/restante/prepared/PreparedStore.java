@@ -2,9 +2,9 @@ package io.restante.prepared;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
-import io.restante.keys.Keys;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
+import io.restante.keys.KeyRing;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,11 +31,11 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class PreparedStore {
   /** The row of a resource that has its reservations. */
-  static final Map<ResourceKind, Counters> COUNTERS =
+  static final Map<ResourceKind, CounterTable> COUNTERS =
       Map.of(
-          ResourceKind.MAILBOX, new Counters("mailbox", "id"),
-          ResourceKind.TOPIC, new Counters("topic_counter", "topic_id"),
-          ResourceKind.QUEUE, new Counters("queue_counter", "queue_id"));
+          ResourceKind.MAILBOX, new CounterTable("mailbox", "id"),
+          ResourceKind.TOPIC, new CounterTable("topic_counter", "topic_id"),
+          ResourceKind.QUEUE, new CounterTable("queue_counter", "queue_id"));
 
   private static final String OF_ONE = " FROM prepared_part WHERE millis = ? AND nonce = ?";
   private static final String OF_SEVERAL =
@@ -54,47 +54,47 @@ public class PreparedStore {
           "purpose",
           "encryption_key",
           "body");
-  private static final BulkInsert<Numbered> INSERT =
+  private static final BulkInsert<NumberedPart> INSERT =
       BulkInsert.into(
           "prepared_part",
           Stream.concat(Stream.of("millis", "nonce", "part", "origin"), PART.stream()).toList(),
-          Numbered::bindTo);
-  private static final Sql DELETE_ONE = new Sql("DELETE" + OF_ONE);
-  private static final Sql DELETE = new Sql("DELETE p" + OF_SEVERAL);
-  private static final Sql EXISTING =
-      new Sql("SELECT p.millis, p.nonce" + OF_SEVERAL + " AND p.part = 0");
-  private static final Sql ITEM_IDS =
-      new Sql(
+          NumberedPart::bindTo);
+  private static final SqlStatement DELETE_ONE = new SqlStatement("DELETE" + OF_ONE);
+  private static final SqlStatement DELETE = new SqlStatement("DELETE p" + OF_SEVERAL);
+  private static final SqlStatement EXISTING =
+      new SqlStatement("SELECT p.millis, p.nonce" + OF_SEVERAL + " AND p.part = 0");
+  private static final SqlStatement ITEM_IDS =
+      new SqlStatement(
           "SELECT p.item_id, p.millis, p.nonce"
               + OF_SEVERAL
               + " WHERE p.kind = ? AND p.resource_id = ? AND p.item_id IS NOT NULL");
-  private static final Sql PARTS =
-      new Sql("SELECT " + String.join(", ", PART) + OF_ONE + " ORDER BY part");
-  private static final Sql COMMITS =
-      new Sql(
+  private static final SqlStatement PARTS =
+      new SqlStatement("SELECT " + String.join(", ", PART) + OF_ONE + " ORDER BY part");
+  private static final SqlStatement COMMITS =
+      new SqlStatement(
           "SELECT millis, nonce, origin, restored FROM prepared_part WHERE millis >= ? AND part = 0 ORDER BY millis, nonce LIMIT ?");
-  private static final Sql COUNTS = new Sql("SELECT COUNT(pinned), COUNT(item_id)" + OF_ONE);
-  private static final Sql PINNING =
-      new Sql(
+  private static final SqlStatement COUNTS = new SqlStatement("SELECT COUNT(pinned), COUNT(item_id)" + OF_ONE);
+  private static final SqlStatement PINNING =
+      new SqlStatement(
           "SELECT DISTINCT millis, nonce FROM prepared_part WHERE kind = ? AND resource_id = ? AND pinned IS NOT NULL LOCK IN SHARE MODE");
 
   /** A datasource may also lead to Restante's own table, which then has the id of its database. */
-  private static final Sql RESTORED =
-      new Sql(
+  private static final SqlStatement RESTORED =
+      new SqlStatement(
           """
           UPDATE prepared_part SET restored = TRUE
           WHERE part = 0 AND JSON_VALUE(origin, '$[1]') NOT IN
             ('restante', COALESCE((SELECT installation FROM restante_decision WHERE id = '0'), ''))
           """);
 
-  private static final Sql COUNT_RESTORED =
-      new Sql("SELECT COUNT(*) FROM prepared_part WHERE restored");
-  private static final Sql COMMIT =
-      new Sql("SELECT millis, nonce, origin, restored" + OF_ONE + " AND part = 0");
+  private static final SqlStatement COUNT_RESTORED =
+      new SqlStatement("SELECT COUNT(*) FROM prepared_part WHERE restored");
+  private static final SqlStatement COMMIT =
+      new SqlStatement("SELECT millis, nonce, origin, restored" + OF_ONE + " AND part = 0");
 
   /** Each join is by a primary key. The item of a mailbox is its sender, a space, and its id. */
-  private static final Sql MESSAGES =
-      new Sql(
+  private static final SqlStatement MESSAGES =
+      new SqlStatement(
           """
           SELECT CONCAT('/domains/', d.name, COALESCE(CONCAT('/queues/', q.name), CONCAT('/mailboxes/', b.name),
               CONCAT('/topics/', t.name, '/groups/', g.name), CONCAT('/topics/', t.name))),
@@ -111,9 +111,9 @@ public class PreparedStore {
           """);
 
   @PersistenceContext private EntityManager entities;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
 
-  record Counters(String table, String id) {}
+  record CounterTable(String table, String id) {}
 
   /** The numbers of the parts of a commit. */
   public record Counts(int acknowledgements, int sends) {}
@@ -127,7 +127,7 @@ public class PreparedStore {
   public record CommitMessage(String address, String messageId, boolean received) {}
 
   /** A part with its key. */
-  record Numbered(PreparedCommit commit, int number, PartRow part) {
+  record NumberedPart(PreparedCommit commit, int number, PreparedPartRow part) {
     private void bindTo(PreparedStatement row) throws SQLException {
       row.setLong(1, commit.id().millis());
       row.setLong(2, commit.id().nonce());
@@ -166,7 +166,7 @@ public class PreparedStore {
   }
 
   public int countRestored() {
-    return COUNT_RESTORED.list(entities, Row::integer).get(0);
+    return COUNT_RESTORED.list(entities, ResultRow::integer).get(0);
   }
 
   public Counts counts(CommitId id) {
@@ -179,17 +179,17 @@ public class PreparedStore {
    * Returns the parts of a commit, or none if it has ended. Their bodies get the current key,
    * because the tables of their resources may no longer be known to need an earlier one.
    */
-  public List<PartRow> parts(CommitId id) {
+  public List<PreparedPartRow> parts(CommitId id) {
     return PARTS.list(
         entities,
         row ->
-            new PartRow(
+            new PreparedPartRow(
                 ResourceKind.valueOf(row.text()).resource(row.number()),
                 row.numberOrNull(),
                 row.text(),
                 row.integer(),
-                Facts.parse(row.text()),
-                withCurrentKey(PartRow.Body.read(row))),
+                RecoveryFacts.parse(row.text()),
+                withCurrentKey(PreparedPartRow.Body.read(row))),
         id.millis(),
         id.nonce());
   }
@@ -227,7 +227,7 @@ public class PreparedStore {
         target.id());
   }
 
-  void insert(List<Numbered> rows) {
+  void insert(List<NumberedPart> rows) {
     INSERT.run(entities, rows);
   }
 
@@ -239,19 +239,19 @@ public class PreparedStore {
         : DELETE.execute(entities, JsonList.of(ids, CommitId::writeTo));
   }
 
-  void save(ResourceId target, Reservations reservations) {
-    Counters row = COUNTERS.get(target.kind());
-    new Sql("UPDATE " + row.table() + " SET prepared = ? WHERE " + row.id() + " = ?")
+  void save(ResourceId target, SendReservations reservations) {
+    CounterTable row = COUNTERS.get(target.kind());
+    new SqlStatement("UPDATE " + row.table() + " SET prepared = ? WHERE " + row.id() + " = ?")
         .execute(entities, reservations.column(), target.id());
   }
 
-  private PartRow.Body withCurrentKey(PartRow.Body body) {
+  private PreparedPartRow.Body withCurrentKey(PreparedPartRow.Body body) {
     return body.encryptionKey() != null && keys.olderEncryptionKeys().contains(body.encryptionKey())
         ? body.encryptedAgain(keys).orElse(body)
         : body;
   }
 
-  private static CommitId id(Row row) throws SQLException {
+  private static CommitId id(ResultRow row) throws SQLException {
     return new CommitId(row.number(), row.number());
   }
 }

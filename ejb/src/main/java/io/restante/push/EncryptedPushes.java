@@ -2,7 +2,7 @@ package io.restante.push;
 
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.List;
 @ApplicationScoped
 class EncryptedPushes implements EncryptedTable {
   @Inject private PushStore store;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
 
   @Override
   public String name() {

@@ -1,6 +1,6 @@
 package io.restante.push;
 
-import io.restante.backoff.Settling;
+import io.restante.backoff.SettlementRetry;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 final class LeaseRenewal implements AutoCloseable {
   private static final int RENEWALS_PER_LEASE = 3;
 
-  private final Pusher.Node node;
+  private final PushWorker.NodeServices node;
   private final PushSource source;
   private final StoredPush push;
   private final DeliverySettlement renewal;
@@ -21,7 +21,7 @@ final class LeaseRenewal implements AutoCloseable {
   private Future<?> next;
   private boolean closed;
 
-  LeaseRenewal(Pusher.Node node, PushSource source, StoredPush push, PushedMessage message) {
+  LeaseRenewal(PushWorker.NodeServices node, PushSource source, StoredPush push, PushedMessage message) {
     this.node = node;
     this.source = source;
     this.push = push;
@@ -58,7 +58,7 @@ final class LeaseRenewal implements AutoCloseable {
             .whenComplete(
                 (answer, failure) -> {
                   if (failure != null) {
-                    Settling.logUnlessRefused("The renewal of a push", failure);
+                    SettlementRetry.logUnlessRefused("The renewal of a push", failure);
                   }
                 });
   }

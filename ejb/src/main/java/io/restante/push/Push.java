@@ -4,7 +4,7 @@ import io.restante.access.Caller;
 import io.restante.backoff.BackOff;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import io.restante.webhook.WebhookUrl;
@@ -134,21 +134,21 @@ public class Push {
    *
    * @throws io.restante.keys.MissingKeyException if this node does not have the encryption key
    */
-  Optional<PushTarget> target(Keys keys) {
+  Optional<PushTarget> target(KeyRing keys) {
     return Optional.ofNullable(target)
         .flatMap(encrypted -> keys.decrypt(encrypted, encryptionKey, purpose()))
         .map(PushTarget::parse)
         .flatMap(present -> headers(present.url(), keys).map(present::withHeaders));
   }
 
-  private Optional<PushHeaders> headers(WebhookUrl url, Keys keys) {
+  private Optional<PushHeaders> headers(WebhookUrl url, KeyRing keys) {
     return headers == null
         ? Optional.of(PushHeaders.NONE)
         : keys.decrypt(headers, purposeOfHeaders(url)).map(PushHeaders::parse);
   }
 
   /** Replaces the settings, and ends the back-off. Returns the secret if it has created one. */
-  Optional<PushSecret> replace(PushRequest wanted, Caller caller, Keys keys, Instant now) {
+  Optional<PushSecret> replace(PushRequest wanted, Caller caller, KeyRing keys, Instant now) {
     WebhookUrl url = WebhookUrl.parse(wanted.url());
     Optional<PushTarget> present = target(keys);
     boolean generates = wanted.secret() == null && (present.isEmpty() || wanted.newSecret());
@@ -182,7 +182,7 @@ public class Push {
   }
 
   /** Encrypts the target with the current key. Returns its size, or 0 if it is damaged. */
-  int encryptAgain(Keys keys) {
+  int encryptAgain(KeyRing keys) {
     Optional<PushTarget> decrypted = target(keys);
     decrypted.ifPresent(present -> store(present, keys));
     return decrypted.isPresent() ? target.length : 0;
@@ -191,7 +191,7 @@ public class Push {
   /**
    * @param secret the secret to show, or null
    */
-  PushState state(Address source, Keys keys, String secret) {
+  PushState state(Address source, KeyRing keys, String secret) {
     Optional<PushTarget> decrypted = target(keys);
     return new PushState(
         source.resource(),
@@ -216,7 +216,7 @@ public class Push {
   /** The settings without secrets. The path of the URL may be one. */
   public record Audited(String host, PushBody body, int timeoutSeconds, int concurrency) {}
 
-  Audited audited(Keys keys) {
+  Audited audited(KeyRing keys) {
     return new Audited(
         target(keys).map(present -> present.url().hostAndPort()).orElse(null),
         body,
@@ -224,13 +224,13 @@ public class Push {
         concurrency);
   }
 
-  private void store(PushTarget wanted, Keys keys) {
+  private void store(PushTarget wanted, KeyRing keys) {
     target = keys.encrypt(wanted.bytes(), purpose());
     headers =
         wanted.headers().isEmpty()
             ? null
             : keys.encrypt(wanted.headers().bytes(), purposeOfHeaders(wanted.url()));
-    encryptionKey = Keys.encryptionKey(target).orElseThrow();
+    encryptionKey = KeyRing.encryptionKey(target).orElseThrow();
   }
 
   /** Names the URL, because an earlier build can change it without knowing the headers. */

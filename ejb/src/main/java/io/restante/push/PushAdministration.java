@@ -9,11 +9,11 @@ import io.restante.database.MixedVersions;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
-import io.restante.keys.Keys;
-import io.restante.list.Parts;
+import io.restante.keys.KeyRing;
+import io.restante.list.ListChunks;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.route.QueueRoutes;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceId;
 import io.restante.webhook.WebhookUrl;
@@ -34,17 +34,17 @@ import java.util.concurrent.atomic.LongAdder;
  */
 @Stateless
 public class PushAdministration {
-  private static final int LISTED = 100;
+  private static final int MAX_LISTED = 100;
 
   @Inject private PushStore store;
-  @Inject private PushSources sources;
+  @Inject private PushSourceFactory sources;
   @Inject private PushClient client;
   @Inject private AccessControl access;
   @Inject private QueueRoutes routes;
   @Inject private DomainService domains;
   @Inject private AuditTrail audit;
   @Inject private MixedVersions versions;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
   @Inject private Clock clock;
 
   /** The first pushes by their resources, and the number of all. */
@@ -77,10 +77,10 @@ public class PushAdministration {
   /**
    * Creates or replaces a push. A message that is leased after the commit gets the new settings.
    */
-  public Change<PushState> put(Caller caller, Address address, PushRequest wanted) {
+  public UpsertResult<PushState> put(Caller caller, Address address, PushRequest wanted) {
     requireSetter(caller, address);
     if (wanted.headers() != null && !wanted.headers().isEmpty()) {
-      versions.require(CallIds.MIGRATION, "Headers of a push");
+      versions.require(WebhookIds.MIGRATION, "Headers of a push");
     }
     ResourceId source = sources.of(address).lock();
     Optional<Push> present = store.lockOf(source);
@@ -99,7 +99,7 @@ public class PushAdministration {
                     + WebhookUrl.parse(wanted.url())
                     + (secret.isPresent() ? ", new secret" : "")
                     + (wanted.secret() == null ? "" : ", given secret")));
-    return new Change<>(
+    return new UpsertResult<>(
         push.state(address, keys, secret.map(PushSecret::text).orElse(null)), present.isEmpty());
   }
 
@@ -118,15 +118,15 @@ public class PushAdministration {
     domains.requireId(domain);
     NavigableMap<String, StoredPush> first = new TreeMap<>();
     LongAdder total = new LongAdder();
-    Parts.Table<StoredPush> ofDomain = (after, limit) -> store.in(domain, after, limit);
-    Parts.read(ofDomain, push -> push.row().id())
+    ListChunks.Table<StoredPush> ofDomain = (after, limit) -> store.in(domain, after, limit);
+    ListChunks.read(ofDomain, push -> push.row().id())
         .filter(push -> push.source().resource().startsWith(prefix))
         .filter(push -> sources.of(push.source()).mayManage(caller))
         .forEach(
             push -> {
               total.increment();
               first.put(push.source().resource(), push);
-              if (first.size() > LISTED) {
+              if (first.size() > MAX_LISTED) {
                 first.pollLastEntry();
               }
             });

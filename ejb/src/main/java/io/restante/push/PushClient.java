@@ -2,10 +2,10 @@ package io.restante.push;
 
 import io.micrometer.core.instrument.Counter;
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
-import io.restante.http.CheckedClient;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.config.SettingsReader;
+import io.restante.http.CheckedAddressClient;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.restante.push.outcome.CallResult;
 import io.restante.time.Deadline;
 import io.restante.time.Ticker;
@@ -36,11 +36,11 @@ import org.apache.hc.core5.http.HttpHost;
 @ApplicationScoped
 class PushClient {
   private static final String HOSTS = "restante.push.allowed-hosts";
-  private static final Metric CALLS =
-      new Metric("restante_push_calls_total", "Calls of pushes on this node");
+  private static final MetricDefinition CALLS =
+      new MetricDefinition("restante_push_calls_total", "Calls of pushes on this node");
 
-  @Inject private Settings settings;
-  @Inject private Meters meters;
+  @Inject private SettingsReader settings;
+  @Inject private MeterFactory meters;
   @Inject private Ticker ticker;
   @Inject private Clock clock;
   @Resource private ManagedThreadFactory threadFactory;
@@ -48,7 +48,7 @@ class PushClient {
   private WebhookGuard guard;
   private boolean countsGatewayErrors;
   private ScheduledThreadPoolExecutor alarms;
-  private CheckedClient http;
+  private CheckedAddressClient http;
   private volatile DeliveryJson json;
   private volatile boolean closed;
 
@@ -73,8 +73,8 @@ class PushClient {
         new ScheduledThreadPoolExecutor(1, threadFactory, new ThreadPoolExecutor.DiscardPolicy());
     alarms.setRemoveOnCancelPolicy(true);
     http =
-        new CheckedClient(
-            this::setAlarm, clock, Duration.ofSeconds(PushRequest.LONGEST_TIMEOUT_SECONDS));
+        new CheckedAddressClient(
+            this::setAlarm, clock, Duration.ofSeconds(PushRequest.MAX_TIMEOUT_SECONDS));
     Stream.of(CallResult.Outcome.values()).forEach(this::calls);
   }
 

@@ -2,10 +2,10 @@ package io.restante.push;
 
 import io.restante.access.Capability;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.OverviewFinding;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
+import io.restante.overview.OverviewBuilder;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.List;
@@ -14,21 +14,21 @@ import java.util.List;
 @ApplicationScoped
 class PushOverview implements OverviewPart {
   private static final String GROUP = "CONCAT(r.name, '/groups/', g.name)";
-  private static final Condition FAILING =
-      Condition.since(AttentionReason.FAILING, "p.failing_since").withCode("p.last_error");
+  private static final AttentionCondition FAILING =
+      AttentionCondition.since(AttentionReason.FAILING, "p.failing_since").withCode("p.last_error");
 
   private static final String LAST_CALL_FAILED =
       "p.failing_since IS NULL AND p.failed_at > clock.now - INTERVAL 1 HOUR"
           + " AND (p.accepted_at IS NULL OR p.accepted_at < p.failed_at)";
 
   @Override
-  public void addTo(Survey survey) {
-    Survey.Rows queues =
-        survey
+  public void addTo(OverviewBuilder overview) {
+    OverviewBuilder.Rows queues =
+        overview
             .rows("queues", "push p STRAIGHT_JOIN queue r ON r.id = p.queue_id", "r.id", "r.name")
             .granted(List.of(Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT), "r.name");
-    Survey.Rows groups =
-        survey
+    OverviewBuilder.Rows groups =
+        overview
             .rows(
                 "topics",
                 "push p STRAIGHT_JOIN topic_group g ON g.id = p.group_id STRAIGHT_JOIN topic r ON r.id = g.topic_id",
@@ -36,12 +36,12 @@ class PushOverview implements OverviewPart {
                 GROUP)
             .granted(List.of(Capability.TOPIC_READ), "r.name")
             .granted(List.of(Capability.GROUP_MANAGE), GROUP);
-    for (Survey.Rows rows : List.of(queues, groups)) {
+    for (OverviewBuilder.Rows rows : List.of(queues, groups)) {
       rows.check(FAILING);
       rows.where(LAST_CALL_FAILED)
           .first(
               "p.failed_at, p.failed_with", row -> finding(row.text(), row.instant(), row.text()))
-          .forEach(survey::add);
+          .forEach(overview::add);
     }
   }
 

@@ -20,8 +20,8 @@ public record PushRequest(
     Boolean newSecret,
     Map<String, String> headers,
     String secret) {
-  static final int LONGEST_TIMEOUT_SECONDS = 600;
-  private static final int MOST_CALLS = 32;
+  static final int MAX_TIMEOUT_SECONDS = 600;
+  private static final int MAX_CONCURRENCY = 32;
 
   public PushRequest {
     if (url == null) {
@@ -29,8 +29,8 @@ public record PushRequest(
     }
     url = WebhookUrl.parse(url).text();
     body = body == null ? PushBody.DELIVERY : body;
-    timeoutSeconds = within("timeoutSeconds", timeoutSeconds, 30, LONGEST_TIMEOUT_SECONDS);
-    concurrency = within("concurrency", concurrency, 8, MOST_CALLS);
+    timeoutSeconds = within("timeoutSeconds", timeoutSeconds, 30, MAX_TIMEOUT_SECONDS);
+    concurrency = within("concurrency", concurrency, 8, MAX_CONCURRENCY);
     newSecret = Boolean.TRUE.equals(newSecret);
     headers = headers == null ? null : PushHeaders.of(headers).values();
     secret = secret == null ? null : PushSecret.of(secret).text();

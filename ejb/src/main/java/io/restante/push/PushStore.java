@@ -2,12 +2,12 @@ package io.restante.push;
 
 import io.restante.backoff.BackOff;
 import io.restante.backoff.SendReport;
-import io.restante.config.LimitedLog;
-import io.restante.database.Entities;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.config.RateLimitedLog;
+import io.restante.database.EntityLookup;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.identifier.Address;
-import io.restante.push.outcome.Cause;
+import io.restante.push.outcome.CallFailureCause;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.ejb.Stateless;
@@ -31,7 +31,7 @@ import org.jboss.logging.Logger;
 @Stateless
 public class PushStore {
   private static final Logger LOG = Logger.getLogger("io.restante.push.PushStore");
-  private static final LimitedLog CALLS = new LimitedLog(LOG);
+  private static final RateLimitedLog CALL_LOG = new RateLimitedLog(LOG);
   private static final String WITH_SOURCE =
       """
       select new io.restante.push.StoredPush(
@@ -40,19 +40,19 @@ public class PushStore {
           left join io.restante.topic.group.store.Group g on g.id = p.groupId left join Topic t on t.id = g.topicId
           left join Domain d on d.id = coalesce(q.domainId, t.domainId)
       """;
-  private static final Sql UNFINISHED =
-      new Sql(
+  private static final SqlStatement UNFINISHED =
+      new SqlStatement(
           """
           SELECT COALESCE(c.stored_messages - c.dead_letter_messages, g.unfinished, 0)
             FROM push p LEFT JOIN queue_counter c ON c.queue_id = p.queue_id
               LEFT JOIN topic_progress g ON g.group_id = p.group_id
             WHERE p.id = ?""");
 
-  private static final Sql CALL_IDS =
-      new Sql("SELECT call_ids_since FROM installation WHERE call_ids_since IS NOT NULL");
+  private static final SqlStatement CALL_IDS =
+      new SqlStatement("SELECT call_ids_since FROM installation WHERE call_ids_since IS NOT NULL");
 
-  private static final Sql BEGIN_CALL_IDS =
-      new Sql(
+  private static final SqlStatement BEGIN_CALL_IDS =
+      new SqlStatement(
           "UPDATE installation SET call_ids_since = ? WHERE slot = 1 AND call_ids_since IS NULL");
 
   @PersistenceContext private EntityManager entities;
@@ -92,7 +92,7 @@ public class PushStore {
   }
 
   public Optional<Push> lock(long id) {
-    return Optional.ofNullable(Entities.lock(entities, Push.class, id));
+    return Optional.ofNullable(EntityLookup.lock(entities, Push.class, id));
   }
 
   public void add(Push push) {
@@ -105,11 +105,11 @@ public class PushStore {
 
   /** Returns true if the source has no message that is leased or waits for an attempt. */
   public boolean isDrained(StoredPush push) {
-    return UNFINISHED.list(entities, Row::number, push.row().id()).contains(0L);
+    return UNFINISHED.list(entities, ResultRow::number, push.row().id()).contains(0L);
   }
 
   /**
-   * Returns the time of {@link CallIds}, if there is one.
+   * Returns the time of {@link WebhookIds}, if there is one.
    *
    * @param begin whether to store it if there is none. This locks only the row of the installation
    */
@@ -117,7 +117,7 @@ public class PushStore {
     if (begin) {
       BEGIN_CALL_IDS.execute(entities, clock.instant().truncatedTo(ChronoUnit.MILLIS));
     }
-    return CALL_IDS.list(entities, Row::instant).stream().findFirst();
+    return CALL_IDS.list(entities, ResultRow::instant).stream().findFirst();
   }
 
   /**
@@ -142,10 +142,10 @@ public class PushStore {
         push -> {
           BackOff before = push.backOff();
           if (report.accepted() && push.hasLastCallFailed() && !before.isFailing()) {
-            CALLS.warn(begun.source(), () -> subject + " has delivered a message again.");
+            CALL_LOG.warn(begun.source(), () -> subject + " has delivered a message again.");
           }
           // A message that passes ends the doubt, even if a round has ended during its call.
-          BackOff judged = report.passed() && Cause.isDoubtful(before) ? before : begun.backOff();
+          BackOff judged = report.passed() && CallFailureCause.isDoubtful(before) ? before : begun.backOff();
           push.changeBackOff(before.after(report, judged.revision(), clock.instant()));
           push.backOff().logChange(before, LOG, subject);
         });
@@ -160,7 +160,7 @@ public class PushStore {
         push -> {
           // A back-off has its own line.
           if (!push.hasLastCallFailed() && !push.backOff().isFailing()) {
-            CALLS.warn(
+            CALL_LOG.warn(
                 source,
                 () ->
                     "A call for the push of %s/%s has failed: %s."

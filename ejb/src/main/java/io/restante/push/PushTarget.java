@@ -17,15 +17,15 @@ record PushTarget(
     PushSecret former,
     Instant formerUntil,
     PushHeaders headers) {
-  private static final Duration OVERLAP = Duration.ofDays(1);
-  private static final String BETWEEN = "\n";
+  private static final Duration ROTATION_OVERLAP = Duration.ofDays(1);
+  private static final String SEPARATOR = "\n";
 
   static PushTarget first(WebhookUrl url, PushSecret secret) {
     return new PushTarget(url, secret, secret, Instant.EPOCH, PushHeaders.NONE);
   }
 
   static PushTarget parse(byte[] clear) {
-    String[] parts = new String(clear, US_ASCII).split(BETWEEN, -1);
+    String[] parts = new String(clear, US_ASCII).split(SEPARATOR, -1);
     return new PushTarget(
         WebhookUrl.parse(parts[0]),
         new PushSecret(parts[1]),
@@ -36,14 +36,14 @@ record PushTarget(
 
   /** Returns the stored form. The headers have a column of their own. */
   byte[] bytes() {
-    return String.join(BETWEEN, url.text(), secret.text(), former.text(), formerUntil.toString())
+    return String.join(SEPARATOR, url.text(), secret.text(), former.text(), formerUntil.toString())
         .getBytes(US_ASCII);
   }
 
   PushTarget change(WebhookUrl other, PushSecret next, Instant now) {
     return next.equals(secret)
         ? new PushTarget(other, secret, former, formerUntil, headers)
-        : new PushTarget(other, next, secret, now.plus(OVERLAP), headers);
+        : new PushTarget(other, next, secret, now.plus(ROTATION_OVERLAP), headers);
   }
 
   PushTarget withHeaders(PushHeaders others) {

@@ -2,7 +2,7 @@ package io.restante.ratelimit;
 
 import io.restante.config.AddressRange;
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,7 +27,7 @@ public class ClientAddresses {
   protected ClientAddresses() {}
 
   @Inject
-  public ClientAddresses(Settings settings, Ticker ticker) {
+  public ClientAddresses(SettingsReader settings, Ticker ticker) {
     config = new LiveConfig<>(() -> ProxyConfig.read(settings), ticker::nanos);
   }
 

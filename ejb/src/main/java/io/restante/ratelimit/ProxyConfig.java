@@ -2,7 +2,7 @@ package io.restante.ratelimit;
 
 import io.restante.config.AddressRange;
 import io.restante.config.ConfigurationException;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +23,7 @@ record ProxyConfig(List<AddressRange> trusted, Optional<ForwardingHeader> header
     trusted = List.copyOf(trusted);
   }
 
-  static ProxyConfig read(Settings settings) {
+  static ProxyConfig read(SettingsReader settings) {
     ProxyConfig config =
         new ProxyConfig(
             settings.text(TRUSTED).map(ProxyConfig::ranges).orElse(List.of()),

@@ -1,6 +1,6 @@
 package io.restante.ratelimit;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param rates the rates by limit. An unlimited one has no entry
  */
-record RateConfig(Map<RateLimit, Rate> rates) {
+record RateConfig(Map<RateLimit, BucketRate> rates) {
   private static final String PREFIX = "restante.ratelimit.";
   private static final String UNLIMITED = "unlimited";
   private static final long MAX_RATE = 100_000_000;
@@ -19,38 +19,38 @@ record RateConfig(Map<RateLimit, Rate> rates) {
    * The longest time in which a bucket becomes full. It limits the burst, so that an unused bucket
    * can be removed soon.
    */
-  static final int MINUTES_TO_FULL = 60;
+  static final int MAX_REFILL_MINUTES = 60;
 
   RateConfig {
     rates = Map.copyOf(rates);
   }
 
-  static RateConfig read(Settings settings) {
-    Map<RateLimit, Rate> rates = new EnumMap<>(RateLimit.class);
+  static RateConfig read(SettingsReader settings) {
+    Map<RateLimit, BucketRate> rates = new EnumMap<>(RateLimit.class);
     for (RateLimit limit : RateLimit.values()) {
       rate(settings, limit).ifPresent(rate -> rates.put(limit, rate));
     }
     return new RateConfig(rates);
   }
 
-  Optional<Rate> of(RateLimit limit) {
+  Optional<BucketRate> of(RateLimit limit) {
     return Optional.ofNullable(rates.get(limit));
   }
 
-  private static Optional<Rate> rate(Settings settings, RateLimit limit) {
+  private static Optional<BucketRate> rate(SettingsReader settings, RateLimit limit) {
     String perMinute = PREFIX + limit.text() + ".per-minute";
     if (settings.text(perMinute).filter(UNLIMITED::equals).isPresent()) {
       return Optional.empty();
     }
     long rate = settings.number(perMinute, limit.standard().perMinute(), 1, MAX_RATE);
-    long maxBurst = Math.min(MAX_RATE, rate * MINUTES_TO_FULL);
+    long maxBurst = Math.min(MAX_RATE, rate * MAX_REFILL_MINUTES);
     long burst =
         settings.number(
             PREFIX + limit.text() + ".burst",
             Math.min(limit.standard().burst(), maxBurst),
             1,
             maxBurst);
-    return Optional.of(new Rate(rate, burst));
+    return Optional.of(new BucketRate(rate, burst));
   }
 
   @Override
@@ -60,7 +60,7 @@ record RateConfig(Map<RateLimit, Rate> rates) {
       text.append(text.indexOf(":") < 0 ? ": " : "; ")
           .append(limit.text())
           .append(' ')
-          .append(of(limit).map(Rate::toString).orElse(UNLIMITED));
+          .append(of(limit).map(BucketRate::toString).orElse(UNLIMITED));
     }
     return text.toString();
   }

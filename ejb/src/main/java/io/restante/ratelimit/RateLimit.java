@@ -37,8 +37,8 @@ public enum RateLimit {
   }
 
   /** Returns the default rate. */
-  Rate standard() {
-    return new Rate(perMinute, burst);
+  BucketRate standard() {
+    return new BucketRate(perMinute, burst);
   }
 
   /** Returns the limited requests, as error messages name them. */

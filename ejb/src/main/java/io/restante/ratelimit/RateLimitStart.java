@@ -15,7 +15,7 @@ import org.jboss.logging.Logger;
 public class RateLimitStart {
   private static final Logger LOG = Logger.getLogger("io.restante.ratelimit.RateLimitStart");
 
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
   @Inject private ClientAddresses addresses;
 
   @PostConstruct

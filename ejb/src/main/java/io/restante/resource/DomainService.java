@@ -4,8 +4,8 @@ import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -30,7 +30,7 @@ import java.util.Optional;
 public class DomainService {
   private static final List<String> KINDS =
       List.of("queue", "topic", "mailbox", "collection", "schedule", "saga");
-  private static final Sql INBOX = new Sql("SELECT 1 FROM inbox WHERE domain = ? LIMIT 1");
+  private static final SqlStatement INBOX = new SqlStatement("SELECT 1 FROM inbox WHERE domain = ? LIMIT 1");
 
   @PersistenceContext private EntityManager entities;
   @Inject private AccessControl access;
@@ -38,18 +38,18 @@ public class DomainService {
   @Inject private Clock clock;
 
   /** Creates a domain, unless it exists. */
-  public Change<DomainState> ensure(Caller caller, String name) {
+  public UpsertResult<DomainState> ensure(Caller caller, String name) {
     Identifiers.require("domain", name);
     access.requireAdministrator(caller, "domain.create");
     Optional<Domain> present = find(name);
     if (present.isPresent()) {
-      return Change.existing(present.get().state());
+      return UpsertResult.existing(present.get().state());
     }
     Identifiers.requireNewName("domain", name);
     Domain made = new Domain(name, clock.instant());
     entities.persist(made);
     audit.record(AuditEntry.of(caller.principalId(), "domain.create").in(name));
-    return Change.created(made.state());
+    return UpsertResult.created(made.state());
   }
 
   /**
@@ -65,21 +65,21 @@ public class DomainService {
       throw new RestanteException(ErrorCode.CONFLICT, "Each installation needs the domain main.");
     }
     long id =
-        new Sql("SELECT id FROM domain WHERE name = ? FOR UPDATE")
-            .list(entities, Row::number, name).stream()
+        new SqlStatement("SELECT id FROM domain WHERE name = ? FOR UPDATE")
+            .list(entities, ResultRow::number, name).stream()
                 .findAny()
                 .orElseThrow(NotFoundException::new);
     KINDS.forEach(
         kind ->
             requireNone(
-                kind, new Sql("SELECT 1 FROM " + kind + " WHERE domain_id = ? LIMIT 1"), id));
+                kind, new SqlStatement("SELECT 1 FROM " + kind + " WHERE domain_id = ? LIMIT 1"), id));
     requireNone("record of the inbox", INBOX, name);
-    new Sql("DELETE FROM domain WHERE id = ?").execute(entities, id);
+    new SqlStatement("DELETE FROM domain WHERE id = ?").execute(entities, id);
     audit.record(AuditEntry.of(caller.principalId(), "domain.delete").in(name));
   }
 
-  private void requireNone(String kind, Sql search, Object domain) {
-    if (!search.list(entities, Row::number, domain).isEmpty()) {
+  private void requireNone(String kind, SqlStatement search, Object domain) {
+    if (!search.list(entities, ResultRow::number, domain).isEmpty()) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
           "The domain has a " + kind + ". Only an empty domain can be deleted.");

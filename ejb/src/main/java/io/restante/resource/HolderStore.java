@@ -1,7 +1,7 @@
 package io.restante.resource;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -18,25 +18,25 @@ import java.util.UUID;
 @Stateless
 public class HolderStore {
   /** The version of a UUID that is made from a name. The id of a principal has another one. */
-  private static final int FROM_A_NAME = 5;
+  private static final int NAME_BASED_UUID = 5;
 
   /** The holders that stand for the principal {@code ?}. */
   public static final String OF_PRINCIPAL =
       "SELECT h.id FROM lease_holder h WHERE h.principal_id = ?";
 
-  private static final Sql INSERT =
-      new Sql(
+  private static final SqlStatement INSERT =
+      new SqlStatement(
           "INSERT IGNORE INTO lease_holder (id, principal_id, queue_id, group_id, server,"
               + " node_name, node_instance) VALUES (?, ?, ?, ?, ?, ?, ?)");
-  private static final Sql PRINCIPAL =
-      new Sql("SELECT h.principal_id FROM lease_holder h WHERE h.id = ?");
-  private static final Sql EARLIER =
-      new Sql(
+  private static final SqlStatement PRINCIPAL =
+      new SqlStatement("SELECT h.principal_id FROM lease_holder h WHERE h.id = ?");
+  private static final SqlStatement EARLIER =
+      new SqlStatement(
           "SELECT h.id, h.principal_id, h.queue_id, h.group_id FROM lease_holder h"
               + " WHERE h.server = ? AND h.node_instance <> ?");
-  private static final Sql DELETE = new Sql("DELETE FROM lease_holder WHERE id = ?");
-  private static final Sql FORGOTTEN =
-      new Sql(
+  private static final SqlStatement DELETE = new SqlStatement("DELETE FROM lease_holder WHERE id = ?");
+  private static final SqlStatement FORGOTTEN =
+      new SqlStatement(
           "SELECT h.id FROM lease_holder h WHERE h.node_name NOT IN (SELECT n.name FROM node n)"
               + " LIMIT 500");
 
@@ -50,10 +50,10 @@ public class HolderStore {
    *
    * @param server the same for all runs on one server, of which only one can be alive
    */
-  public record Run(byte[] server, String node, String instance) {}
+  public record NodeRun(byte[] server, String node, String instance) {}
 
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public void add(Holder holder, Run run) {
+  public void add(Holder holder, NodeRun run) {
     INSERT.execute(
         entities,
         holder.id(),
@@ -68,14 +68,14 @@ public class HolderStore {
   /** Returns the principal for the holder of a lease, which usually is that principal itself. */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public String principalOf(String holder) {
-    return UUID.fromString(holder).version() == FROM_A_NAME
-        ? PRINCIPAL.list(entities, Row::text, holder).stream().findAny().orElse(holder)
+    return UUID.fromString(holder).version() == NAME_BASED_UUID
+        ? PRINCIPAL.list(entities, ResultRow::text, holder).stream().findAny().orElse(holder)
         : holder;
   }
 
   /** Returns the holders of the earlier runs on the same server. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<Holder> before(Run run) {
+  public List<Holder> before(NodeRun run) {
     return EARLIER.list(
         entities,
         row -> new Holder(row.text(), row.text(), row.numberOrNull(), row.numberOrNull()),
@@ -91,6 +91,6 @@ public class HolderStore {
   /** Deletes holders of nodes that have not run for a day. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public void deleteForgotten() {
-    FORGOTTEN.list(entities, Row::text).forEach(id -> DELETE.execute(entities, id));
+    FORGOTTEN.list(entities, ResultRow::text).forEach(id -> DELETE.execute(entities, id));
   }
 }

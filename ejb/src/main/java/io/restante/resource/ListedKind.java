@@ -1,7 +1,7 @@
 package io.restante.resource;
 
 import io.restante.access.Capability;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -55,5 +55,5 @@ public interface ListedKind<T> {
     return Map.of();
   }
 
-  T read(String domain, String name, Row row) throws SQLException;
+  T read(String domain, String name, ResultRow row) throws SQLException;
 }

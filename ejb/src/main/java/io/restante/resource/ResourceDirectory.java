@@ -3,7 +3,7 @@ package io.restante.resource;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.error.NotFoundException;
-import io.restante.list.Parts;
+import io.restante.list.ListChunks;
 import jakarta.annotation.Resource;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  */
 public abstract class ResourceDirectory<A, E extends ResourceDirectory.Entry> {
   private static final int MAX_ENTRIES = 100_000;
-  private static final int COMPARED = 1_000;
+  private static final int REFRESH_BATCH_SIZE = 1_000;
 
   /** The cached data of a resource. */
   public interface Entry {
@@ -72,14 +72,14 @@ public abstract class ResourceDirectory<A, E extends ResourceDirectory.Entry> {
   public void forget(A address) {
     entries.invalidate(address);
     if (transaction.getTransactionStatus() == Status.STATUS_ACTIVE) {
-      transaction.registerInterposedSynchronization(new Forget<>(entries, address));
+      transaction.registerInterposedSynchronization(new EvictOnCompletion<>(entries, address));
     }
   }
 
   /** Removes the entries of resources that any node has deleted or changed. */
   public void forgetChanged() {
     List<Map.Entry<A, E>> known = List.copyOf(entries.asMap().entrySet());
-    for (List<Map.Entry<A, E>> compared : Parts.of(known, COMPARED)) {
+    for (List<Map.Entry<A, E>> compared : ListChunks.of(known, REFRESH_BATCH_SIZE)) {
       Map<Long, E> present =
           read(compared.stream().map(entry -> entry.getValue().id()).toList()).stream()
               .collect(Collectors.toMap(Entry::id, Function.identity()));
@@ -89,7 +89,7 @@ public abstract class ResourceDirectory<A, E extends ResourceDirectory.Entry> {
     }
   }
 
-  private record Forget<A>(Cache<A, ?> entries, A address) implements Synchronization {
+  private record EvictOnCompletion<A>(Cache<A, ?> entries, A address) implements Synchronization {
     @Override
     public void beforeCompletion() {}
 

@@ -2,8 +2,8 @@ package io.restante.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * without locks.
  *
  * <p>One statement reads a page, and one the total. Neither reads messages or envelopes. A page
- * begins after the {@link Place} of the last item before it, so resources that are created or
+ * begins after the {@link SortPosition} of the last item before it, so resources that are created or
  * deleted between two requests do not move the others. If the list is sorted by name, the database
  * reads only the rows of the page, else the rows of all resources that match.
  */
@@ -32,9 +32,9 @@ public class ResourceLists {
   @PersistenceContext private EntityManager entities;
   @Inject private AccessControl access;
   @Inject private DomainService domains;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
 
-  private record Placed<T>(Place place, T item) {}
+  private record PositionedItem<T>(SortPosition place, T item) {}
 
   /**
    * Returns a page of the list.
@@ -57,27 +57,27 @@ public class ResourceLists {
     String collection = kind.collection();
     List<String> granted = access.patterns(caller, kind.readers(), query.domain(), collection);
     String list = query.list(collection);
-    Place after =
+    SortPosition after =
         query.cursor() == null
-            ? Place.BEFORE_ALL
-            : Place.parse(cursors.decryptText(list, query.cursor()));
-    ListedRows rows =
-        ListedRows.of(kind, domains.requireId(query.domain()), granted, query).without(hidden);
+            ? SortPosition.BEFORE_ALL
+            : SortPosition.parse(cursors.decryptText(list, query.cursor()));
+    ListFromClause rows =
+        ListFromClause.of(kind, domains.requireId(query.domain()), granted, query).without(hidden);
 
     long total =
-        new Sql("SELECT COUNT(*)" + rows.sql())
-            .list(entities, Row::number, rows.parametersAnd())
+        new SqlStatement("SELECT COUNT(*)" + rows.sql())
+            .list(entities, ResultRow::number, rows.parametersAnd())
             .get(0);
-    List<Placed<T>> found =
-        new Sql(page(number, kind.columns(), rows.sql()))
+    List<PositionedItem<T>> found =
+        new SqlStatement(page(number, kind.columns(), rows.sql()))
             .list(
                 entities,
                 row -> read(kind, query.domain(), row),
                 rows.parametersAnd(
                     after.number(), after.number(), after.name(), query.limit() + 1));
-    List<Placed<T>> taken = found.subList(0, Math.min(found.size(), query.limit()));
+    List<PositionedItem<T>> taken = found.subList(0, Math.min(found.size(), query.limit()));
     return new ResourcePage<>(
-        taken.stream().map(Placed::item).toList(),
+        taken.stream().map(PositionedItem::item).toList(),
         total,
         taken.size() == found.size()
             ? null
@@ -105,9 +105,9 @@ public class ResourceLists {
         + " ORDER BY number DESC, r.name LIMIT ?";
   }
 
-  private static <T> Placed<T> read(ListedKind<T> kind, String domain, Row row)
+  private static <T> PositionedItem<T> read(ListedKind<T> kind, String domain, ResultRow row)
       throws SQLException {
-    Place place = new Place(row.number(), row.text());
-    return new Placed<>(place, kind.read(domain, place.name(), row));
+    SortPosition place = new SortPosition(row.number(), row.text());
+    return new PositionedItem<>(place, kind.read(domain, place.name(), row));
   }
 }

@@ -25,7 +25,7 @@ public record ResourceQuery(
     }
   }
 
-  /** Returns the name of the list for {@link Cursors}. All pages of the list have the same. */
+  /** Returns the name of the list for {@link CursorCodec}. All pages of the list have the same. */
   String list(String collection) {
     return "%s/%s?prefix=%s&state=%s&sort=%s".formatted(domain, collection, prefix, state, sort);
   }

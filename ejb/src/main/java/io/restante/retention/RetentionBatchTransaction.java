@@ -2,7 +2,7 @@ package io.restante.retention;
 
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.mailbox.administration.EnvelopeCutter;
+import io.restante.mailbox.administration.EnvelopeTtlReducer;
 import io.restante.retention.RetentionChangeState.Affected;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -23,30 +23,30 @@ import java.util.Optional;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class RetentionBatchTransaction {
-  static final int CHANGES = 100;
+  static final int PAGE_SIZE = 100;
 
   /** The clocks of nodes may differ. A preview that can still be confirmed must not expire. */
-  private static final Duration GRACE = Duration.ofMinutes(1);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
   @Inject private RetentionChangeStore store;
-  @Inject private EnvelopeCutter cutter;
+  @Inject private EnvelopeTtlReducer cutter;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
   /**
-   * Returns the next {@link #CHANGES} confirmed changes, oldest first, read without a lock.
+   * Returns the next {@link #PAGE_SIZE} confirmed changes, oldest first, read without a lock.
    *
    * @param after the key of the last change before, or 0
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> applying(long after) {
-    return store.applying(after, CHANGES);
+    return store.applying(after, PAGE_SIZE);
   }
 
   /** Returns the previews that were not confirmed in time. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> overdue() {
-    return store.overdue(clock.instant().minus(GRACE), CHANGES);
+    return store.overdue(clock.instant().minus(MAX_CLOCK_SKEW), PAGE_SIZE);
   }
 
   /** Returns the next mailbox of a change, read without a lock. */
@@ -89,7 +89,7 @@ public class RetentionBatchTransaction {
   private boolean step(RetentionChange change, int limit) {
     Optional<RetentionTarget> next = store.next(change.key());
     if (next.isPresent()) {
-      cut(change, next.get(), limit);
+      reduce(change, next.get(), limit);
       return true;
     }
     if (store.mailboxesLeft(change.key()) == 0) {
@@ -98,10 +98,10 @@ public class RetentionBatchTransaction {
     return false;
   }
 
-  private void cut(RetentionChange change, RetentionTarget target, int limit) {
-    EnvelopeCutter.Batch batch =
-        cutter.cut(
-            target.mailboxId(), change.cut(), target.doneSequence(), target.lastSequence(), limit);
+  private void reduce(RetentionChange change, RetentionTarget target, int limit) {
+    EnvelopeTtlReducer.Batch batch =
+        cutter.reduce(
+            target.mailboxId(), change.reduction(), target.doneSequence(), target.lastSequence(), limit);
     change.addProgress(batch);
     if (batch.complete()) {
       store.remove(target);

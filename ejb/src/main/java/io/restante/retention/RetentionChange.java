@@ -2,9 +2,9 @@ package io.restante.retention;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.mailbox.administration.EnvelopeCutter;
+import io.restante.mailbox.administration.EnvelopeTtlReducer;
 import io.restante.mailbox.administration.MailboxPattern;
-import io.restante.mailbox.administration.RetentionCut;
+import io.restante.mailbox.administration.TtlReduction;
 import io.restante.retention.RetentionChangeState.Affected;
 import io.restante.retention.RetentionChangeState.Stage;
 import jakarta.persistence.Column;
@@ -23,7 +23,7 @@ import java.time.Instant;
 @Table(name = "retention_change")
 class RetentionChange {
   /** How long a preview can be confirmed. */
-  static final Duration CONFIRMATION = Duration.ofMinutes(10);
+  static final Duration CONFIRMATION_TIMEOUT = Duration.ofMinutes(10);
 
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
@@ -99,7 +99,7 @@ class RetentionChange {
   protected RetentionChange() {}
 
   RetentionChange(
-      String changeId, String principal, String domain, MailboxPattern pattern, RetentionCut cut) {
+      String changeId, String principal, String domain, MailboxPattern pattern, TtlReduction cut) {
     this.changeId = changeId;
     this.stage = Stage.PREVIEWED;
     this.principal = principal;
@@ -107,7 +107,7 @@ class RetentionChange {
     this.mailboxPattern = pattern.text();
     this.ttlSeconds = cut.ttl().toSeconds();
     this.previewedAt = cut.fixedAt();
-    this.confirmBy = previewedAt.plus(CONFIRMATION);
+    this.confirmBy = previewedAt.plus(CONFIRMATION_TIMEOUT);
   }
 
   void preview(RetentionPreview found) {
@@ -148,7 +148,7 @@ class RetentionChange {
     return stage == Stage.PREVIEWED;
   }
 
-  void addProgress(EnvelopeCutter.Batch batch) {
+  void addProgress(EnvelopeTtlReducer.Batch batch) {
     removedCount += batch.removed();
     removedBytes += batch.removedBytes();
     shortenedCount += batch.shortened();
@@ -164,8 +164,8 @@ class RetentionChange {
     stage = Stage.EXPIRED;
   }
 
-  RetentionCut cut() {
-    return new RetentionCut(previewedAt, Duration.ofSeconds(ttlSeconds));
+  TtlReduction reduction() {
+    return new TtlReduction(previewedAt, Duration.ofSeconds(ttlSeconds));
   }
 
   Long key() {

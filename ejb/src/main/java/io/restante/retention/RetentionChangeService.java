@@ -5,14 +5,14 @@ import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.database.AfterCommit;
+import io.restante.database.AfterCommitAction;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
-import io.restante.mailbox.administration.EnvelopeCutter;
+import io.restante.mailbox.administration.EnvelopeTtlReducer;
 import io.restante.mailbox.administration.MailboxPattern;
-import io.restante.mailbox.administration.RetentionCut;
+import io.restante.mailbox.administration.TtlReduction;
 import io.restante.resource.DomainService;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
@@ -30,9 +30,9 @@ import java.util.List;
 @Stateless
 public class RetentionChangeService {
   @Inject private RetentionChangeStore store;
-  @Inject private Confirmations confirmations;
+  @Inject private ConfirmationTokens confirmations;
   @Inject private RetentionRunner runner;
-  @Inject private EnvelopeCutter cutter;
+  @Inject private EnvelopeTtlReducer cutter;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -66,7 +66,7 @@ public class RetentionChangeService {
       Identifiers.require("domain", domain);
       domains.requireId(domain);
     }
-    RetentionCut cut = cutter.fix(ttlSeconds);
+    TtlReduction cut = cutter.newReduction(ttlSeconds);
     RetentionChange change =
         new RetentionChange(
             UuidCreator.getTimeOrderedEpoch().toString(),
@@ -108,7 +108,7 @@ public class RetentionChangeService {
     confirmations.require(change, caller.principalId(), confirmationToken);
     if (change.apply(clock.instant())) {
       record(caller, "retention-change.apply", change, null);
-      transaction.registerInterposedSynchronization(new AfterCommit(runner::startSoon));
+      transaction.registerInterposedSynchronization(new AfterCommitAction(runner::startSoon));
     }
     return change.state(store.mailboxesLeft(change.key()));
   }

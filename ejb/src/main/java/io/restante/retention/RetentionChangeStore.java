@@ -1,8 +1,8 @@
 package io.restante.retention;
 
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.mailbox.administration.MailboxPattern;
-import io.restante.mailbox.administration.RetentionCut;
+import io.restante.mailbox.administration.TtlReduction;
 import io.restante.retention.RetentionChangeState.Stage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -26,8 +26,8 @@ class RetentionChangeStore {
    * Finds the envelopes of a change. It is one statement, so that it sees one moment. Under READ
    * COMMITTED, it does not lock what it reads. It reads every envelope of the mailboxes.
    */
-  private static final Sql PREVIEW =
-      Sql.numbered(
+  private static final SqlStatement PREVIEW =
+      SqlStatement.numbered(
           """
           INSERT INTO retention_change_mailbox (change_key, mailbox_id, last_sequence, done_sequence,
             remove_count, remove_bytes, remove_oldest, remove_newest,
@@ -51,13 +51,13 @@ class RetentionChangeStore {
   private static final String CLAIM =
       "SELECT * FROM retention_change WHERE id = :id FOR UPDATE SKIP LOCKED";
 
-  private static final Sql DELETE_TARGETS =
-      new Sql("DELETE FROM retention_change_mailbox WHERE change_key = ? LIMIT ?");
+  private static final SqlStatement DELETE_TARGETS =
+      new SqlStatement("DELETE FROM retention_change_mailbox WHERE change_key = ? LIMIT ?");
 
   @PersistenceContext private EntityManager entities;
 
   /** Adds a change with its mailboxes. Returns what it would do. */
-  RetentionPreview add(RetentionChange change, MailboxPattern pattern, RetentionCut cut) {
+  RetentionPreview add(RetentionChange change, MailboxPattern pattern, TtlReduction cut) {
     entities.persist(change);
     entities.flush();
     PREVIEW.execute(

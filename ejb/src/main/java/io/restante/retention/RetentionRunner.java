@@ -1,7 +1,7 @@
 package io.restante.retention;
 
-import io.restante.config.Own;
-import io.restante.consistency.Comparison;
+import io.restante.config.DedicatedExecutor;
+import io.restante.consistency.CounterComparison;
 import io.restante.consistency.ConsistencyCheck;
 import io.restante.consistency.CountStore;
 import io.restante.database.BoundedSweep;
@@ -31,7 +31,7 @@ public class RetentionRunner {
   @Inject private CountStore<MailboxTotals> counters;
   @Inject private TransactionRetry retry;
   @Inject private DispatchGate gate;
-  @Inject @Own private ManagedExecutorService executor;
+  @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
   /** Starts a run on another thread. If no thread is free, the timer starts the next run. */
   public void startSoon() {
@@ -50,7 +50,7 @@ public class RetentionRunner {
       changes = batches.applying(after);
       changes.forEach(this::run);
       after = changes.isEmpty() ? after : changes.get(changes.size() - 1);
-    } while (changes.size() == RetentionBatchTransaction.CHANGES);
+    } while (changes.size() == RetentionBatchTransaction.PAGE_SIZE);
   }
 
   private void run(long key) {
@@ -77,7 +77,7 @@ public class RetentionRunner {
     Optional<Long> marked =
         batches
             .nextMailbox(key)
-            .filter(id -> check.confirm(counters, id).filter(Comparison::needsRepair).isPresent());
+            .filter(id -> check.confirm(counters, id).filter(CounterComparison::needsRepair).isPresent());
     marked.ifPresent(
         id -> LOG.warnf("Retention changes skip the mailbox with id %d. Repair it.", id));
     return marked.isPresent();

@@ -21,13 +21,13 @@ import java.util.Map;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class SampleReader {
   /** The time in which new dead letters and expired messages need attention. */
-  public static final Duration RECENT = Duration.ofHours(1);
+  public static final Duration ATTENTION_WINDOW = Duration.ofHours(1);
 
-  private static final Duration USUAL_RANGE = Duration.ofHours(3);
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(3);
 
   @Inject private AccessControl access;
-  @Inject private RoundStore rounds;
-  @Inject private LastSamples last;
+  @Inject private SamplingRoundStore rounds;
+  @Inject private LastSampleStore last;
   @Inject private SampleStore samples;
   @Inject private Clock clock;
 
@@ -37,45 +37,45 @@ public class SampleReader {
    * @param from null for three hours ago
    * @param to null for now
    */
-  public <A extends Address> History read(
+  public <A extends Address> SampleHistory read(
       Caller caller, SampledKind<A> kind, A address, Instant from, Instant to) {
     access.requireAny(caller, kind.readers(), address);
     long subject = kind.requireId(caller, address);
     Instant now = clock.instant();
-    Instant begin = from == null ? now.minus(USUAL_RANGE) : from;
-    Span span =
-        Span.reaching(begin, now)
+    Instant begin = from == null ? now.minus(DEFAULT_RANGE) : from;
+    SampleResolution span =
+        SampleResolution.reaching(begin, now)
             .orElseThrow(
                 () -> new ValidationFailedException("from", "must be at most 30 days ago"));
     if (to != null && !to.isAfter(begin)) {
       throw new ValidationFailedException("to", "must be later than from, by default 3 hours ago");
     }
-    Round round = rounds.read();
+    SamplingRound round = rounds.read();
     List<Instant> ends =
         round.lastAt() == null || begin.isAfter(now)
             ? List.of()
             : span.steps(
                 Collections.max(List.of(begin, round.firstAt())),
                 Collections.min(List.of(now, round.lastAt())));
-    List<Sample> steps = steps(span, ends, kind.source().code(), subject);
+    List<CounterSample> steps = steps(span, ends, kind.source().code(), subject);
     int shown =
         to == null || to.isAfter(now)
             ? ends.size()
             : (int) ends.stream().filter(end -> !end.isAfter(span.endOf(to))).count();
-    Map<Series, List<Long>> values = new EnumMap<>(Series.class);
-    for (Series series : kind.source().series()) {
+    Map<ChartSeries, List<Long>> values = new EnumMap<>(ChartSeries.class);
+    for (ChartSeries series : kind.source().series()) {
       values.put(series, steps.stream().limit(shown).map(step -> step.value(series)).toList());
     }
-    return new History(span.length(), ends.subList(0, shown), values);
+    return new SampleHistory(span.length(), ends.subList(0, shown), values);
   }
 
   /**
    * Returns a sample for each step. One without a row has the values with which the next begins.
    */
-  private List<Sample> steps(Span span, List<Instant> ends, int kind, long subject) {
-    Sample quiet = last.quiet(kind, subject);
+  private List<CounterSample> steps(SampleResolution span, List<Instant> ends, int kind, long subject) {
+    CounterSample quiet = last.quiet(kind, subject);
     Map<Instant, SampleStore.Step> rows = samples.read(span, ends, kind, subject);
-    Sample[] steps = new Sample[ends.size()];
+    CounterSample[] steps = new CounterSample[ends.size()];
     for (int i = steps.length - 1; i >= 0; i--) {
       SampleStore.Step row = rows.get(ends.get(i));
       steps[i] = row == null ? quiet : row.values();
@@ -87,10 +87,10 @@ public class SampleReader {
   /**
    * Returns how many messages the samples of the last hour count as parked or expired, by resource.
    */
-  public Map<Long, Long> recently(Series series, int kind, List<Long> subjects) {
+  public Map<Long, Long> recently(ChartSeries series, int kind, List<Long> subjects) {
     Instant now = clock.instant();
     return subjects.isEmpty()
         ? Map.of()
-        : samples.sum(series, Span.MINUTE.steps(now.minus(RECENT), now), kind, subjects);
+        : samples.sum(series, SampleResolution.MINUTE.steps(now.minus(ATTENTION_WINDOW), now), kind, subjects);
   }
 }

@@ -1,9 +1,9 @@
 package io.restante.sample;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.FirstEntries;
+import io.restante.database.OldestEntryFinder;
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,8 +41,8 @@ class SampleStore {
           + " STRAIGHT_JOIN sample x FORCE INDEX (PRIMARY)"
           + " ON x.span = ? AND x.at = t.at AND x.kind = ? AND x.subject = ";
 
-  private static final Sql READ =
-      new Sql(
+  private static final SqlStatement READ =
+      new SqlStatement(
           "SELECT x.at, x.sent, x.leased, x.finished, x.parked, x.stored, x.dead, x.oldest_seconds,"
               + " x.expired, x.stored_before, x.dead_before FROM"
               + AT_STEPS
@@ -55,14 +55,14 @@ class SampleStore {
           + "k.id GROUP BY x.subject";
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
 
   /**
    * A row of the table.
    *
    * @param before has the values at the start of the step
    */
-  record Step(Span span, Instant end, int kind, long subject, Sample values, Sample before) {
+  record Step(SampleResolution span, Instant end, int kind, long subject, CounterSample values, CounterSample before) {
     private void bindTo(PreparedStatement row) throws SQLException {
       row.setInt(1, span.minutes());
       row.setObject(2, BulkInsert.utc(end));
@@ -80,7 +80,7 @@ class SampleStore {
   }
 
   /** Returns those steps of a resource that have a row, by their ends. */
-  Map<Instant, Step> read(Span span, List<Instant> ends, int kind, long subject) {
+  Map<Instant, Step> read(SampleResolution span, List<Instant> ends, int kind, long subject) {
     return READ
         .list(
             entities,
@@ -90,8 +90,8 @@ class SampleStore {
                     row.instant(),
                     kind,
                     subject,
-                    Sample.read(row),
-                    Sample.quiet(row.number(), row.number(), null)),
+                    CounterSample.read(row),
+                    CounterSample.quiet(row.number(), row.number(), null)),
             json(ends),
             span.minutes(),
             kind,
@@ -101,22 +101,22 @@ class SampleStore {
   }
 
   /** Returns the sum of a series in some minutes, by the ids of their resources. */
-  Map<Long, Long> sum(Series series, List<Instant> minutes, int kind, List<Long> subjects) {
-    return new Sql(SUM.formatted(series.name().toLowerCase(Locale.ROOT)))
+  Map<Long, Long> sum(ChartSeries series, List<Instant> minutes, int kind, List<Long> subjects) {
+    return new SqlStatement(SUM.formatted(series.name().toLowerCase(Locale.ROOT)))
             .list(
                 entities,
                 row -> Map.entry(row.number(), row.number()),
                 JsonList.ofIds(subjects),
                 json(minutes),
-                Span.MINUTE.minutes(),
+                SampleResolution.MINUTE.minutes(),
                 kind)
             .stream()
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Deletes up to {@code limit} rows of a span that no chart shows. Returns how many. */
-  int deleteOld(Span span, Instant now, int limit) {
-    return firstEntries.delete(
+  int deleteOld(SampleResolution span, Instant now, int limit) {
+    return oldestEntries.delete(
         TimeIndex.of("sample", "PRIMARY", "at", "span = " + span.minutes() + " AND "),
         span.keptSince(now).minusSeconds(1),
         limit);

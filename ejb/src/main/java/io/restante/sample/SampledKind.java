@@ -32,8 +32,8 @@ public interface SampledKind<A extends Address> {
    * @param finishesByExpiry whether {@code finished} includes the expired items that are gone
    */
   record Source(
-      int code, String table, String counters, Set<Series> series, boolean finishesByExpiry) {
-    public Source(int code, String table, String counters, Set<Series> series) {
+      int code, String table, String counters, Set<ChartSeries> series, boolean finishesByExpiry) {
+    public Source(int code, String table, String counters, Set<ChartSeries> series) {
       this(code, table, counters, series, false);
     }
   }

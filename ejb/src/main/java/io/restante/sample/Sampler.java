@@ -24,46 +24,46 @@ import java.util.List;
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class Sampler {
   /** The resources whose samples are in memory at one time. */
-  private static final int PAGE = 2_000;
+  private static final int PAGE_SIZE = 2_000;
 
   @Inject @Any private Instance<SampledKind<?>> kinds;
-  @Inject private RoundStore rounds;
-  @Inject private LastSamples last;
+  @Inject private SamplingRoundStore rounds;
+  @Inject private LastSampleStore last;
   @Inject private SampleStore samples;
   @Inject private Clock clock;
 
   /** Stores the samples of the minute that has ended, unless another node does it. */
   public void storeRound() {
     Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
-    Round round = rounds.lockIfFree().filter(locked -> !locked.covers(minute)).orElse(null);
+    SamplingRound round = rounds.lockIfFree().filter(locked -> !locked.covers(minute)).orElse(null);
     if (round == null) {
       return;
     }
     for (SampledKind.Source kind : sources()) {
-      List<LastSamples.Changed> page = List.of();
+      List<LastSampleStore.ChangedCounters> page = List.of();
       do {
         long after = page.isEmpty() ? 0 : page.get(page.size() - 1).subject();
-        page = last.changed(kind, clock.instant(), after, PAGE);
+        page = last.changed(kind, clock.instant(), after, PAGE_SIZE);
         store(kind, page, round, minute);
-      } while (page.size() == PAGE);
+      } while (page.size() == PAGE_SIZE);
     }
     rounds.save(round.next(minute));
   }
 
   private void store(
-      SampledKind.Source source, List<LastSamples.Changed> page, Round round, Instant minute) {
+      SampledKind.Source source, List<LastSampleStore.ChangedCounters> page, SamplingRound round, Instant minute) {
     int kind = source.code();
-    List<LastSamples.Last> rows = new ArrayList<>();
+    List<LastSampleStore.LastSampleRow> rows = new ArrayList<>();
     List<SampleStore.Step> steps = new ArrayList<>();
-    for (LastSamples.Changed counters : page) {
-      Sample now = counters.now();
-      Sample before = counters.before();
-      Sample growth = now.since(before, source.finishesByExpiry());
-      Sample step = round.comparable() ? growth : growth.onlyParked();
-      rows.add(new LastSamples.Last(kind, counters, step, round.minutesUntil(minute), minute));
+    for (LastSampleStore.ChangedCounters counters : page) {
+      CounterSample now = counters.now();
+      CounterSample before = counters.before();
+      CounterSample growth = now.since(before, source.finishesByExpiry());
+      CounterSample step = round.comparable() ? growth : growth.onlyParked();
+      rows.add(new LastSampleStore.LastSampleRow(kind, counters, step, round.minutesUntil(minute), minute));
       if (before.oldestSeconds() != null
-          || !step.equals(Sample.quiet(before.stored(), before.dead(), null))) {
-        for (Span span : Span.values()) {
+          || !step.equals(CounterSample.quiet(before.stored(), before.dead(), null))) {
+        for (SampleResolution span : SampleResolution.values()) {
           steps.add(
               new SampleStore.Step(
                   span, span.endOf(minute), kind, counters.subject(), step, before));
@@ -86,7 +86,7 @@ public class Sampler {
   /** Deletes up to {@code limit} old samples. Returns how many. */
   public int deleteOld(int limit) {
     int deleted = 0;
-    for (Span span : Span.values()) {
+    for (SampleResolution span : SampleResolution.values()) {
       deleted += deleted < limit ? samples.deleteOld(span, clock.instant(), limit - deleted) : 0;
     }
     return deleted;

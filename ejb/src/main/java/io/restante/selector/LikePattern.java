@@ -10,7 +10,7 @@ import java.util.Map;
  */
 final class LikePattern {
   /** The memory of a pattern grows with the square of its length. */
-  private static final int LONGEST = 1_024;
+  private static final int MAX_LENGTH = 1_024;
 
   /** The positions that take each character. */
   private final Map<Integer, long[]> ofCharacters = new HashMap<>();
@@ -28,8 +28,8 @@ final class LikePattern {
    *
    * @param escape the character that makes the next one an ordinary one, or -1
    */
-  LikePattern(Token pattern, int escape) {
-    if (pattern.text().length() > LONGEST) {
+  LikePattern(SelectorToken pattern, int escape) {
+    if (pattern.text().length() > MAX_LENGTH) {
       throw pattern.malformed("a pattern must have at most 1,024 characters");
     }
     int words = pattern.text().length() / Long.SIZE + 1;

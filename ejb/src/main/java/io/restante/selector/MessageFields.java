@@ -20,7 +20,7 @@ import org.apache.qpid.proton.amqp.messaging.Properties;
  *
  * @param hidden the protected parts that the consumer does not get. They are NULL
  */
-public record MessageFields(MessageHead head, OfRow row, Protection hidden)
+public record MessageFields(MessageHead head, RowFields row, Protection hidden)
     implements Function<String, Object> {
 
   public static final String MESSAGE_ID = "JMSMessageID";
@@ -35,10 +35,10 @@ public record MessageFields(MessageHead head, OfRow row, Protection hidden)
 
   private static final String TYPE = "JMSType";
   private static final long DEFAULT_PRIORITY = 4;
-  private static final long HIGHEST_PRIORITY = 9;
+  private static final long MAX_PRIORITY = 9;
 
   /** What the row of a message or an event has. Each text but the id may be null. */
-  public record OfRow(
+  public record RowFields(
       String id,
       Instant storedAt,
       Instant expiresAt,
@@ -47,8 +47,8 @@ public record MessageFields(MessageHead head, OfRow row, Protection hidden)
       long priority,
       String fairnessKey) {
 
-    public static OfRow ofEvent(String id, Instant publishedAt, String type, String key) {
-      return new OfRow(id, publishedAt, null, type, key, DEFAULT_PRIORITY, null);
+    public static RowFields ofEvent(String id, Instant publishedAt, String type, String key) {
+      return new RowFields(id, publishedAt, null, type, key, DEFAULT_PRIORITY, null);
     }
   }
 
@@ -95,13 +95,13 @@ public record MessageFields(MessageHead head, OfRow row, Protection hidden)
       case "JMSPriority" ->
           header.getPriority() == null
               ? DEFAULT_PRIORITY
-              : Math.min(HIGHEST_PRIORITY, header.getPriority().longValue());
-      case "JMSDeliveryMode" -> deliveryMode(Values.isTrue(header.getDurable()));
+              : Math.min(MAX_PRIORITY, header.getPriority().longValue());
+      case "JMSDeliveryMode" -> deliveryMode(SelectorOperators.isTrue(header.getDurable()));
       case "JMSTimestamp" -> millis(properties.getCreationTime());
       case "JMSExpiration" -> millis(properties.getAbsoluteExpiryTime());
       case "JMSXGroupID" -> properties.getGroupId();
-      case Publisher.CLIENT, Publisher.CONNECTION ->
-          selectable(message.annotation(Publisher.ANNOTATIONS.get(identifier)));
+      case PublisherIdentity.CLIENT, PublisherIdentity.CONNECTION ->
+          selectable(message.annotation(PublisherIdentity.ANNOTATIONS.get(identifier)));
       case "JMSXGroupSeq" -> selectable(properties.getGroupSequence());
       case "JMSXUserID" ->
           properties.getUserId() == null

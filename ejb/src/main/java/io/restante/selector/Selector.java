@@ -11,22 +11,22 @@ import java.util.function.Function;
 /** A condition on the headers and properties of a message. It is immutable. */
 public final class Selector {
   /** The most characters of a selector. */
-  public static final int LONGEST = 16_384;
+  public static final int MAX_LENGTH = 16_384;
 
   /** Builds before migration 034 read no longer one. */
-  public static final int FORMER_LONGEST = 1_024;
+  public static final int FORMER_MAX_LENGTH = 1_024;
 
   /** A receive searches for this long, even if its wait is shorter. So it misses no message. */
-  public static final Duration LONGEST_SEARCH = Duration.ofSeconds(20);
+  public static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
 
   /** The field that a refusal names. */
   public static final String FIELD = "selector";
 
   private final String text;
-  private final Term condition;
+  private final SelectorTerm condition;
   private final Set<String> identifiers;
 
-  private Selector(String text, Term condition, Set<String> identifiers) {
+  private Selector(String text, SelectorTerm condition, Set<String> identifiers) {
     this.text = text;
     this.condition = condition;
     this.identifiers = identifiers;
@@ -54,12 +54,12 @@ public final class Selector {
       return Optional.empty();
     }
     String stripped = text.strip();
-    if (stripped.length() > LONGEST) {
+    if (stripped.length() > MAX_LENGTH) {
       throw new ValidationFailedException(FIELD, "must have at most 16,384 characters");
     }
     UnicodeText.require(FIELD, stripped);
-    Parser parser = new Parser(stripped);
-    Term condition = parser.selector();
+    SelectorParser parser = new SelectorParser(stripped);
+    SelectorTerm condition = parser.selector();
     if (isForJms && parser.comparesUnlikeTypes()) {
       throw new ValidationFailedException(
           FIELD, "must not compare a condition with a number or a text");
@@ -78,7 +78,7 @@ public final class Selector {
    * @param fields returns the value of an identifier, or null
    */
   public boolean matches(Function<String, Object> fields) {
-    return Values.isTrue(condition.valueFor(fields));
+    return SelectorOperators.isTrue(condition.valueFor(fields));
   }
 
   /** Returns the text that an identifier must be equal to in each selected message. */

@@ -1,6 +1,6 @@
 package io.restante.time;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ public class ServerClock {
   protected ServerClock() {}
 
   @Inject
-  public ServerClock(Settings settings) {
+  public ServerClock(SettingsReader settings) {
     Clock system = Clock.tickMillis(java.time.ZoneOffset.UTC);
     clock =
         settings.flag("restante.clock.adjustable", false) ? new AdjustableClock(system) : system;

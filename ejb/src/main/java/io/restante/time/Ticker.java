@@ -1,6 +1,6 @@
 package io.restante.time;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +26,7 @@ public class Ticker {
   protected Ticker() {}
 
   @Inject
-  public Ticker(Settings settings) {
+  public Ticker(SettingsReader settings) {
     adjustable = settings.flag("restante.clock.adjustable", false);
   }
 

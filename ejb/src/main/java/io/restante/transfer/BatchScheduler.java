@@ -18,10 +18,10 @@ import java.util.function.Consumer;
  * delays no other one. A batch that waits has no thread and no lease.
  */
 final class BatchScheduler {
-  static final int THREADS = 64;
-  private static final long BYTES = HeapShare.FORWARDS.bytes();
-  private static final int THREADS_OF_INSTALLATION = 16;
-  private static final long BYTES_OF_INSTALLATION = BYTES / 2;
+  static final int MAX_THREADS = 64;
+  private static final long MAX_BYTES = HeapShare.FORWARDS.bytes();
+  private static final int MAX_THREADS_PER_PEER = 16;
+  private static final long MAX_BYTES_PER_PEER = MAX_BYTES / 2;
 
   private final Executor threads;
   private final List<Slot> running = new ArrayList<>();
@@ -66,7 +66,7 @@ final class BatchScheduler {
   private void startWaiting() {
     Set<Optional<String>> full = new HashSet<>();
     Iterator<Slot> slots = waiting.iterator();
-    boolean nodeHasRoom = hasRoom(running, THREADS, BYTES);
+    boolean nodeHasRoom = hasRoom(running, MAX_THREADS, MAX_BYTES);
     while (nodeHasRoom && slots.hasNext()) {
       Slot next = slots.next();
       if (full.contains(next.peer) || !hasRoomFor(next.peer)) {
@@ -75,14 +75,14 @@ final class BatchScheduler {
         threads.execute(() -> run(next));
         slots.remove();
         running.add(next);
-        nodeHasRoom = hasRoom(running, THREADS, BYTES);
+        nodeHasRoom = hasRoom(running, MAX_THREADS, MAX_BYTES);
       }
     }
   }
 
   private boolean hasRoomFor(Optional<String> peer) {
     List<Slot> ofPeer = running.stream().filter(slot -> slot.peer.equals(peer)).toList();
-    return hasRoom(ofPeer, THREADS_OF_INSTALLATION, BYTES_OF_INSTALLATION);
+    return hasRoom(ofPeer, MAX_THREADS_PER_PEER, MAX_BYTES_PER_PEER);
   }
 
   private static boolean hasRoom(List<Slot> used, int maxThreads, long maxBytes) {

@@ -14,7 +14,7 @@ import io.restante.queue.QueueOrdering;
 import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -27,7 +27,7 @@ import java.util.Optional;
 public class ForwardAdministration {
   @Inject private ForwardStore store;
   @Inject private QueueStore queues;
-  @Inject private Peers peers;
+  @Inject private PeerRegistry peers;
   @Inject private AccessControl access;
   @Inject private QueueRoutes routes;
   @Inject private ProtectedContent protectedContent;
@@ -38,7 +38,7 @@ public class ForwardAdministration {
    * Creates or replaces a forward. Locks the counters of the source queue, and then the forward. So
    * each later lease has a higher fence, and its batch reads the new target.
    */
-  public Change<ForwardState> put(Caller caller, QueueAddress address, ForwardTarget target) {
+  public UpsertResult<ForwardState> put(Caller caller, QueueAddress address, ForwardTarget target) {
     QueueEntry source = requireOperator(caller, address);
     access.require(caller, Capability.QUEUE_CONSUME, address);
     protectedContent.requireReader(caller, address, source.protection());
@@ -67,7 +67,7 @@ public class ForwardAdministration {
         entry(caller, present.isEmpty() ? "forward.create" : "forward.change", address)
             .withDetail(describe(target))
             .withChanges(before, target));
-    return new Change<>(forward.state(), present.isEmpty());
+    return new UpsertResult<>(forward.state(), present.isEmpty());
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

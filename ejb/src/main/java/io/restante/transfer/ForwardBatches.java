@@ -4,16 +4,16 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.backoff.SendReport;
-import io.restante.body.Allowance;
-import io.restante.body.LargeMessages;
+import io.restante.body.ByteSemaphore;
+import io.restante.body.LargeMessageMemory;
 import io.restante.body.ProtectedContent;
 import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.message.Leased;
+import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.service.ReceiveCommand;
 import io.restante.queue.service.ReceiveCommand.Received;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,8 +32,8 @@ import java.util.Optional;
  */
 @ApplicationScoped
 class ForwardBatches {
-  private static final Metric SETTLED =
-      new Metric(
+  private static final MetricDefinition SETTLED =
+      new MetricDefinition(
           "restante_transfer_messages_total", "Messages that forwards have settled on this node");
 
   @Inject private ForwardStore store;
@@ -41,9 +41,9 @@ class ForwardBatches {
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
   @Inject private LocalTarget local;
-  @Inject private Peers peers;
-  @Inject private LargeMessages large;
-  @Inject private Meters meters;
+  @Inject private PeerRegistry peers;
+  @Inject private LargeMessageMemory large;
+  @Inject private MeterFactory meters;
   @Inject private Clock clock;
 
   /** The loop of a forward that runs a batch. */
@@ -61,7 +61,7 @@ class ForwardBatches {
    *
    * @return the result of the receive, or nothing if the forward backs off or was deleted
    */
-  Optional<Received> run(long queueId, BatchSize size, Loop loop) {
+  Optional<Received> run(long queueId, AdaptiveBatchSize size, Loop loop) {
     return store
         .read(queueId)
         .filter(source -> source.forward().backOff().isDue(clock.instant()))
@@ -73,9 +73,9 @@ class ForwardBatches {
     return due.backOff().isFailing() ? store.beginTrial(due) : Optional.of(due);
   }
 
-  private Optional<Received> run(SourceQueue source, Forward begun, BatchSize size, Loop loop) {
+  private Optional<Received> run(SourceQueue source, Forward begun, AdaptiveBatchSize size, Loop loop) {
     SendReport result = SendReport.UNDECIDED;
-    Allowance.Share memory = null;
+    ByteSemaphore.Share memory = null;
     try {
       if (!hasGrants(source)) {
         result = SendReport.failed(ErrorCode.FORBIDDEN.name(), null);
@@ -89,7 +89,7 @@ class ForwardBatches {
         memory = large.outgoing().await(needed);
         received = commands.receive(receive.forClient(() -> true, needed));
       }
-      List<Leased> batch = received.leased();
+      List<LeasedMessage> batch = received.leased();
       long bytes = batch.stream().mapToLong(leased -> leased.message().bytes()).sum();
       loop.received(bytes, batch.size() == limit || bytes > SourceQueue.BATCH_BYTES / 2);
       if (!batch.isEmpty()) {
@@ -110,12 +110,12 @@ class ForwardBatches {
     }
   }
 
-  private SendReport forward(SourceQueue before, List<Leased> batch, BatchSize size) {
+  private SendReport forward(SourceQueue before, List<LeasedMessage> batch, AdaptiveBatchSize size) {
     SourceQueue source = readAgain(before).orElse(null);
     Instant forgottenBefore = clock.instant().minus(peers.config().doubtAfter());
     List<SettleBatchCommand.Item> settled = new ArrayList<>();
-    List<Leased> sendable = new ArrayList<>();
-    for (Leased leased : batch) {
+    List<LeasedMessage> sendable = new ArrayList<>();
+    for (LeasedMessage leased : batch) {
       Optional<SendResult> unsent =
           source == null
               ? Optional.of(SendResult.undelivered(null, null))
@@ -131,7 +131,7 @@ class ForwardBatches {
     }
     count(commands.settle(new SettleBatchCommand(before.entry(), settled), before.lease()));
     SendReport report = SendResult.report(answer);
-    return peers.config().waitsLong() ? report.keeping(SendReport.ALL) : report;
+    return peers.config().waitsLong() ? report.keeping(SendReport.ALL_FAILURES) : report;
   }
 
   /**
@@ -147,7 +147,7 @@ class ForwardBatches {
     }
   }
 
-  private List<SendResult> send(SourceQueue source, List<Leased> batch) {
+  private List<SendResult> send(SourceQueue source, List<LeasedMessage> batch) {
     List<OutgoingMessage> messages = batch.stream().map(source::outgoing).toList();
     String peer = source.forward().target().peer();
     return peer == null

@@ -2,11 +2,11 @@ package io.restante.transfer;
 
 import io.restante.access.Capability;
 import io.restante.backoff.Failing;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
+import io.restante.overview.OverviewBuilder;
 import io.restante.resource.ListedKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
@@ -48,7 +48,7 @@ public class ForwardDescription implements ListedKind<ForwardDescription.Item>, 
   }
 
   @Override
-  public Item read(String domain, String name, Row row) throws SQLException {
+  public Item read(String domain, String name, ResultRow row) throws SQLException {
     return new Item(
         name,
         row.number(),
@@ -65,13 +65,13 @@ public class ForwardDescription implements ListedKind<ForwardDescription.Item>, 
 
   /** Adds the forwards that back off. */
   @Override
-  public void addTo(Survey survey) {
-    survey
+  public void addTo(OverviewBuilder overview) {
+    overview
         .rows(collection(), tables(), "r.id", "r.name")
         .granted(
             List.of(Capability.TRANSFER_OPERATE, Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT),
             "r.name")
         .check(
-            Condition.since(AttentionReason.FAILING, "f.failing_since").withCode("f.last_error"));
+            AttentionCondition.since(AttentionReason.FAILING, "f.failing_since").withCode("f.last_error"));
   }
 }

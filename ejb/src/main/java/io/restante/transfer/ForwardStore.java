@@ -2,7 +2,7 @@ package io.restante.transfer;
 
 import io.restante.backoff.BackOff;
 import io.restante.backoff.SendReport;
-import io.restante.database.Entities;
+import io.restante.database.EntityLookup;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import jakarta.ejb.Stateless;
@@ -24,7 +24,7 @@ import org.jboss.logging.Logger;
 @Stateless
 public class ForwardStore {
   private static final Logger LOG = Logger.getLogger("io.restante.transfer.ForwardStore");
-  private static final Duration TRIAL = Duration.ofSeconds(60);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(60);
   private static final String SOURCE =
       """
       select new io.restante.transfer.SourceQueue(
@@ -65,7 +65,7 @@ public class ForwardStore {
   }
 
   public Optional<Forward> lock(long queueId) {
-    return Optional.ofNullable(Entities.lock(entities, Forward.class, queueId));
+    return Optional.ofNullable(EntityLookup.lock(entities, Forward.class, queueId));
   }
 
   public void add(Forward forward) {
@@ -86,7 +86,7 @@ public class ForwardStore {
             .filter(forward -> forward.backOff().revision() == read.backOff().revision());
     unchanged.ifPresent(
         forward ->
-            forward.changeBackOff(forward.backOff().withTrialAt(clock.instant().plus(TRIAL))));
+            forward.changeBackOff(forward.backOff().withTrialAt(clock.instant().plus(PROBE_TIMEOUT))));
     return unchanged;
   }
 

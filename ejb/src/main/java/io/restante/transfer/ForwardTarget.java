@@ -10,7 +10,7 @@ import io.restante.queue.QueueAddress;
  * @param prefix the text before each message id, at most 64 characters; or null
  */
 public record ForwardTarget(String peer, String domain, String queue, String prefix) {
-  private static final int LONGEST_PREFIX = 64;
+  private static final int MAX_PREFIX_LENGTH = 64;
 
   public ForwardTarget {
     Identifiers.require("domain", domain);
@@ -19,7 +19,7 @@ public record ForwardTarget(String peer, String domain, String queue, String pre
       Identifiers.require("peer", peer);
     }
     if (prefix != null) {
-      Identifiers.require("prefix", prefix, LONGEST_PREFIX);
+      Identifiers.require("prefix", prefix, MAX_PREFIX_LENGTH);
     }
   }
 

@@ -2,12 +2,12 @@ package io.restante.transfer;
 
 import io.restante.backoff.SendThreads;
 import io.restante.job.MaintenanceTask;
-import io.restante.list.Parts;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
-import io.restante.notification.Arrivals;
+import io.restante.list.ListChunks;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
+import io.restante.notification.ArrivalNotifier;
 import io.restante.time.Deadline;
-import io.restante.time.StopLimit;
+import io.restante.time.ShutdownTimeout;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * Keeps a {@link Forwarder} running for each forward, on every node. There is no leader: the leases
+ * Keeps a {@link ForwardWorker} running for each forward, on every node. There is no leader: the leases
  * distribute the messages.
  */
 @Singleton
@@ -42,16 +42,16 @@ import java.util.stream.Stream;
 @TransactionManagement(TransactionManagementType.BEAN)
 public class Forwarders {
 
-  private final Map<Long, Forwarder> forwarders = new HashMap<>();
+  private final Map<Long, ForwardWorker> forwarders = new HashMap<>();
   private final AtomicLong failing = new AtomicLong();
   private ExecutorService threads;
   private BatchScheduler scheduler;
 
   @Inject private ForwardStore store;
   @Inject private ForwardBatches batches;
-  @Inject private Peers peers;
-  @Inject private Arrivals arrivals;
-  @Inject private Meters meters;
+  @Inject private PeerRegistry peers;
+  @Inject private ArrivalNotifier arrivals;
+  @Inject private MeterFactory meters;
   @Inject private Clock clock;
   @Resource private ManagedThreadFactory threadFactory;
 
@@ -59,9 +59,9 @@ public class Forwarders {
   @PostConstruct
   void start() {
     peers.config();
-    threads = SendThreads.upTo(BatchScheduler.THREADS, threadFactory);
+    threads = SendThreads.upTo(BatchScheduler.MAX_THREADS, threadFactory);
     scheduler = new BatchScheduler(threads);
-    meters.gauge(new Metric("restante_transfer_failing", "Forwards that back off"), failing::get);
+    meters.gauge(new MetricDefinition("restante_transfer_failing", "Forwards that back off"), failing::get);
     batches.registerMeters();
   }
 
@@ -69,7 +69,7 @@ public class Forwarders {
    * Starts the forwards that are new, or whose back-off has ended. Does not wait for their batches.
    */
   public void startDue() {
-    Stream<Forward> all = Parts.read(store::after, Forward::queueId);
+    Stream<Forward> all = ListChunks.read(store::after, Forward::queueId);
     Set<String> changedPeers = peers.takeChanged();
     Set<Long> deleted = new HashSet<>(forwarders.keySet());
     LongAdder backOffs = new LongAdder();
@@ -92,7 +92,7 @@ public class Forwarders {
     }
     if (retries || forward.backOff().isDue(clock.instant())) {
       forwarders
-          .computeIfAbsent(forward.queueId(), id -> new Forwarder(id, batches, arrivals, clock))
+          .computeIfAbsent(forward.queueId(), id -> new ForwardWorker(id, batches, arrivals, clock))
           .runOn(scheduler, peer);
     }
   }
@@ -102,7 +102,7 @@ public class Forwarders {
   void stop() {
     threads.shutdown();
     peers.close();
-    Deadline deadline = StopLimit.FORWARDS.fromNow();
+    Deadline deadline = ShutdownTimeout.FORWARDS.fromNow();
     try {
       threads.awaitTermination(deadline.millis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {

@@ -6,7 +6,7 @@ import io.restante.database.FailureLog;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.http.HttpFailure;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.service.QueueService;
@@ -26,7 +26,7 @@ class LocalTarget {
 
   /** Returns a result for each message, within the time limit. */
   List<SendResult> send(Caller runsAs, List<OutgoingMessage> messages, Duration limit) {
-    return CompletableFuture.completedFuture(messages.stream().map(Decision::of).toList())
+    return CompletableFuture.completedFuture(messages.stream().map(RequestDecision::of).toList())
         .thenCompose(items -> queues.enqueue(runsAs, items, ItemOrder.NONE, Optional.empty()))
         .thenApply(answer -> answer.outcome().stream().map(LocalTarget::ofItem).toList())
         .exceptionally(
@@ -39,7 +39,7 @@ class LocalTarget {
         .join();
   }
 
-  private static SendResult ofItem(Decision<EnqueueReceipt> decision) {
+  private static SendResult ofItem(RequestDecision<EnqueueReceipt> decision) {
     RestanteException refusal = decision.refusal();
     return refusal == null
         ? SendResult.ACCEPTED

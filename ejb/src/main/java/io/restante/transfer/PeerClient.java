@@ -2,7 +2,7 @@ package io.restante.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.restante.http.BoundedHttp;
+import io.restante.http.BoundedHttpClient;
 import io.restante.http.CallFailedException;
 import io.restante.http.RetryAfter;
 import io.restante.queue.OutgoingMessage;
@@ -32,11 +32,11 @@ final class PeerClient {
   /** Enough for 100 problem documents. */
   private static final int MAX_BYTES = 256 << 10;
 
-  private final Peer peer;
+  private final PeerConfig peer;
   private final Clock clock;
-  private final BoundedHttp http;
+  private final BoundedHttpClient http;
 
-  PeerClient(Peer peer, Clock clock) throws IOException, GeneralSecurityException {
+  PeerClient(PeerConfig peer, Clock clock) throws IOException, GeneralSecurityException {
     this.peer = peer;
     this.clock = clock;
     // The library checks the host name, not the JDK, so that a mismatch has an exception of its
@@ -45,8 +45,8 @@ final class PeerClient {
         new DefaultClientTlsStrategy(
             peer.tls(), HostnameVerificationPolicy.CLIENT, new DefaultHostnameVerifier());
     this.http =
-        new BoundedHttp(
-            SystemDefaultDnsResolver.INSTANCE, tls, SourceQueue.LONGEST_SEND, PeerClient::setAlarm);
+        new BoundedHttpClient(
+            SystemDefaultDnsResolver.INSTANCE, tls, SourceQueue.MAX_SEND_TIMEOUT, PeerClient::setAlarm);
   }
 
   /** Sends messages of one domain. Returns a result for each, within the time limit. */
@@ -105,7 +105,7 @@ final class PeerClient {
   private List<SendResult> read(ClassicHttpResponse response, List<OutgoingMessage> messages)
       throws IOException {
     if (response.getCode() == HttpStatus.SC_OK) {
-      return PeerFormat.results(new String(BoundedHttp.body(response, MAX_BYTES), UTF_8), messages);
+      return PeerFormat.results(new String(BoundedHttpClient.body(response, MAX_BYTES), UTF_8), messages);
     }
     return Collections.nCopies(
         messages.size(), refusal(response, problem(response), messages.size()));
@@ -114,7 +114,7 @@ final class PeerClient {
   /** Returns the body of a refusal. If the body is broken, the status still counts. */
   private static String problem(ClassicHttpResponse response) {
     try {
-      return new String(BoundedHttp.body(response, MAX_BYTES), UTF_8);
+      return new String(BoundedHttpClient.body(response, MAX_BYTES), UTF_8);
     } catch (IOException broken) {
       return "";
     }

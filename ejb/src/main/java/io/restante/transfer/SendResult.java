@@ -25,7 +25,7 @@ record SendResult(Outcome outcome, String code, Duration retryAfter, boolean may
   private static final int DOUBLINGS_AFTER_PARKING = 2;
 
   /** A server may also cut the connection of a request that it finds too large. */
-  private static final Set<String> OF_LARGE_BATCHES =
+  private static final Set<String> LARGE_BATCH_ERRORS =
       Set.of(
           HttpFailure.TIMEOUT.name(), HttpFailure.CONNECTION_FAILED.name(), "HTTP_408", "HTTP_504");
 
@@ -43,7 +43,7 @@ record SendResult(Outcome outcome, String code, Duration retryAfter, boolean may
    * These refusals concern the target, not the message. They end when an administrator repairs the
    * target.
    */
-  private static final Set<String> OF_TARGET =
+  private static final Set<String> TARGET_ERRORS =
       Set.of(ErrorCode.FORBIDDEN.name(), ErrorCode.NOT_FOUND.name());
 
   /** The ways in which a forward settles a message. */
@@ -69,7 +69,7 @@ record SendResult(Outcome outcome, String code, Duration retryAfter, boolean may
 
   /** Returns the result for an item that the target has refused. */
   static SendResult refused(String code, boolean retryable, Duration retryAfter) {
-    return retryable || OF_TARGET.contains(code) ? released(code, retryAfter) : parked(code);
+    return retryable || TARGET_ERRORS.contains(code) ? released(code, retryAfter) : parked(code);
   }
 
   /**
@@ -91,7 +91,7 @@ record SendResult(Outcome outcome, String code, Duration retryAfter, boolean may
       return SendReport.ACCEPTED;
     }
     SendReport report =
-        new SendReport(accepted, failure.code(), failure.retryAfter(), false, SendReport.ALL);
+        new SendReport(accepted, failure.code(), failure.retryAfter(), false, SendReport.ALL_FAILURES);
     return failure.outcome() == Outcome.PARKED
         ? report.keeping(answer.size() == 1 ? 0 : DOUBLINGS_AFTER_PARKING)
         : report;
@@ -104,6 +104,6 @@ record SendResult(Outcome outcome, String code, Duration retryAfter, boolean may
   /** Returns true if a smaller batch might have succeeded. */
   boolean mayBeTooLarge() {
     return isTooLarge()
-        || (outcome == Outcome.RELEASED && mayBeStored && OF_LARGE_BATCHES.contains(code));
+        || (outcome == Outcome.RELEASED && mayBeStored && LARGE_BATCH_ERRORS.contains(code));
   }
 }

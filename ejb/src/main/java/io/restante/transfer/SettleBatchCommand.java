@@ -3,7 +3,7 @@ package io.restante.transfer;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -64,7 +64,7 @@ record SettleBatchCommand(QueueEntry source, List<Item> items)
     List<SendResult.Outcome> settled = new ArrayList<>();
     for (Item item : items) {
       SendResult.Outcome outcome = item.outcomeAt(work.now());
-      if (Decision.from(() -> queues.decide(() -> settle(queues, item, outcome))).refusal()
+      if (RequestDecision.from(() -> queues.decide(() -> settle(queues, item, outcome))).refusal()
           == null) {
         settled.add(outcome);
       }

@@ -1,6 +1,6 @@
 package io.restante.transfer;
 
-import io.restante.backoff.Settling;
+import io.restante.backoff.SettlementRetry;
 import io.restante.command.Command;
 import io.restante.command.CommandBus;
 import io.restante.queue.service.ReceiveCommand;
@@ -21,7 +21,7 @@ class SourceCommands {
   }
 
   List<SendResult.Outcome> settle(SettleBatchCommand command, Duration lease) {
-    return Settling.repeat(() -> commit(command), lease, ticker);
+    return SettlementRetry.repeat(() -> commit(command), lease, ticker);
   }
 
   private <T> T commit(Command<T> command) {

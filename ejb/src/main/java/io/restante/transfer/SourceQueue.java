@@ -5,7 +5,7 @@ import io.restante.identifier.Ids;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.ReceiveRequest;
-import io.restante.queue.message.Leased;
+import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.ReceiveCommand;
 import io.restante.queue.store.QueueEntry;
@@ -19,7 +19,7 @@ import java.util.Optional;
 public record SourceQueue(
     QueueEntry entry, Instant createdAt, int maxLeaseSeconds, Forward forward) {
   static final int BATCH_BYTES = 4 << 20;
-  static final Duration LONGEST_SEND = Duration.ofSeconds(25);
+  static final Duration MAX_SEND_TIMEOUT = Duration.ofSeconds(25);
   private static final int LEASE_SECONDS = 60;
 
   ReceiveCommand receive(int messages) {
@@ -34,7 +34,7 @@ public record SourceQueue(
    * attempts.
    */
   Duration sendLimit() {
-    return Collections.min(List.of(LONGEST_SEND, lease().dividedBy(2)));
+    return Collections.min(List.of(MAX_SEND_TIMEOUT, lease().dividedBy(2)));
   }
 
   /**
@@ -58,7 +58,7 @@ public record SourceQueue(
   }
 
   /** Returns the message for the target. It is the same for each attempt. */
-  OutgoingMessage outgoing(Leased leased) {
+  OutgoingMessage outgoing(LeasedMessage leased) {
     QueueMessage message = leased.message();
     ForwardTarget target = forward.target();
     return new OutgoingMessage(

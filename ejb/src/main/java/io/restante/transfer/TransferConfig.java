@@ -1,7 +1,7 @@
 package io.restante.transfer;
 
 import io.restante.config.ConfigurationException;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.identifier.Identifiers;
 import java.time.Duration;
 import java.util.List;
@@ -17,17 +17,17 @@ import java.util.TreeMap;
  * @param waitsLong whether the waits after refused batches grow to five minutes, as in {@code
  *     448516b9}
  */
-record TransferConfig(Map<String, Peer> peers, Duration doubtAfter, boolean waitsLong) {
+record TransferConfig(Map<String, PeerConfig> peers, Duration doubtAfter, boolean waitsLong) {
   private static final String PEERS = "restante.peers";
 
-  static TransferConfig read(Settings settings) {
-    Map<String, Peer> peers = new TreeMap<>();
+  static TransferConfig read(SettingsReader settings) {
+    Map<String, PeerConfig> peers = new TreeMap<>();
     for (String name :
         settings.text(PEERS).map(names -> List.of(names.split(" *, *"))).orElse(List.of())) {
       if (!Identifiers.isValid(name)) {
         throw new ConfigurationException(PEERS, name, "a list of identifiers, separated by commas");
       }
-      peers.put(name, Peer.read(settings, name));
+      peers.put(name, PeerConfig.read(settings, name));
     }
     return new TransferConfig(
         peers,

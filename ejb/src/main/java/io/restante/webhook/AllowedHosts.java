@@ -2,7 +2,7 @@ package io.restante.webhook;
 
 import io.restante.config.AddressRange;
 import io.restante.config.ConfigurationException;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
  * allowed name that has this address.
  */
 public record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
-  private static final String ENTRIES =
+  private static final String EXPECTED_FORMAT =
       "names such as hooks.example.org, *.example.org or hooks.example.org:8443, and addresses or"
           + " ranges such as 10.1.0.0/16, comma separated";
   private static final Pattern WITH_PORT = Pattern.compile("(.+):(\\d{1,5})");
   private static final int MAX_PORT = 65_535;
-  private static final int ANY = 0;
+  private static final int ANY_PORT = 0;
 
   public AllowedHosts {
     names = List.copyOf(names);
@@ -46,14 +46,14 @@ public record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
       address.ifPresent(addresses::add);
       name.ifPresent(names::add);
       if (address.isEmpty() && name.isEmpty()) {
-        throw new ConfigurationException(setting, entry, ENTRIES);
+        throw new ConfigurationException(setting, entry, EXPECTED_FORMAT);
       }
     }
     return new AllowedHosts(names, addresses);
   }
 
   /** Reads a setting, as {@link #parse} does. */
-  public static AllowedHosts read(Settings settings, String setting) {
+  public static AllowedHosts read(SettingsReader settings, String setting) {
     return settings.text(setting).map(text -> parse(setting, text)).orElseGet(AllowedHosts::none);
   }
 
@@ -81,7 +81,7 @@ public record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
   private static Optional<AddressRule> address(String entry) {
     Optional<AddressRange> whole = AddressRange.parse(unbracketed(entry));
     if (whole.isPresent()) {
-      return whole.map(range -> new AddressRule(range, ANY));
+      return whole.map(range -> new AddressRule(range, ANY_PORT));
     }
     Matcher parts = WITH_PORT.matcher(entry);
     return isWithPort(parts)
@@ -98,7 +98,7 @@ public record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
     String host = wildcard ? name.substring(2) : name;
     return WebhookUrl.isName(host)
         ? Optional.of(
-            new NameRule(host, wildcard, withPort ? Integer.parseInt(parts.group(2)) : ANY))
+            new NameRule(host, wildcard, withPort ? Integer.parseInt(parts.group(2)) : ANY_PORT))
         : Optional.empty();
   }
 
@@ -129,13 +129,13 @@ public record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
    */
   record NameRule(String name, boolean wildcard, int port) {
     boolean matches(String host, int aPort) {
-      return (port == ANY || port == aPort)
+      return (port == ANY_PORT || port == aPort)
           && (wildcard ? host.endsWith("." + name) : host.equals(name));
     }
 
     @Override
     public String toString() {
-      return (wildcard ? "*." : "") + name + (port == ANY ? "" : ":" + port);
+      return (wildcard ? "*." : "") + name + (port == ANY_PORT ? "" : ":" + port);
     }
   }
 
@@ -146,12 +146,12 @@ public record AllowedHosts(List<NameRule> names, List<AddressRule> addresses) {
    */
   record AddressRule(AddressRange range, int port) {
     boolean matches(InetAddress address, int aPort) {
-      return (port == ANY || port == aPort) && range.contains(address);
+      return (port == ANY_PORT || port == aPort) && range.contains(address);
     }
 
     @Override
     public String toString() {
-      return range + (port == ANY ? "" : " port " + port);
+      return range + (port == ANY_PORT ? "" : " port " + port);
     }
   }
 }

@@ -2,14 +2,14 @@ package io.restante.webhook;
 
 import io.restante.access.Caller;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.notification.Arrivals;
+import io.restante.notification.ArrivalNotifier;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A caller that watches a mailbox for new mail. Only one thread at a time may use this. */
 public final class MailWatch {
-  private final MailWatches watches;
+  private final MailWatchService watches;
   private final Caller caller;
   private final MailboxAddress address;
   private final long mailboxId;
@@ -17,7 +17,7 @@ public final class MailWatch {
   /** The next sequence of the mailbox at the last notification, or 0 to notify in any case. */
   private long seen;
 
-  MailWatch(MailWatches watches, Caller caller, MailboxAddress address, long mailboxId, long seen) {
+  MailWatch(MailWatchService watches, Caller caller, MailboxAddress address, long mailboxId, long seen) {
     this.watches = watches;
     this.caller = caller;
     this.address = address;
@@ -45,7 +45,7 @@ public final class MailWatch {
   }
 
   private CompletionStage<Boolean> poll(long deadline) {
-    Arrivals.Waiter waiter = watches.listen(mailboxId);
+    ArrivalNotifier.Waiter waiter = watches.listen(mailboxId);
     Duration left = Duration.ofNanos(deadline - System.nanoTime());
     try {
       watches.require(this);

@@ -1,6 +1,6 @@
 package io.restante.webhook;
 
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -17,7 +17,7 @@ import java.util.Optional;
 @Table(name = "mailbox_webhook")
 class MailboxWebhook {
   /** A success is recorded only if the last recorded one is older than this, to save writes. */
-  private static final Duration FRESH = Duration.ofSeconds(10);
+  private static final Duration SUCCESS_WRITE_INTERVAL = Duration.ofSeconds(10);
 
   @Id
   @Column(name = "mailbox_id")
@@ -52,7 +52,7 @@ class MailboxWebhook {
   }
 
   /** Registers a webhook. Removes the results of the previous one. */
-  void register(String principalId, WebhookTarget wanted, Keys keys, Instant now) {
+  void register(String principalId, WebhookTarget wanted, KeyRing keys, Instant now) {
     principal = principalId;
     store(wanted, keys);
     createdAt = now;
@@ -72,21 +72,21 @@ class MailboxWebhook {
    *
    * @throws io.restante.keys.MissingKeyException if this node does not have the encryption key
    */
-  Optional<WebhookTarget> target(Keys keys) {
+  Optional<WebhookTarget> target(KeyRing keys) {
     return WebhookTarget.decrypt(keys, mailboxId, target, encryptionKey);
   }
 
   /**
    * Encrypts the webhook with the current key. Returns its size, or 0 if it cannot be decrypted.
    */
-  int encryptAgain(Keys keys) {
+  int encryptAgain(KeyRing keys) {
     Optional<WebhookTarget> decrypted = target(keys);
     decrypted.ifPresent(present -> store(present, keys));
     return decrypted.isPresent() ? target.length : 0;
   }
 
   void succeeded(Instant now) {
-    if (failingSince != null || succeededAt == null || succeededAt.plus(FRESH).isBefore(now)) {
+    if (failingSince != null || succeededAt == null || succeededAt.plus(SUCCESS_WRITE_INTERVAL).isBefore(now)) {
       succeededAt = now;
       failingSince = null;
     }
@@ -104,8 +104,8 @@ class MailboxWebhook {
     return new WebhookState(url.text(), createdAt, succeededAt, failedAt, failingSince, lastError);
   }
 
-  private void store(WebhookTarget wanted, Keys keys) {
+  private void store(WebhookTarget wanted, KeyRing keys) {
     target = wanted.encrypt(keys, mailboxId);
-    encryptionKey = Keys.encryptionKey(target).orElseThrow();
+    encryptionKey = KeyRing.encryptionKey(target).orElseThrow();
   }
 }

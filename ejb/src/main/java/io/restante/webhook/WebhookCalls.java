@@ -1,6 +1,6 @@
 package io.restante.webhook;
 
-import io.restante.config.Own;
+import io.restante.config.DedicatedExecutor;
 import io.restante.error.RestanteException;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** Calls webhooks. A call waits for the name service and the receiver, without any lock. */
 @ApplicationScoped
 class WebhookCalls {
-  @Inject @Own private ManagedScheduledExecutorService timers;
+  @Inject @DedicatedExecutor private ManagedScheduledExecutorService timers;
 
   private Clock clock;
   private WebhookGuard guard;

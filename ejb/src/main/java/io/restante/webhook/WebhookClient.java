@@ -1,7 +1,7 @@
 package io.restante.webhook;
 
-import io.restante.http.Alarm;
-import io.restante.http.CheckedClient;
+import io.restante.http.TimeoutScheduler;
+import io.restante.http.CheckedAddressClient;
 import io.restante.time.Deadline;
 import java.io.Closeable;
 import java.net.InetAddress;
@@ -15,15 +15,15 @@ import org.apache.hc.core5.http.io.entity.StringEntity;
 /** Sends the HTTP requests of webhook calls, to addresses that were checked before. */
 final class WebhookClient implements Closeable {
   /** The time limit for the whole call. */
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
-  private final CheckedClient http;
+  private final CheckedAddressClient http;
 
   /**
-   * @param alarm aborts calls that take too long
+   * @param timeouts aborts calls that take too long
    */
-  WebhookClient(Alarm alarm, Clock clock) {
-    this.http = new CheckedClient(alarm, clock, LIMIT);
+  WebhookClient(TimeoutScheduler timeouts, Clock clock) {
+    this.http = new CheckedAddressClient(timeouts, clock, CALL_TIMEOUT);
   }
 
   /**
@@ -39,11 +39,11 @@ final class WebhookClient implements Closeable {
       long timestamp,
       long eventId) {
     String body = "{\"mailbox\":\"" + mailbox + "\"}";
-    CheckedClient.Result result =
+    CheckedAddressClient.Result result =
         http.post(
             target.url().at(addresses),
             () -> request(target, body, timestamp, eventId),
-            Deadline.in(LIMIT));
+            Deadline.in(CALL_TIMEOUT));
     return result.failure() == null
         ? WebhookOutcome.ofStatus(result.status(), result.retryAfter())
         : WebhookOutcome.unreachable(result.failure().name());

@@ -1,6 +1,6 @@
 package io.restante.webhook;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 
 /**
  * The settings of webhooks.
@@ -10,7 +10,7 @@ import io.restante.config.Settings;
 record WebhookConfig(AllowedHosts hosts) {
   static final String HOSTS = "restante.webhook.allowed-hosts";
 
-  static WebhookConfig read(Settings settings) {
+  static WebhookConfig read(SettingsReader settings) {
     return new WebhookConfig(AllowedHosts.read(settings, HOSTS));
   }
 

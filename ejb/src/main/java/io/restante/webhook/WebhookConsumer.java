@@ -1,7 +1,7 @@
 package io.restante.webhook;
 
-import io.restante.outbox.DueEvent;
-import io.restante.outbox.EventConsumer;
+import io.restante.outbox.DueOutboxEvent;
+import io.restante.outbox.OutboxConsumer;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
@@ -19,11 +19,11 @@ import jakarta.inject.Inject;
       @ActivationConfigProperty(propertyName = "useGlobalPools", propertyValue = "false"),
       @ActivationConfigProperty(propertyName = "threadPoolMaxSize", propertyValue = "16")
     })
-public class WebhookConsumer extends EventConsumer {
+public class WebhookConsumer extends OutboxConsumer {
   @Inject private WebhookSender sender;
 
   @Override
-  protected void carryOut(DueEvent event) {
+  protected void carryOut(DueOutboxEvent event) {
     sender.enqueue(event.subjectId(), event.id());
   }
 }

@@ -3,8 +3,8 @@ package io.restante.webhook;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.config.LimitedLog;
-import io.restante.keys.Keys;
+import io.restante.config.RateLimitedLog;
+import io.restante.keys.KeyRing;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.MailboxWebhooks;
 import io.restante.outbox.Outbox;
@@ -29,13 +29,13 @@ import org.jboss.logging.Logger;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class WebhookDelivery {
-  private static final LimitedLog LOG = new LimitedLog(Logger.getLogger("io.restante.webhook.WebhookDelivery"));
+  private static final RateLimitedLog LOG = new RateLimitedLog(Logger.getLogger("io.restante.webhook.WebhookDelivery"));
 
   @Inject private WebhookStore store;
   @Inject private MailboxWebhooks mailboxes;
   @Inject private AccessControl access;
   @Inject private Outbox outbox;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
   @Inject private Clock clock;
 
   /**

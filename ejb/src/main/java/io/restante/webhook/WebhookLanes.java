@@ -17,9 +17,9 @@ import java.util.function.LongSupplier;
  * The webhook calls that wait for their hosts. A slow host delays only its own calls:
  *
  * <ul>
- *   <li>Each host and port has a lane, with up to {@value #AT_ONCE} calls at the same time. The
+ *   <li>Each host and port has a lane, with up to {@value #HOST_CONCURRENCY} calls at the same time. The
  *       lanes take turns on the threads.
- *   <li>If a host does not answer {@value #FAILURES} times in a row, it gets no calls for ten
+ *   <li>If a host does not answer {@value #MAX_CONSECUTIVE_FAILURES} times in a row, it gets no calls for ten
  *       seconds. Then it gets one call at a time until it answers.
  *   <li>A lane holds the calls that its host answers in ten seconds. Further events are postponed:
  *       they wait in the database, and return at the rate of the host.
@@ -31,11 +31,11 @@ import java.util.function.LongSupplier;
  * <p>All this is in memory. After a crash, the outbox publishes the events again.
  */
 final class WebhookLanes {
-  static final int AT_ONCE = 4;
-  static final int MAX_OF_HOST = 1_000;
+  static final int HOST_CONCURRENCY = 4;
+  static final int MAX_WAITING_PER_HOST = 1_000;
   static final int MAX_HOSTS = 1_000;
-  static final int FAILURES = 3;
-  static final Duration REST = Duration.ofSeconds(10);
+  static final int MAX_CONSECUTIVE_FAILURES = 3;
+  static final Duration BACKOFF_DELAY = Duration.ofSeconds(10);
 
   /**
    * While this number of calls runs, a host gets only one thread. The other threads are for more
@@ -44,7 +44,7 @@ final class WebhookLanes {
   static final int SHARED_THREADS = 32;
 
   /**
-   * While this number of calls waits, a lane takes only {@value #AT_ONCE}. Waiting calls count for
+   * While this number of calls waits, a lane takes only {@value #HOST_CONCURRENCY}. Waiting calls count for
    * the outbox's limit of published events, which must have room for other hosts.
    */
   static final int SHARED_CALLS = 1_000;
@@ -54,21 +54,21 @@ final class WebhookLanes {
 
   private static final int MAX_CALLS = 10_000;
   private static final int MAX_POSTPONED = 50_000;
-  private static final long LONGEST_WAIT = Duration.ofSeconds(10).toNanos();
-  private static final long UNKNOWN_CALL = Duration.ofMillis(200).toNanos();
+  private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long DEFAULT_CALL_NANOS = Duration.ofMillis(200).toNanos();
 
   /**
-   * The rate of a host is trusted for this time. Events beyond it return after {@link #SHORT_GAP}
+   * The rate of a host is trusted for this time. Events beyond it return after {@link #SHORT_GAP_NANOS}
    * each, so that a host that has recovered does not wait for hours.
    */
-  private static final long FORECAST = Duration.ofMinutes(1).toNanos();
+  private static final long FORECAST_NANOS = Duration.ofMinutes(1).toNanos();
 
-  private static final long SHORT_GAP = Duration.ofMillis(20).toNanos();
+  private static final long SHORT_GAP_NANOS = Duration.ofMillis(20).toNanos();
 
-  private final Map<String, Lane> lanes = new HashMap<>();
+  private final Map<String, HostLane> lanes = new HashMap<>();
 
   /** The last postponed event of each mailbox. A forgotten entry costs one more call. */
-  private final Cache<Long, Postponed> postponed =
+  private final Cache<Long, PostponedEvent> postponed =
       Caffeine.newBuilder().maximumSize(MAX_POSTPONED).executor(Runnable::run).build();
 
   private final Executor threads;
@@ -108,9 +108,9 @@ final class WebhookLanes {
     List<Runnable> afterLock = new ArrayList<>();
     synchronized (this) {
       if (lanes.size() >= MAX_HOSTS) {
-        lanes.values().removeIf(Lane::isIdle);
+        lanes.values().removeIf(HostLane::isIdle);
       }
-      lanes.computeIfAbsent(host, Lane::new).add(new Waiting(mailboxId, eventId), afterLock);
+      lanes.computeIfAbsent(host, HostLane::new).add(new WaitingCall(mailboxId, eventId), afterLock);
     }
     afterLock.forEach(Runnable::run);
   }
@@ -120,7 +120,7 @@ final class WebhookLanes {
     return waiting;
   }
 
-  private void start(Lane lane) {
+  private void start(HostLane lane) {
     try {
       threads.execute(() -> run(lane));
     } catch (RejectedExecutionException stopping) {
@@ -131,9 +131,9 @@ final class WebhookLanes {
   }
 
   /** Makes one call. The next call of the lane queues behind those of other hosts. */
-  private void run(Lane lane) {
+  private void run(HostLane lane) {
     List<Runnable> afterLock = new ArrayList<>();
-    Waiting next;
+    WaitingCall next;
     synchronized (this) {
       next = lane.next();
     }
@@ -153,12 +153,12 @@ final class WebhookLanes {
     }
   }
 
-  private record Waiting(long mailboxId, long eventId) {}
+  private record WaitingCall(long mailboxId, long eventId) {}
 
-  private record Postponed(String host, long eventId, long returnsAt) {}
+  private record PostponedEvent(String host, long eventId, long returnsAt) {}
 
   /** The calls to one host. The lock of {@link WebhookLanes} guards it. */
-  private final class Lane {
+  private final class HostLane {
     private final String host;
     private final Deque<Long> mailboxes = new ArrayDeque<>();
 
@@ -178,11 +178,11 @@ final class WebhookLanes {
     /** When the last postponed event returns. */
     private long lastReturn = nanos.getAsLong();
 
-    Lane(String host) {
+    HostLane(String host) {
       this.host = host;
     }
 
-    void add(Waiting event, List<Runnable> afterLock) {
+    void add(WaitingCall event, List<Runnable> afterLock) {
       Long before = events.get(event.mailboxId());
       if (before != null) {
         if (before != event.eventId()) {
@@ -202,7 +202,7 @@ final class WebhookLanes {
     }
 
     /** Returns the next call, or null if this thread must leave the lane. */
-    Waiting next() {
+    WaitingCall next() {
       return mailboxes.isEmpty() || (failures > 0 && calls > 1)
           ? null
           : take(mailboxes.removeFirst());
@@ -211,8 +211,8 @@ final class WebhookLanes {
     void measure(boolean answered, long time) {
       callNanos = Math.max(1, callNanos == 0 ? time : (3 * callNanos + time) / 4);
       failures = answered ? 0 : failures + 1;
-      if (failures >= FAILURES) {
-        restsUntil = nanos.getAsLong() + REST.toNanos();
+      if (failures >= MAX_CONSECUTIVE_FAILURES) {
+        restsUntil = nanos.getAsLong() + BACKOFF_DELAY.toNanos();
       }
     }
 
@@ -222,7 +222,7 @@ final class WebhookLanes {
       int capacity = capacity();
       startCalls(Math.min(capacity, mailboxes.size()), afterLock);
       // A few slow calls, as at the cold start of a receiver, postpone no event of the lane.
-      boolean isBehind = rests() || nanos.getAsLong() - busySince >= LONGEST_WAIT;
+      boolean isBehind = rests() || nanos.getAsLong() - busySince >= MAX_WAIT_NANOS;
       while (isBehind && mailboxes.size() > capacity) {
         postpone(take(mailboxes.removeLast()), afterLock);
       }
@@ -248,16 +248,16 @@ final class WebhookLanes {
       }
     }
 
-    private Waiting take(long mailboxId) {
+    private WaitingCall take(long mailboxId) {
       waiting--;
-      return new Waiting(mailboxId, events.remove(mailboxId));
+      return new WaitingCall(mailboxId, events.remove(mailboxId));
     }
 
     /** Keeps one event of a mailbox, so that new mail does not raise the backlog of a dead host. */
-    private void postpone(Waiting event, List<Runnable> afterLock) {
+    private void postpone(WaitingCall event, List<Runnable> afterLock) {
       long now = nanos.getAsLong();
       long mailboxId = event.mailboxId();
-      Postponed other = postponed.getIfPresent(mailboxId);
+      PostponedEvent other = postponed.getIfPresent(mailboxId);
       boolean otherWaits = other != null && other.host().equals(host) && other.returnsAt() > now;
       if (otherWaits && other.eventId() != event.eventId()) {
         afterLock.add(() -> sender.covered(mailboxId, Math.min(other.eventId(), event.eventId())));
@@ -266,7 +266,7 @@ final class WebhookLanes {
         }
       }
       long returnsAt = otherWaits ? other.returnsAt() : nextReturn(now);
-      postponed.put(mailboxId, new Postponed(host, event.eventId(), returnsAt));
+      postponed.put(mailboxId, new PostponedEvent(host, event.eventId(), returnsAt));
       String code = rests() ? RESTS : BUSY;
       afterLock.add(
           () ->
@@ -275,34 +275,34 @@ final class WebhookLanes {
 
     private long nextReturn(long now) {
       // Each further pause of a host doubles the gap, up to 1.28 seconds.
-      long gap = rests() ? SHORT_GAP << Math.min(6, failures - FAILURES) : gap();
+      long gap = rests() ? SHORT_GAP_NANOS << Math.min(6, failures - MAX_CONSECUTIVE_FAILURES) : gap();
       long earliest = rests() ? restsUntil : now + gap * mailboxes.size() / 2;
       lastReturn =
           Math.max(lastReturn, earliest)
-              + (lastReturn - now < FORECAST ? gap : Math.min(gap, SHORT_GAP));
+              + (lastReturn - now < FORECAST_NANOS ? gap : Math.min(gap, SHORT_GAP_NANOS));
       return lastReturn;
     }
 
     private boolean hasRoom() {
       return mailboxes.size() < capacity()
-          && waiting < (mailboxes.size() < AT_ONCE ? MAX_CALLS : SHARED_CALLS);
+          && waiting < (mailboxes.size() < HOST_CONCURRENCY ? MAX_CALLS : SHARED_CALLS);
     }
 
     private int capacity() {
-      return rests() ? 0 : (int) Math.max(AT_ONCE, Math.min(MAX_OF_HOST, LONGEST_WAIT / gap()));
+      return rests() ? 0 : (int) Math.max(HOST_CONCURRENCY, Math.min(MAX_WAITING_PER_HOST, MAX_WAIT_NANOS / gap()));
     }
 
     /** Returns the expected time from one call to the next. */
     private long gap() {
-      return Math.max(1, (callNanos == 0 ? UNKNOWN_CALL : callNanos) / AT_ONCE);
+      return Math.max(1, (callNanos == 0 ? DEFAULT_CALL_NANOS : callNanos) / HOST_CONCURRENCY);
     }
 
     private int atOnce() {
-      return failures == 0 && running < SHARED_THREADS ? AT_ONCE : 1;
+      return failures == 0 && running < SHARED_THREADS ? HOST_CONCURRENCY : 1;
     }
 
     private boolean rests() {
-      return failures >= FAILURES && nanos.getAsLong() < restsUntil;
+      return failures >= MAX_CONSECUTIVE_FAILURES && nanos.getAsLong() < restsUntil;
     }
   }
 }

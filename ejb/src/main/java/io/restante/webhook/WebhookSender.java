@@ -4,10 +4,10 @@ import io.micrometer.core.instrument.Counter;
 import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
 import io.restante.dispatch.DispatchGate;
-import io.restante.http.RequestedWaits;
+import io.restante.http.RetryAfterCache;
 import io.restante.keys.MissingKeyException;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.restante.outbox.EventType;
 import io.restante.outbox.OutboxService;
 import io.restante.time.Ticker;
@@ -39,16 +39,16 @@ class WebhookSender implements WebhookLanes.Sender {
   /** The principal that registered the webhook may no longer receive from the mailbox. */
   private static final String NOT_PERMITTED = "NOT_PERMITTED";
 
-  private static final Metric CALLS =
-      new Metric("restante_webhook_calls_total", "Webhook calls of this node");
-  private static final String RECORDING = "Recording the result of a webhook call";
+  private static final MetricDefinition CALLS =
+      new MetricDefinition("restante_webhook_calls_total", "Webhook calls of this node");
+  private static final String LOG_SUBJECT = "Recording the result of a webhook call";
 
   @Inject private WebhookDelivery deliveries;
   @Inject private OutboxService events;
   @Inject private WebhookCalls calls;
   @Inject private TransactionRetry retry;
   @Inject private Ticker ticker;
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
   @Inject private DispatchGate gate;
   @Inject private Clock clock;
   @Resource private ManagedThreadFactory threadFactory;
@@ -57,7 +57,7 @@ class WebhookSender implements WebhookLanes.Sender {
    * By mailbox. The event that got the answer stores its time, and this also holds back the later
    * events. A new webhook has a new secret, so the wait of the former one does not hold for it.
    */
-  private final RequestedWaits<WebhookSecret> waits = new RequestedWaits<>();
+  private final RetryAfterCache<WebhookSecret> waits = new RetryAfterCache<>();
 
   private ThreadPoolExecutor threads;
   private WebhookLanes lanes;
@@ -77,7 +77,7 @@ class WebhookSender implements WebhookLanes.Sender {
   }
 
   void registerMeters() {
-    meters.gauge(new Metric("restante_webhook_waiting", "Webhook calls that wait"), lanes::waiting);
+    meters.gauge(new MetricDefinition("restante_webhook_waiting", "Webhook calls that wait"), lanes::waiting);
     List.of("success", "failure", "refused").forEach(this::calls);
   }
 
@@ -124,7 +124,7 @@ class WebhookSender implements WebhookLanes.Sender {
       returnUncounted(eventId);
       return true;
     } catch (RuntimeException failure) {
-      FailureLog.failed(RECORDING, failure);
+      FailureLog.failed(LOG_SUBJECT, failure);
       return true;
     }
   }
@@ -134,7 +134,7 @@ class WebhookSender implements WebhookLanes.Sender {
     try {
       retry.run(() -> events.covered(EventType.WEBHOOK, mailboxId, eventId));
     } catch (RuntimeException failure) {
-      FailureLog.failed(RECORDING, failure);
+      FailureLog.failed(LOG_SUBJECT, failure);
     }
   }
 
@@ -144,7 +144,7 @@ class WebhookSender implements WebhookLanes.Sender {
       events.postpone(eventId, code, delay);
       calls("refused").increment();
     } catch (RuntimeException failure) {
-      FailureLog.failed(RECORDING, failure);
+      FailureLog.failed(LOG_SUBJECT, failure);
     }
   }
 
@@ -156,7 +156,7 @@ class WebhookSender implements WebhookLanes.Sender {
     try {
       events.returnUncounted(eventId);
     } catch (RuntimeException failure) {
-      FailureLog.failed(RECORDING, failure);
+      FailureLog.failed(LOG_SUBJECT, failure);
     }
   }
 

@@ -8,10 +8,10 @@ import io.restante.audit.AuditTrail;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.MailboxWebhooks;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -32,7 +32,7 @@ public class WebhookService {
   @Inject private WebhookCalls calls;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
   @Inject private Clock clock;
 
   /**
@@ -61,7 +61,7 @@ public class WebhookService {
   }
 
   /** Registers a webhook with a new secret. Replaces the previous one. */
-  public Change<RegisteredWebhook> put(Caller caller, MailboxAddress address, WebhookUrl url) {
+  public UpsertResult<RegisteredWebhook> put(Caller caller, MailboxAddress address, WebhookUrl url) {
     requireReceiver(caller, address);
     long mailboxId = mailboxes.set(address, true);
     Optional<MailboxWebhook> present = store.lock(mailboxId);
@@ -74,7 +74,7 @@ public class WebhookService {
     audit.record(entry(caller, "webhook.register", address));
     RegisteredWebhook registered =
         new RegisteredWebhook(url.text(), target.secret().text(), webhook.state(url).createdAt());
-    return new Change<>(registered, present.isEmpty());
+    return new UpsertResult<>(registered, present.isEmpty());
   }
 
   /**

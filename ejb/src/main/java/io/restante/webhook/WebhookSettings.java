@@ -1,7 +1,7 @@
 package io.restante.webhook;
 
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -15,7 +15,7 @@ class WebhookSettings {
   protected WebhookSettings() {}
 
   @Inject
-  WebhookSettings(Settings settings, Ticker ticker) {
+  WebhookSettings(SettingsReader settings, Ticker ticker) {
     config = new LiveConfig<>(() -> WebhookConfig.read(settings), ticker::nanos);
   }
 

@@ -1,6 +1,6 @@
 package io.restante.webhook;
 
-import io.restante.database.Entities;
+import io.restante.database.EntityLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -21,11 +21,11 @@ class WebhookStore {
 
   /** Reads a webhook without a lock. */
   Optional<MailboxWebhook> read(long mailboxId) {
-    return Optional.ofNullable(Entities.find(entities, MailboxWebhook.class, mailboxId));
+    return Optional.ofNullable(EntityLookup.find(entities, MailboxWebhook.class, mailboxId));
   }
 
   Optional<MailboxWebhook> lock(long mailboxId) {
-    return Optional.ofNullable(Entities.lock(entities, MailboxWebhook.class, mailboxId));
+    return Optional.ofNullable(EntityLookup.lock(entities, MailboxWebhook.class, mailboxId));
   }
 
   void remove(MailboxWebhook webhook) {

@@ -2,7 +2,7 @@ package io.restante.webhook;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import java.util.Optional;
 
 /**
@@ -10,11 +10,11 @@ import java.util.Optional;
  * their own mailbox.
  */
 record WebhookTarget(WebhookUrl url, WebhookSecret secret) {
-  private static final char BETWEEN = '\n';
+  private static final char SEPARATOR = '\n';
 
-  byte[] encrypt(Keys keys, long mailboxId) {
+  byte[] encrypt(KeyRing keys, long mailboxId) {
     return keys.encrypt(
-        (url.text() + BETWEEN + secret.text()).getBytes(US_ASCII), purpose(mailboxId));
+        (url.text() + SEPARATOR + secret.text()).getBytes(US_ASCII), purpose(mailboxId));
   }
 
   /**
@@ -23,12 +23,12 @@ record WebhookTarget(WebhookUrl url, WebhookSecret secret) {
    * @throws io.restante.keys.MissingKeyException if this node does not have the encryption key
    */
   static Optional<WebhookTarget> decrypt(
-      Keys keys, long mailboxId, byte[] encrypted, long encryptionKey) {
+      KeyRing keys, long mailboxId, byte[] encrypted, long encryptionKey) {
     return keys.decrypt(encrypted, encryptionKey, purpose(mailboxId))
         .map(bytes -> new String(bytes, US_ASCII))
         .map(
             text -> {
-              int between = text.indexOf(BETWEEN);
+              int between = text.indexOf(SEPARATOR);
               return new WebhookTarget(
                   WebhookUrl.parse(text.substring(0, between)),
                   new WebhookSecret(text.substring(between + 1)));

@@ -141,7 +141,7 @@ class AmqpBodiesTest {
         accepted++;
         MessageBody body = MessageBody.ofBytes(stored);
         assertThat(JsonText.isValid(body.payload())).as(body.payload()).isTrue();
-        for (MessageBody shown : List.of(body, Redaction.apply(hidden, body))) {
+        for (MessageBody shown : List.of(body, ContentRedactor.apply(hidden, body))) {
           assertThatCode(
                   () ->
                       AmqpMessage.read(

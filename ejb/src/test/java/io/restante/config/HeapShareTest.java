@@ -35,9 +35,9 @@ class HeapShareTest {
 
   @Test
   void partsOfABudgetShareItsLimit() {
-    Budget whole = new Budget(10);
-    Budget first = whole.part(8);
-    Budget second = whole.part(8);
+    MemoryBudget whole = new MemoryBudget(10);
+    MemoryBudget first = whole.part(8);
+    MemoryBudget second = whole.part(8);
 
     assertThat(first.take(9)).isFalse();
     assertThat(first.take(7)).isTrue();

@@ -24,7 +24,7 @@ class LiveConfigTest {
   private static final Logger LOGGER = Logger.getLogger("io.restante.config.LiveConfig");
 
   private final Map<String, String> values = new HashMap<>(Map.of("a", "1"));
-  private final Settings settings = MapConfig.settings(values);
+  private final SettingsReader settings = MapConfig.settings(values);
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
   private final AtomicInteger reads = new AtomicInteger();
   private final Log log = new Log();

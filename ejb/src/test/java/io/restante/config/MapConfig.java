@@ -12,8 +12,8 @@ import org.eclipse.microprofile.config.spi.Converter;
 public record MapConfig(Map<String, String> values) implements Config {
 
   /** Returns settings that read the map. */
-  public static Settings settings(Map<String, String> values) {
-    return new Settings(new MapConfig(values));
+  public static SettingsReader settings(Map<String, String> values) {
+    return new SettingsReader(new MapConfig(values));
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 public record WrongSetting(String key, String value, String allowed) {
 
   /** Requires that the reader refuses the value, and names the setting and the right values. */
-  public void requireRefusedBy(Consumer<Settings> reader) {
+  public void requireRefusedBy(Consumer<SettingsReader> reader) {
     assertThatThrownBy(() -> reader.accept(MapConfig.settings(Map.of(key, value))))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageStartingWith("Setting " + key + " is \"" + value + "\"; allowed is ")

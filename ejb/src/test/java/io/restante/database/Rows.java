@@ -8,9 +8,9 @@ public final class Rows {
   private Rows() {}
 
   /** Returns a row with these columns. Only a column that is read as a long may be null. */
-  public static Row of(Object... columns) {
+  public static ResultRow of(Object... columns) {
     boolean[] wasNull = {false};
-    return new Row(
+    return new ResultRow(
         (ResultSet)
             Proxy.newProxyInstance(
                 Rows.class.getClassLoader(),

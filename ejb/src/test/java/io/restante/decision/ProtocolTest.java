@@ -2,7 +2,7 @@ package io.restante.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.command.prepared.Ending;
+import io.restante.command.prepared.CommitOutcome;
 import io.restante.prepared.CommitId;
 import io.restante.prepared.PreparedCommit;
 import java.time.Duration;
@@ -28,7 +28,7 @@ class ProtocolTest {
 
   @Test
   void messagesFollowTheRowsAndKeepTheOrderOfTheirKeys() {
-    Set<Ending.Kind> seen = EnumSet.noneOf(Ending.Kind.class);
+    Set<CommitOutcome.Kind> seen = EnumSet.noneOf(CommitOutcome.Kind.class);
     for (long seed = 0; seed < 300; seed++) {
       World world = run(seed);
 
@@ -52,12 +52,12 @@ class ProtocolTest {
       }
       assertThat(
               world.ended.keySet().stream()
-                  .filter(id -> world.ended.get(id).kind() == Ending.Kind.NACK))
+                  .filter(id -> world.ended.get(id).kind() == CommitOutcome.Kind.NACK))
           .as("attempts that count")
           .isSubsetOf(world.refusedByDatabase);
       world.ended.values().forEach(ending -> seen.add(ending.kind()));
     }
-    assertThat(seen).containsExactly(Ending.Kind.values());
+    assertThat(seen).containsExactly(CommitOutcome.Kind.values());
   }
 
   @Test

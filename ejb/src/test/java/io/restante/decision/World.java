@@ -1,15 +1,15 @@
 package io.restante.decision;
 
-import io.restante.command.prepared.EndCommand;
-import io.restante.command.prepared.Ending;
+import io.restante.command.prepared.EndCommitCommand;
+import io.restante.command.prepared.CommitOutcome;
 import io.restante.command.prepared.PreparedParts;
-import io.restante.config.Budget;
-import io.restante.decision.table.Deciding;
+import io.restante.config.MemoryBudget;
+import io.restante.decision.table.DecidingTransaction;
 import io.restante.decision.table.DecisionFailure;
-import io.restante.decision.table.Decisions;
+import io.restante.decision.table.DecisionLookup;
 import io.restante.prepared.CommitId;
 import io.restante.prepared.PreparedCommit;
-import io.restante.prepared.Reservations;
+import io.restante.prepared.SendReservations;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import java.sql.SQLException;
@@ -48,9 +48,9 @@ final class World {
   /** Restante's side. */
   final Map<CommitId, PreparedCommit> prepared = new LinkedHashMap<>();
 
-  final Reservations reservations = new Reservations(null);
+  final SendReservations reservations = new SendReservations(null);
   final Map<CommitId, String> keysInOrder = new LinkedHashMap<>();
-  final Map<CommitId, Ending> ended = new LinkedHashMap<>();
+  final Map<CommitId, CommitOutcome> ended = new LinkedHashMap<>();
   final Set<CommitId> refusedByDatabase = new HashSet<>();
 
   boolean hasFaults = true;
@@ -73,11 +73,11 @@ final class World {
   /**
    * One process. After its death, its requests can still have their effect, but it gets no answer.
    */
-  final class Node implements Batches, Decisions {
-    final Budget memory = new Budget(Long.MAX_VALUE);
-    private final Finishes finishes = new Finishes(this, memory);
-    private final Recovery recovery =
-        new Recovery(this, name -> this, new PreparedCommit.ServerProcess("server", "run"));
+  final class Node implements CommitBatches, DecisionLookup {
+    final MemoryBudget memory = new MemoryBudget(Long.MAX_VALUE);
+    private final CommitFinisher finisher = new CommitFinisher(this, memory);
+    private final CommitRecovery recovery =
+        new CommitRecovery(this, name -> this, new PreparedCommit.ServerProcess("server", "run"));
     private boolean isDead;
 
     void kill() {
@@ -86,7 +86,7 @@ final class World {
 
     void tick() {
       now = now.plusSeconds(1);
-      finishes.resume();
+      finisher.resume();
       recovery.run(now, id -> false);
     }
 
@@ -110,19 +110,19 @@ final class World {
                 keysInOrder.put(id, key);
                 return new PreparedParts(id, List.of(QUEUE), List.of(), 1, keysInOrder.size());
               });
-      OpenCommit opened = new OpenCommit(commit, preparation, this, finishes, random.nextBoolean());
+      InFlightCommit opened = new InFlightCommit(commit, preparation, this, finisher, random.nextBoolean());
       pending.add(() -> awaitPreparation(opened, preparation, isXa));
     }
 
     private void awaitPreparation(
-        OpenCommit opened, CompletableFuture<?> preparation, boolean isXa) {
+        InFlightCommit opened, CompletableFuture<?> preparation, boolean isXa) {
       CommitId id = opened.commit().id();
       if (isDead) {
         open.remove(id);
       } else if (preparation.isCompletedExceptionally() || (!preparation.isDone() && fails())) {
         opened.abandon();
         open.remove(id);
-        opened.report(new Deciding.Report(false, false, null));
+        opened.report(new DecidingTransaction.CommitReport(false, false, null));
       } else if (preparation.isDone()) {
         commit(opened, isXa);
       } else {
@@ -130,22 +130,22 @@ final class World {
       }
     }
 
-    private void commit(OpenCommit opened, boolean isXa) {
+    private void commit(InFlightCommit opened, boolean isXa) {
       CommitId id = opened.commit().id();
-      Deciding.Report report;
+      DecidingTransaction.CommitReport report;
       if (fails()) {
         // The connection is lost. The commit may arrive later, and the server reports anything.
         pending.add(() -> close(id, random.nextBoolean()));
         report =
             isXa && random.nextBoolean()
-                ? new Deciding.Report(true, false, null)
-                : new Deciding.Report(
+                ? new DecidingTransaction.CommitReport(true, false, null)
+                : new DecidingTransaction.CommitReport(
                     random.nextBoolean(), false, new SQLException("lost", "08006"));
       } else if (close(id, !fails())) {
-        report = new Deciding.Report(true, !isXa, null);
+        report = new DecidingTransaction.CommitReport(true, !isXa, null);
       } else {
         refusedByDatabase.add(id);
-        report = new Deciding.Report(false, false, new SQLException("conflict", "40001"));
+        report = new DecidingTransaction.CommitReport(false, false, new SQLException("conflict", "40001"));
       }
       unlessDead(() -> opened.report(report));
     }
@@ -166,9 +166,9 @@ final class World {
     }
 
     @Override
-    public CompletableFuture<EndCommand.Result> end(EndCommand command) {
+    public CompletableFuture<EndCommitCommand.Result> end(EndCommitCommand command) {
       CommitId id = command.commit().id();
-      CompletableFuture<EndCommand.Result> result =
+      CompletableFuture<EndCommitCommand.Result> result =
           request(
               () -> {
                 CommitId earlier =
@@ -178,7 +178,7 @@ final class World {
                   reservations.remove(id);
                   ended.put(id, command.ending());
                 }
-                return new EndCommand.Result(applies, earlier, 0);
+                return new EndCommitCommand.Result(applies, earlier, 0);
               });
       // The recovery waits for its batch, while all else goes on.
       while (command.commit().number() == 0 && !result.isDone()) {

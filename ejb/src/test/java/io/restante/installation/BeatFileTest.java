@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BeatFileTest {
-  private static final Beat BEAT = new Beat("4c6f1f0e", 1_798_000_000_000L, true);
+  private static final CommittedBeat BEAT = new CommittedBeat("4c6f1f0e", 1_798_000_000_000L, true);
 
   @TempDir private Path directory;
 
   @Test
   void nextStartReadsTheLastBeatAlsoAfterAnInterruptedWrite() throws IOException {
     Path path = directory.resolve("beat");
-    new BeatFile(path).write(new Beat("4c6f1f0e", 7, false));
+    new BeatFile(path).write(new CommittedBeat("4c6f1f0e", 7, false));
     Files.writeString(directory.resolve("beat.new"), "x".repeat(500));
 
     new BeatFile(path).write(BEAT);
@@ -34,11 +34,11 @@ class BeatFileTest {
 
     for (int i = 0; i < whole.length; i++) {
       Files.write(path, Arrays.copyOf(whole, i));
-      assertThat(file.read()).as("cut at %d", i).isEqualTo(Beat.NONE);
+      assertThat(file.read()).as("cut at %d", i).isEqualTo(CommittedBeat.NONE);
       byte[] changed = whole.clone();
       changed[i] ^= 1;
       Files.write(path, changed);
-      assertThat(file.read()).as("changed at %d", i).isEqualTo(Beat.NONE);
+      assertThat(file.read()).as("changed at %d", i).isEqualTo(CommittedBeat.NONE);
     }
   }
 
@@ -48,6 +48,6 @@ class BeatFileTest {
 
     file.write(BEAT);
 
-    assertThat(file.read()).isEqualTo(Beat.NONE);
+    assertThat(file.read()).isEqualTo(CommittedBeat.NONE);
   }
 }

@@ -83,7 +83,7 @@ class WatchedTaskTest {
 
   private Duration pass(WatchedTask task, int seconds, boolean isActive) {
     Duration late = Duration.ZERO;
-    for (long i = Duration.ofSeconds(seconds).dividedBy(WatchedTask.TICK); i > 0; i--) {
+    for (long i = Duration.ofSeconds(seconds).dividedBy(WatchedTask.TICK_INTERVAL); i > 0; i--) {
       late = task.tick(isActive, fallback);
     }
     return late;

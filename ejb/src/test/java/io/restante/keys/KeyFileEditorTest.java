@@ -28,27 +28,27 @@ class KeyFileEditorTest {
   @BeforeEach
   void createFile() {
     file = directory.resolve("keys.json");
-    Keys.at(file);
+    KeyRing.at(file);
   }
 
   @Test
   void keysAreRotatedStepByStep() {
-    Keys first = Keys.at(file);
+    KeyRing first = KeyRing.at(file);
     byte[] encryptedFirst = first.encrypt(PLAIN, "p");
     long old = first.primaryEncryptionKey();
 
     run(0, "add", "encryption");
-    Keys added = Keys.at(file);
+    KeyRing added = KeyRing.at(file);
     assertThat(added.encryptionKeys()).hasSize(2).startsWith(old);
     assertThat(added.primaryEncryptionKey()).isEqualTo(old);
     assertThat(added.olderEncryptionKeys()).isEmpty();
     long young = added.encryptionKeys().get(1);
 
     run(0, "primary", "encryption", Long.toString(young));
-    Keys changed = Keys.at(file);
+    KeyRing changed = KeyRing.at(file);
     byte[] encryptedNext = changed.encrypt(PLAIN, "p");
-    assertThat(Keys.encryptionKey(encryptedFirst)).contains(old);
-    assertThat(Keys.encryptionKey(encryptedNext)).contains(young);
+    assertThat(KeyRing.encryptionKey(encryptedFirst)).contains(old);
+    assertThat(KeyRing.encryptionKey(encryptedNext)).contains(young);
     assertThat(changed.olderEncryptionKeys()).containsExactly(old);
     assertThat(changed.decrypt(encryptedFirst, "p")).hasValue(PLAIN);
     assertThat(added.decrypt(encryptedNext, "p"))
@@ -56,7 +56,7 @@ class KeyFileEditorTest {
         .isPresent();
 
     run(0, "remove", "encryption", Long.toString(old));
-    Keys last = Keys.at(file);
+    KeyRing last = KeyRing.at(file);
     assertThat(last.encryptionKeys()).containsExactly(young);
     assertThat(last.decrypt(encryptedNext, "p")).hasValue(PLAIN);
     assertThat(last.decrypt(encryptedFirst, "p")).isEmpty();
@@ -64,12 +64,12 @@ class KeyFileEditorTest {
 
   @Test
   void newPrimaryKeyChangesOnlyTheOrderOfTheHashes() {
-    byte[] before = Keys.at(file).hashes(PLAIN).get(0);
+    byte[] before = KeyRing.at(file).hashes(PLAIN).get(0);
 
     String id = run(0, "add", "hashing").lines().toList().get(2).replace("hashing ", "");
-    List<byte[]> added = Keys.at(file).hashes(PLAIN);
+    List<byte[]> added = KeyRing.at(file).hashes(PLAIN);
     run(0, "primary", "hashing", id);
-    List<byte[]> changed = Keys.at(file).hashes(PLAIN);
+    List<byte[]> changed = KeyRing.at(file).hashes(PLAIN);
 
     assertThat(added).hasSize(2);
     assertThat(added.get(0)).isEqualTo(before);
@@ -80,12 +80,12 @@ class KeyFileEditorTest {
 
   @Test
   void fileAndCommandOfFormat1CallEncryptionSealing() throws IOException {
-    long old = Keys.at(file).primaryEncryptionKey();
+    long old = KeyRing.at(file).primaryEncryptionKey();
     Files.writeString(file, Files.readString(file).replace("\"encryption\"", "\"sealing\""));
 
     run(0, "add", "sealing");
 
-    assertThat(Keys.at(file).encryptionKeys()).hasSize(2).startsWith(old);
+    assertThat(KeyRing.at(file).encryptionKeys()).hasSize(2).startsWith(old);
   }
 
   @Test
@@ -137,7 +137,7 @@ class KeyFileEditorTest {
   @Test
   void badRequestsAreRefusedAndChangeNothing() throws IOException {
     String before = Files.readString(file);
-    String primary = Long.toString(Keys.at(file).primaryEncryptionKey());
+    String primary = Long.toString(KeyRing.at(file).primaryEncryptionKey());
 
     assertThat(run(1, "remove", "encryption", primary)).contains("make another one primary first");
     assertThat(run(1, "remove", "encryption", "17"))

@@ -38,8 +38,8 @@ class KeySettingsTest {
     assertThat(file()).hasContent("{\"encryption\":{}}");
   }
 
-  private Keys load(boolean mayCreate) {
-    return new Keys(
+  private KeyRing load(boolean mayCreate) {
+    return new KeyRing(
         MapConfig.settings(
             Map.of(
                 "restante.keys.file", file().toString(),

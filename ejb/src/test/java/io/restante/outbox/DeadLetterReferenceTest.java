@@ -23,7 +23,7 @@ class DeadLetterReferenceTest {
 
     assertThat(DeadLetterReference.of(due(intent))).isEqualTo(FULL);
     assertThat(intent.type()).isEqualTo(EventType.DEAD_LETTER);
-    assertThat(EventMessages.queue(due(intent))).isEqualTo("restante.dlq.ack");
+    assertThat(OutboxMessages.queue(due(intent))).isEqualTo("restante.dlq.ack");
   }
 
   @Test
@@ -78,7 +78,7 @@ class DeadLetterReferenceTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  private static DueEvent due(OutboxIntent intent) {
-    return new DueEvent(1, intent.type(), intent.subjectId(), intent.detail());
+  private static DueOutboxEvent due(OutboxIntent intent) {
+    return new DueOutboxEvent(1, intent.type(), intent.subjectId(), intent.detail());
   }
 }

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.metrics.Meters;
+import io.restante.metrics.MeterFactory;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import io.restante.time.Deadline;
@@ -105,9 +105,9 @@ class WritePipelineTest {
                 .map(
                     request ->
                         request == 3
-                            ? Decision.<String>refused(
+                            ? RequestDecision.<String>refused(
                                 new RestanteException(ErrorCode.CONFLICT, "three"))
-                            : Decision.of("done " + request))
+                            : RequestDecision.of("done " + request))
                 .toList());
 
     assertThatThrownBy(() -> join(3))
@@ -314,10 +314,10 @@ class WritePipelineTest {
               .map(
                   request -> {
                     if (locked && request % 2 == 0 && !attempt.waitsForLocks()) {
-                      return Decision.<String>contended(lane(request));
+                      return RequestDecision.<String>contended(lane(request));
                     }
                     decided.add(request);
-                    return Decision.of("done " + request);
+                    return RequestDecision.of("done " + request);
                   })
               .toList();
         });
@@ -362,8 +362,8 @@ class WritePipelineTest {
               .map(
                   request ->
                       locked && request % 10 == lane && !attempt.waitsForLocks()
-                          ? Decision.<String>contended(lane(request))
-                          : Decision.of("done " + request))
+                          ? RequestDecision.<String>contended(lane(request))
+                          : RequestDecision.of("done " + request))
               .toList();
         });
   }
@@ -380,7 +380,7 @@ class WritePipelineTest {
               return transaction.run(requests, attempt);
             },
             new PipelineResources(
-                Thread::new, executor, lockWaits, new Meters(meters), new Lanes()));
+                Thread::new, executor, lockWaits, new MeterFactory(meters), new ResourceLanes()));
   }
 
   private static ResourceId lane(int request) {
@@ -430,8 +430,8 @@ class WritePipelineTest {
     return submit(request).join();
   }
 
-  private static List<Decision<String>> answers(List<Integer> requests) {
-    return requests.stream().map(request -> Decision.of("done " + request)).toList();
+  private static List<RequestDecision<String>> answers(List<Integer> requests) {
+    return requests.stream().map(request -> RequestDecision.of("done " + request)).toList();
   }
 
   private static ErrorCode codeOf(CompletableFuture<String> answer) {

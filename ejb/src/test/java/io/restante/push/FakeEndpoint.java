@@ -1,6 +1,6 @@
 package io.restante.push;
 
-import io.restante.http.CheckedClient;
+import io.restante.http.CheckedAddressClient;
 import io.restante.http.HttpFailure;
 import io.restante.push.outcome.CallResult;
 import io.restante.time.Deadline;
@@ -19,17 +19,17 @@ final class FakeEndpoint extends PushClient {
 
   /** A call that has reached an endpoint. */
   record Call(
-      String url, String messageId, String id, CompletableFuture<CheckedClient.Result> result) {
+      String url, String messageId, String id, CompletableFuture<CheckedAddressClient.Result> result) {
     void answer(int status) {
       answer(status, null);
     }
 
     void answer(int status, Duration retryAfter) {
-      result.complete(new CheckedClient.Result(status, retryAfter, null));
+      result.complete(new CheckedAddressClient.Result(status, retryAfter, null));
     }
 
     void fail(HttpFailure failure) {
-      result.complete(new CheckedClient.Result(0, null, failure));
+      result.complete(new CheckedAddressClient.Result(0, null, failure));
     }
   }
 

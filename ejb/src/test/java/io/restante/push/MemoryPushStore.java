@@ -1,7 +1,7 @@
 package io.restante.push;
 
 import io.restante.access.Caller;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.resource.ResourceKind;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -44,7 +44,7 @@ final class MemoryPushStore extends PushStore {
   }
 
   /** Creates or replaces the push of a queue. */
-  void put(MemoryQueue queue, PushRequest request, Keys keys, Instant now) {
+  void put(MemoryQueue queue, PushRequest request, KeyRing keys, Instant now) {
     Push present = pushOf(queue).map(StoredPush::row).orElse(null);
     Push row =
         present == null

@@ -13,7 +13,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.backoff.Failing;
 import io.restante.config.MapConfig;
-import io.restante.metrics.Meters;
+import io.restante.metrics.MeterFactory;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,7 +81,7 @@ class PushAnswersTest {
   @BeforeEach
   void start() throws IOException {
     ManualClock clock = rig.machine.clock();
-    Meters meters = new Meters(new SimpleMeterRegistry());
+    MeterFactory meters = new MeterFactory(new SimpleMeterRegistry());
     inject(client, MapConfig.settings(settings), meters, clock, clock.ticker(), new NoThreads())
         .create();
     endpoint = HttpServer.create(ANY_PORT, 0);

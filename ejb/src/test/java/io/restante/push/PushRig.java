@@ -8,8 +8,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.backoff.Failing;
 import io.restante.database.MixedVersions;
 import io.restante.identifier.Address;
-import io.restante.keys.Keys;
-import io.restante.metrics.Meters;
+import io.restante.keys.KeyRing;
+import io.restante.metrics.MeterFactory;
 import io.restante.queue.Policies;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
@@ -32,13 +32,13 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Real {@link Pushers} without a server. Nothing happens unless the test runs tasks or moves the
+ * Real {@link PushSupervisor} without a server. Nothing happens unless the test runs tasks or moves the
  * clock, so a test chooses its interleaving and always gets the same.
  *
  * <p>A {@code Deadline} does not follow the clock. A test ends a late call itself.
  */
 final class PushRig {
-  static final Keys KEYS = newKeys();
+  static final KeyRing KEYS = newKeys();
 
   private static final int MAX_TASKS = 100_000;
 
@@ -60,8 +60,8 @@ final class PushRig {
   private final List<Node> nodes = new ArrayList<>();
   private final List<Renewal> renewals = new ArrayList<>();
 
-  final PushSources sources =
-      new PushSources() {
+  final PushSourceFactory sources =
+      new PushSourceFactory() {
         @Override
         PushSource of(Address address) {
           return queues.get(address);
@@ -75,7 +75,7 @@ final class PushRig {
       ManualClock clock, ManualExecutor steps, ManualExecutor database, BlockingTasks threads) {}
 
   /** A node that runs each push. */
-  record Node(Pushers pushers, CallSlots slots, int size, MeterRegistry meters) {
+  record Node(PushSupervisor pushers, CallSlots slots, int size, MeterRegistry meters) {
     /** Begins a stop. A real stop then waits until no slot is used. */
     void stop() {
       pushers.endAll();
@@ -104,11 +104,11 @@ final class PushRig {
 
   Node startNode(int slots, PushClient client) {
     MeterRegistry meters = new SimpleMeterRegistry();
-    CallIds ids = inject(new CallIds(), store, versions);
-    Pushers pushers = inject(new Pushers(), store, sources, ids, new Meters(meters));
-    Node node = new Node(pushers, new CallSlots(slots), slots, meters);
-    pushers.startOn(
-        new Pusher.Node(
+    WebhookIds ids = inject(new WebhookIds(), store, versions);
+    PushSupervisor supervisor = inject(new PushSupervisor(), store, sources, ids, new MeterFactory(meters));
+    Node node = new Node(supervisor, new CallSlots(slots), slots, meters);
+    supervisor.startOn(
+        new PushWorker.NodeServices(
             store,
             client,
             ids,
@@ -237,10 +237,10 @@ final class PushRig {
     return List.of(machine.steps(), machine.database(), machine.threads());
   }
 
-  private static Keys newKeys() {
+  private static KeyRing newKeys() {
     try {
       Path file = Files.createTempDirectory("restante-push").resolve("keys.json");
-      Keys keys = Keys.at(file);
+      KeyRing keys = KeyRing.at(file);
       Files.delete(file);
       Files.delete(file.getParent());
       return keys;

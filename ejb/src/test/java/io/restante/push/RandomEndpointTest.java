@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.backoff.Failing;
 import io.restante.http.HttpFailure;
 import io.restante.push.FakeEndpoint.Call;
-import io.restante.push.outcome.Cause;
+import io.restante.push.outcome.CallFailureCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,7 +139,7 @@ class RandomEndpointTest extends PusherCase {
     Failing state = rig.failing(source);
     boolean excused =
         now < Math.max(outageEnd, askedToWaitUntil)
-            || (state != null && Cause.of(state.code()) == Cause.ENDPOINT);
+            || (state != null && CallFailureCause.of(state.code()) == CallFailureCause.ENDPOINT);
     waited.replaceAll((id, seconds) -> excused ? 0 : seconds + 1);
     assertThat(waited.values()).as("waits at second %d", now).allMatch(seconds -> seconds <= 60);
     assertThat(now).isLessThan(2 * SECONDS);

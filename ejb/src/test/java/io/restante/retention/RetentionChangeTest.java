@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.Keys;
-import io.restante.mailbox.administration.EnvelopeCutter;
+import io.restante.keys.KeyRing;
+import io.restante.mailbox.administration.EnvelopeTtlReducer;
 import io.restante.mailbox.administration.MailboxPattern;
-import io.restante.mailbox.administration.RetentionCut;
+import io.restante.mailbox.administration.TtlReduction;
 import io.restante.retention.RetentionChangeState.Affected;
 import io.restante.retention.RetentionChangeState.Stage;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RetentionChangeTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-  private static final RetentionCut CUT = new RetentionCut(NOW, Duration.ofHours(1));
+  private static final TtlReduction CUT = new TtlReduction(NOW, Duration.ofHours(1));
 
   @TempDir private Path directory;
 
@@ -29,10 +29,10 @@ class RetentionChangeTest {
   void confirmedChangeRunsUntilItIsFinished() {
     change.preview(
         new RetentionPreview(new Affected(3, 30, NOW, NOW), new Affected(2, 20, NOW, NOW)));
-    assertThat(change.apply(NOW.plus(RetentionChange.CONFIRMATION))).isTrue();
+    assertThat(change.apply(NOW.plus(RetentionChange.CONFIRMATION_TIMEOUT))).isTrue();
     assertThat(change.isApplying()).isTrue();
-    change.addProgress(new EnvelopeCutter.Batch(1, 10, 2, 20, 5, false));
-    change.addProgress(new EnvelopeCutter.Batch(1, 10, 0, 0, 9, true));
+    change.addProgress(new EnvelopeTtlReducer.Batch(1, 10, 2, 20, 5, false));
+    change.addProgress(new EnvelopeTtlReducer.Batch(1, 10, 0, 0, 9, true));
     change.finish(NOW);
 
     RetentionChangeState end = change.state(0);
@@ -45,14 +45,14 @@ class RetentionChangeTest {
 
   @Test
   void expiredPreviewCannotBeConfirmed() {
-    assertExpired(NOW.plus(RetentionChange.CONFIRMATION).plusMillis(1));
+    assertExpired(NOW.plus(RetentionChange.CONFIRMATION_TIMEOUT).plusMillis(1));
     change.expire();
     assertExpired(NOW);
   }
 
   @Test
   void confirmationTokenIsValidForOneChangeAndPrincipal() {
-    Confirmations confirmations = new Confirmations(Keys.at(directory.resolve("keys.json")));
+    ConfirmationTokens confirmations = new ConfirmationTokens(KeyRing.at(directory.resolve("keys.json")));
     String token = confirmations.encrypt(change);
 
     confirmations.require(change, "alice", token);

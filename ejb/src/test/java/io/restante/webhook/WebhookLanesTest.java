@@ -90,7 +90,7 @@ class WebhookLanesTest {
     }
     lanes.add("other", 100, 100);
 
-    assertThat(threads).hasSize(WebhookLanes.AT_ONCE + 1);
+    assertThat(threads).hasSize(WebhookLanes.HOST_CONCURRENCY + 1);
     runAll();
     assertThat(sent).hasSize(21);
   }
@@ -105,7 +105,7 @@ class WebhookLanesTest {
 
     runAll();
 
-    assertThat(sent).hasSize(WebhookLanes.FAILURES + 1).contains("100 100");
+    assertThat(sent).hasSize(WebhookLanes.MAX_CONSECUTIVE_FAILURES + 1).contains("100 100");
     assertThat(refused).hasSize(7).allMatch(r -> r.endsWith(WebhookLanes.RESTS));
     lanes.add("silent", 1, 11);
     assertThat(refused).hasSize(8);
@@ -117,7 +117,7 @@ class WebhookLanesTest {
     silent.addAll(List.of(1L, 2L, 3L));
     List.of(1L, 2L, 3L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
     runAll();
-    nanos += WebhookLanes.REST.toNanos();
+    nanos += WebhookLanes.BACKOFF_DELAY.toNanos();
     sent.clear();
     refused.clear();
 
@@ -128,7 +128,7 @@ class WebhookLanesTest {
     assertThat(refused).isEmpty();
 
     List.of(4L, 5L, 6L, 7L, 8L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
-    assertThat(threads).hasSize(WebhookLanes.AT_ONCE);
+    assertThat(threads).hasSize(WebhookLanes.HOST_CONCURRENCY);
     runAll();
   }
 
@@ -137,7 +137,7 @@ class WebhookLanesTest {
     silent.addAll(List.of(1L, 2L, 3L, 4L));
     List.of(1L, 2L, 3L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
     runAll();
-    nanos += WebhookLanes.REST.toNanos();
+    nanos += WebhookLanes.BACKOFF_DELAY.toNanos();
     sent.clear();
 
     List.of(4L, 5L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
@@ -192,7 +192,7 @@ class WebhookLanesTest {
     assertThat(covered).containsExactly("4 41", "4 40");
     assertThat(returns.get(42L))
         .isEqualTo(returns.get(41L))
-        .isGreaterThan(WebhookLanes.REST.toNanos());
+        .isGreaterThan(WebhookLanes.BACKOFF_DELAY.toNanos());
   }
 
   private void runAll() {

@@ -2,11 +2,11 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.consumer.LocalConsumers;
 import io.restante.decision.CommitFindings;
 import io.restante.node.LeaseHolders;
-import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.DeadLetterDefaults;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.time.Ticker;
@@ -26,28 +26,28 @@ import java.util.List;
 public class AdapterNode {
 
   /** After this time, the error of a bean that has its source needs no more attention. */
-  private static final Duration RECENT = Duration.ofMinutes(5);
+  private static final Duration RECENT_ERROR_AGE = Duration.ofMinutes(5);
 
   @Inject private LocalConsumers consumers;
   @Inject private DeadLetterDefaults defaults;
   @Inject private Clock clock;
   @Inject private AccessControl access;
-  @Inject private Applications applications;
-  @Inject private Sends sends;
-  @Inject private Sources sources;
+  @Inject private ApplicationAccess applications;
+  @Inject private ProducerService sends;
+  @Inject private ConsumerService sources;
   @Inject private CallersTransaction transaction;
   @Inject private TemporaryResources temporary;
   @Inject private LeaseHolders holders;
-  @Inject private LargeMessages large;
+  @Inject private LargeMessageMemory large;
   @Inject private Ticker ticker;
-  @Inject private Traces traces;
+  @Inject private DeliveryTraces traces;
   @Inject private CommitFindings findings;
   @Resource private ManagedThreadFactory threads;
 
-  private volatile Running running;
+  private volatile RunningEngine running;
 
   /** An engine, without the types of the module. */
-  interface Running {
+  interface RunningEngine {
     List<BeanReport> beans();
 
     void stop();
@@ -62,7 +62,7 @@ public class AdapterNode {
       transaction.prepare();
       running =
           LocalEngine.start(
-              new Services(
+              new EngineServices(
                   applications,
                   sends,
                   sources,
@@ -94,13 +94,13 @@ public class AdapterNode {
     return running == null ? List.of() : running.beans().stream().map(this::explained).toList();
   }
 
-  private LocalConsumers.Attached attached(BeanReport bean) {
+  private LocalConsumers.AttachedConsumer attached(BeanReport bean) {
     boolean isCurrent =
         bean.lastError() != null
             && (bean.source() == null
                 || bean.stuckDeliveries() > 0
-                || bean.lastErrorAt().plus(RECENT).isAfter(clock.instant()));
-    return new LocalConsumers.Attached(
+                || bean.lastErrorAt().plus(RECENT_ERROR_AGE).isAfter(clock.instant()));
+    return new LocalConsumers.AttachedConsumer(
         bean.source(),
         bean.bean() + " of " + bean.application(),
         isCurrent ? bean.lastError() : null);
@@ -111,16 +111,16 @@ public class AdapterNode {
     return bean.lastError() != null || bean.source() == null
         ? bean
         : defaults
-            .whyUnfed(Addresses.parse(bean.source(), false))
+            .whyUnfed(AmqpAddresses.parse(bean.source(), false))
             .map(why -> bean.withError(why, clock.instant()))
             .orElse(bean);
   }
 
   @Produces
   @Singleton
-  static Traces tracesOfServer(BeanManager beans) {
+  static DeliveryTraces tracesOfServer(BeanManager beans) {
     return AdapterNode.class.getResource("/io/opentelemetry/api/OpenTelemetry.class") == null
-        ? Traces.NONE
+        ? DeliveryTraces.NONE
         : OpenTelemetryTraces.of(beans);
   }
 

@@ -1,10 +1,10 @@
 package io.restante.adapter;
 
 import io.restante.command.DeferredCommands;
-import io.restante.config.Budget;
+import io.restante.config.MemoryBudget;
 import io.restante.config.HeapShare;
 import io.restante.database.pool.CallersConnection;
-import io.restante.database.pool.Pools;
+import io.restante.database.pool.ConnectionPools;
 import io.restante.decision.CommitFindings;
 import io.restante.decision.DatabaseOutages;
 import io.restante.decision.PreparedCommits;
@@ -13,11 +13,11 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.jms.spi.Engine;
-import io.restante.queue.commit.QueuesAtCommit;
-import io.restante.resource.Amount;
+import io.restante.queue.commit.QueueWriteBuffer;
+import io.restante.resource.MessageVolume;
 import io.restante.resource.ResourceId;
 import io.restante.time.Deadline;
-import io.restante.time.StopLimit;
+import io.restante.time.ShutdownTimeout;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,19 +37,19 @@ import java.util.function.BiPredicate;
 /**
  * The sends and acknowledgements in the transaction of an application. All of them pass this class.
  *
- * <p>They are only in memory until the commit. After the flush of JPA, {@link QueuesAtCommit} and
+ * <p>They are only in memory until the commit. After the flush of JPA, {@link QueueWriteBuffer} and
  * {@link DeferredCommands} write them on the application's connection. So a crash leaves the
  * application's rows, the sends and the acknowledgements, or nothing of them. With another
- * datasource, {@link PathChoice} prepares them instead.
+ * datasource, {@link CommitPathChooser} prepares them instead.
  */
 @ApplicationScoped
 class CallersTransaction {
 
   /** How long the end of a transaction waits for its nacks, so that the next receive finds them. */
-  static final Duration NACKS = Duration.ofSeconds(5);
+  static final Duration NACK_TIMEOUT = Duration.ofSeconds(5);
 
   /** How long a transaction outside a bean waits for its finish, so that it can read its sends. */
-  private static final Duration FINISH = Duration.ofSeconds(1);
+  private static final Duration FINISH_TIMEOUT = Duration.ofSeconds(1);
 
   /** The state of the thread's transaction. */
   enum State {
@@ -64,7 +64,7 @@ class CallersTransaction {
 
   /** What follows the end of a transaction. */
   interface Completion {
-    CompletableFuture<?> after(End end);
+    CompletableFuture<?> after(TransactionEnd end);
   }
 
   /**
@@ -73,10 +73,10 @@ class CallersTransaction {
    * @param isCommitted false also if the outcome is unknown. A prepared commit can contradict it
    * @param sent what the transaction has sent to each target
    */
-  record End(boolean isCommitted, Map<Address, Amount> sent, PathChoice choice) {}
+  record TransactionEnd(boolean isCommitted, Map<Address, MessageVolume> sent, CommitPathChooser choice) {}
 
   @Inject private DeferredCommands deferred;
-  @Inject private QueuesAtCommit queues;
+  @Inject private QueueWriteBuffer queues;
   @Inject private PreparedCommits commits;
   @Inject private ApplicationDatabases databases;
   @Inject private CommitFindings findings;
@@ -85,15 +85,15 @@ class CallersTransaction {
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry registry;
 
-  private final Budget memory = HeapShare.waitingWrites();
-  private volatile PathChoice.Protocol protocol;
+  private final MemoryBudget memory = HeapShare.waitingWrites();
+  private volatile CommitPathChooser.CommitProtocol protocol;
   private volatile boolean pausesBeans;
 
   /** Creates this bean, and those that it calls. */
   void prepare() {
     queues.prepare();
     protocol =
-        new PathChoice.Protocol(
+        new CommitPathChooser.CommitProtocol(
             commits, databases, findings, outages, () -> state() == State.ACTIVE);
     pausesBeans = outages.pausesBeans();
   }
@@ -108,13 +108,13 @@ class CallersTransaction {
   }
 
   /** Waits until a send without a transaction cannot overtake the earlier commits of its thread. */
-  void awaitEarlierCommits(OneItem send) {
+  void awaitEarlierCommits(TransactedOperation send) {
     protocol.awaitEarlierCommits(List.of(send), null);
   }
 
   /** Gives the prepared commits a moment to end. Another node or the next start ends the others. */
   void stop() {
-    Waits.decision(commits.allEnded(), StopLimit.FINISHES.fromNow());
+    BoundedWait.decision(commits.allEnded(), ShutdownTimeout.FINISHES.fromNow());
   }
 
   void beforeReceive(ResourceId source) {
@@ -135,14 +135,14 @@ class CallersTransaction {
    *
    * @throws RestanteException if the transaction or the node has no room for it
    */
-  boolean send(OneItem command, Amount size) {
+  boolean send(TransactedOperation command, MessageVolume size) {
     return add(
-        command, PathChoice.Owner.NO_BEAN, (work, choice) -> work.tally(command.resource(), size));
+        command, CommitPathChooser.Owner.NO_BEAN, (work, choice) -> work.tally(command.resource(), size));
   }
 
   /** Adds an acknowledgement, as {@link #send} adds a send. */
   boolean acknowledge(
-      OneItem command, DatabaseOutages.Message message, PathChoice.Owner owner, Completion then) {
+      TransactedOperation command, DatabaseOutages.ReceivedMessageId message, CommitPathChooser.Owner owner, Completion then) {
     return add(
         command,
         owner,
@@ -153,16 +153,16 @@ class CallersTransaction {
   }
 
   private boolean add(
-      OneItem command, PathChoice.Owner owner, BiPredicate<Work, PathChoice> lastStep) {
+      TransactedOperation command, CommitPathChooser.Owner owner, BiPredicate<TransactionWork, CommitPathChooser> lastStep) {
     try {
-      Work work = work();
+      TransactionWork work = work();
       work.count(command);
       if (command.atCommit() == null) {
         deferred.join(command);
       } else {
         queues.add(command.atCommit(), command);
       }
-      PathChoice choice = deferred.detour(PathChoice.class, work::newChoice);
+      CommitPathChooser choice = deferred.alternativePath(CommitPathChooser.class, work::newChoice);
       choice.add(command, owner);
       // WildFly drops a synchronization without a word if the transaction was marked before.
       if (state() != State.ACTIVE) {
@@ -175,52 +175,52 @@ class CallersTransaction {
     }
   }
 
-  private Work work() {
-    Work work = (Work) registry.getResource(Work.class);
+  private TransactionWork work() {
+    TransactionWork work = (TransactionWork) registry.getResource(TransactionWork.class);
     if (work == null) {
       if (registry.getResource(Engine.LOCAL_TRANSACTION) != null) {
         // The thread may already hold a connection of RestanteDS, in another transaction.
-        Pools.keepOwn();
+        ConnectionPools.keepOwn();
       }
-      work = new Work(Pools.joinCaller());
+      work = new TransactionWork(ConnectionPools.joinCaller());
       registry.registerInterposedSynchronization(work);
-      registry.putResource(Work.class, work);
+      registry.putResource(TransactionWork.class, work);
     }
     return work;
   }
 
   /** After a timeout, another thread ends the transaction. */
-  private final class Work implements Synchronization {
-    private final List<Map.Entry<Completion, PathChoice>> completions = new ArrayList<>();
-    private final Map<Address, Amount> sent = new HashMap<>();
+  private final class TransactionWork implements Synchronization {
+    private final List<Map.Entry<Completion, CommitPathChooser>> completions = new ArrayList<>();
+    private final Map<Address, MessageVolume> sent = new HashMap<>();
     private final CallersConnection connection;
 
     /**
      * It has a second one if a synchronization of the application sends after the first has run.
      */
-    private final List<PathChoice> choices = new CopyOnWriteArrayList<>();
+    private final List<CommitPathChooser> choices = new CopyOnWriteArrayList<>();
 
     private long bytes;
     private boolean ended;
 
-    Work(CallersConnection connection) {
+    TransactionWork(CallersConnection connection) {
       this.connection = connection;
     }
 
-    synchronized boolean tally(Address target, Amount more) {
+    synchronized boolean tally(Address target, MessageVolume more) {
       if (!ended) {
-        sent.merge(target, more, Amount::plus);
+        sent.merge(target, more, MessageVolume::plus);
       }
       return !ended;
     }
 
-    synchronized void count(OneItem command) {
+    synchronized void count(TransactedOperation command) {
       long more = command.size().bytes();
       if (ended) {
         throw new IllegalStateException("The transaction has ended.");
       }
-      if (bytes + more > QueuesAtCommit.MOST_BYTES) {
-        throw QueuesAtCommit.tooLarge();
+      if (bytes + more > QueueWriteBuffer.MAX_BYTES) {
+        throw QueueWriteBuffer.tooLarge();
       }
       if (!memory.take(more)) {
         throw new RestanteException(
@@ -230,13 +230,13 @@ class CallersTransaction {
       bytes += more;
     }
 
-    PathChoice newChoice() {
-      PathChoice choice = new PathChoice(protocol, connection);
+    CommitPathChooser newChoice() {
+      CommitPathChooser choice = new CommitPathChooser(protocol, connection);
       choices.add(choice);
       return choice;
     }
 
-    synchronized boolean add(PathChoice choice, Completion completion) {
+    synchronized boolean add(CommitPathChooser choice, Completion completion) {
       return !ended && completions.add(Map.entry(completion, choice));
     }
 
@@ -258,15 +258,15 @@ class CallersTransaction {
       boolean isCommitted = connection.isCommitted(status);
       CompletableFuture<?>[] settlements =
           completions.stream()
-              .map(each -> each.getKey().after(new End(isCommitted, sent, each.getValue())))
+              .map(each -> each.getKey().after(new TransactionEnd(isCommitted, sent, each.getValue())))
               .toArray(CompletableFuture<?>[]::new);
-      Waits.decision(CompletableFuture.allOf(settlements), Deadline.in(NACKS));
-      if (choices.stream().noneMatch(PathChoice::isOfBean)) {
-        Deadline deadline = Deadline.in(isCommitted ? FINISH : NACKS);
+      BoundedWait.decision(CompletableFuture.allOf(settlements), Deadline.in(NACK_TIMEOUT));
+      if (choices.stream().noneMatch(CommitPathChooser::isOfBean)) {
+        Deadline deadline = Deadline.in(isCommitted ? FINISH_TIMEOUT : NACK_TIMEOUT);
         choices.stream()
-            .map(PathChoice::prepared)
+            .map(CommitPathChooser::prepared)
             .filter(Objects::nonNull)
-            .forEach(commit -> Waits.decision(commit.end(), deadline));
+            .forEach(commit -> BoundedWait.decision(commit.end(), deadline));
       }
     }
   }

@@ -1,7 +1,7 @@
 package io.restante.adapter;
 
-import io.restante.protocol.Strand;
-import io.restante.time.StopLimit;
+import io.restante.protocol.SerialExecutor;
+import io.restante.time.ShutdownTimeout;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +26,7 @@ final class EngineThreads {
   private final ThreadPoolExecutor threads;
   private final ScheduledThreadPoolExecutor timers;
   private final Set<CompletableFuture<?>> receives = ConcurrentHashMap.newKeySet();
-  private final Set<HeldMessage> held = ConcurrentHashMap.newKeySet();
+  private final Set<LeasedDelivery> held = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
 
   /** All threads start now, because a thread inherits from the one that makes it. */
@@ -40,8 +40,8 @@ final class EngineThreads {
     timers.prestartAllCoreThreads();
   }
 
-  Strand newStrand(Runnable lastStep) {
-    return new Strand(
+  SerialExecutor newSerialExecutor(Runnable lastStep) {
+    return new SerialExecutor(
         threads, lastStep, failure -> LOG.error("A task of a JMS consumer has failed.", failure));
   }
 
@@ -61,12 +61,12 @@ final class EngineThreads {
     receives.add(receive);
     var unused = receive.whenComplete((page, failure) -> receives.remove(receive));
     if (stopping) {
-      receive.completeExceptionally(Applications.stopping());
+      receive.completeExceptionally(ApplicationAccess.stopping());
     }
   }
 
   /** Lets the stop wait for a delivery. */
-  void watch(HeldMessage message) {
+  void watch(LeasedDelivery message) {
     held.add(message);
     var unused = message.done().whenComplete((nothing, failure) -> held.remove(message));
   }
@@ -77,19 +77,19 @@ final class EngineThreads {
    */
   void stop() {
     stopping = true;
-    receives.forEach(receive -> receive.completeExceptionally(Applications.stopping()));
-    awaitDeliveries(StopLimit.DELIVERIES);
-    held.forEach(HeldMessage::release);
-    awaitDeliveries(StopLimit.DELIVERY_RELEASES);
+    receives.forEach(receive -> receive.completeExceptionally(ApplicationAccess.stopping()));
+    awaitDeliveries(ShutdownTimeout.DELIVERIES);
+    held.forEach(LeasedDelivery::release);
+    awaitDeliveries(ShutdownTimeout.DELIVERY_RELEASES);
     timers.shutdownNow();
     threads.shutdown();
-    held.forEach(message -> message.done().completeExceptionally(Applications.stopping()));
+    held.forEach(message -> message.done().completeExceptionally(ApplicationAccess.stopping()));
   }
 
-  private void awaitDeliveries(StopLimit limit) {
-    Waits.decision(
+  private void awaitDeliveries(ShutdownTimeout limit) {
+    BoundedWait.decision(
         CompletableFuture.allOf(
-            held.stream().map(HeldMessage::done).toArray(CompletableFuture<?>[]::new)),
+            held.stream().map(LeasedDelivery::done).toArray(CompletableFuture<?>[]::new)),
         limit.fromNow());
   }
 }

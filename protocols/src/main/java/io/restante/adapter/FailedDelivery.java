@@ -1,6 +1,6 @@
 package io.restante.adapter;
 
-import io.restante.command.prepared.Ending;
+import io.restante.command.prepared.CommitOutcome;
 import io.restante.database.DatabaseErrors;
 import io.restante.decision.table.DecisionFailure;
 import io.restante.error.ErrorCode;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 record FailedDelivery(String reason, String detail, String shown, Fault fault) {
   static final String TIMED_OUT = "The transaction has timed out while the bean was at work.";
 
-  private static final Set<String> OUTAGES =
+  private static final Set<String> OUTAGE_CODES =
       Set.of(ErrorCode.UNAVAILABLE.name(), ErrorCode.OVERLOADED.name());
 
   /** The cause of a failure. Only the first one counts as an attempt. */
@@ -43,7 +43,7 @@ record FailedDelivery(String reason, String detail, String shown, Fault fault) {
    */
   static FailedDelivery of(Throwable ofBean, Throwable ofCommit, Predicate<Address> couldTake) {
     Throwable failure = ofBean == null ? ofCommit : ofBean;
-    String reason = ofBean == null ? Ending.ROLLBACK : "EXCEPTION";
+    String reason = ofBean == null ? CommitOutcome.ROLLBACK : "EXCEPTION";
     if (failure == null) {
       return saying(reason, "The transaction was marked for rollback.", Fault.DELIVERY);
     }
@@ -101,7 +101,7 @@ record FailedDelivery(String reason, String detail, String shown, Fault fault) {
   }
 
   private static Fault faultOf(String code, boolean isForNow) {
-    if (OUTAGES.contains(code)) {
+    if (OUTAGE_CODES.contains(code)) {
       return Fault.OUTAGE;
     }
     return ItemRefusal.passes(code, isForNow) ? Fault.TARGET : Fault.DELIVERY;

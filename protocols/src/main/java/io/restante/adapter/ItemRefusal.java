@@ -4,7 +4,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.protocol.resource.Addresses;
+import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.TemporaryResources;
 import java.util.Set;
 
@@ -13,7 +13,7 @@ final class ItemRefusal extends RestanteException {
   private static final long serialVersionUID = 1L;
 
   /** An administrator ends these, and no change of the message would. */
-  private static final Set<ErrorCode> OF_A_STOPPED_TARGET =
+  private static final Set<ErrorCode> STOPPED_TARGET_CODES =
       Set.of(ErrorCode.DISPATCH_PAUSED, ErrorCode.RECOVERY_REQUIRED);
 
   private final transient Address resource;
@@ -33,7 +33,7 @@ final class ItemRefusal extends RestanteException {
   private static String subject(Address resource) {
     return resource instanceof MailboxAddress
         ? "A mailbox in the domain " + resource.domain()
-        : Addresses.of(resource);
+        : AmqpAddresses.of(resource);
   }
 
   Address resource() {
@@ -47,7 +47,7 @@ final class ItemRefusal extends RestanteException {
    * @param isForNow whether a lack of room has a retry delay. That of a transaction has none
    */
   static boolean passes(String code, boolean isForNow) {
-    return OF_A_STOPPED_TARGET.stream().anyMatch(stopped -> stopped.name().equals(code))
+    return STOPPED_TARGET_CODES.stream().anyMatch(stopped -> stopped.name().equals(code))
         || (code.equals(ErrorCode.RESOURCE_EXHAUSTED.name()) && isForNow);
   }
 }

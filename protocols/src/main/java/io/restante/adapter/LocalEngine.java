@@ -1,8 +1,8 @@
 package io.restante.adapter;
 
 import io.restante.access.Caller;
-import io.restante.body.Allowance;
-import io.restante.body.LargeMessages;
+import io.restante.body.ByteSemaphore;
+import io.restante.body.LargeMessageMemory;
 import io.restante.database.FailureLog;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
@@ -15,17 +15,17 @@ import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.Source;
 import io.restante.jms.spi.SourceRequest;
-import io.restante.protocol.lease.Holder;
-import io.restante.protocol.resource.Addresses;
-import io.restante.protocol.resource.Feed;
+import io.restante.protocol.lease.LeaseOwner;
+import io.restante.protocol.resource.AmqpAddresses;
+import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.FeedRequest;
 import io.restante.protocol.resource.TemporaryResources;
-import io.restante.resource.Temporary;
-import io.restante.selector.Publisher;
+import io.restante.resource.TemporaryResource;
+import io.restante.selector.PublisherIdentity;
 import io.restante.selector.Selector;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.group.administration.Subscription;
+import io.restante.topic.group.administration.NamedSubscription;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -38,20 +38,20 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /** The engine that the adapter calls, on the threads of applications. */
-final class LocalEngine implements Engine, AdapterNode.Running {
+final class LocalEngine implements Engine, AdapterNode.RunningEngine {
 
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.adapter.LocalEngine");
 
   /** How often the engine looks for messages that were sent to Artemis by mistake. */
-  private static final Duration LOOK_AT_ARTEMIS = Duration.ofSeconds(10);
+  private static final Duration ARTEMIS_CHECK_INTERVAL = Duration.ofSeconds(10);
 
-  private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(2);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
   /** The slots of all beans together, until the size of the pool is known. */
-  private static final int FIRST_SLOTS = 8;
+  private static final int INITIAL_SLOTS = 8;
 
-  private final Services services;
+  private final EngineServices services;
   private final EngineThreads threads;
 
   /** The size of the pool of {@code RestanteDS}, or 0 until the server shows it. */
@@ -60,16 +60,16 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   /** The queues of Artemis that had messages at the last look. */
   private volatile Set<String> filled = Set.of();
 
-  private LocalEngine(Services services, ThreadFactory factory) {
+  private LocalEngine(EngineServices services, ThreadFactory factory) {
     this.services = services;
     this.threads = new EngineThreads(factory);
   }
 
-  static AdapterNode.Running start(Services services, ThreadFactory factory) {
+  static AdapterNode.RunningEngine start(EngineServices services, ThreadFactory factory) {
     LocalEngine engine = new LocalEngine(services, factory);
-    engine.repeat(Temporary.EXTENSION, engine::extendTemporary);
-    engine.repeat(LOOK_AT_ARTEMIS, engine::warnOfArtemis);
-    engine.repeat(NEXT_ATTEMPT, engine::endEarlierLeases);
+    engine.repeat(TemporaryResource.RENEWAL_INTERVAL, engine::extendTemporary);
+    engine.repeat(ARTEMIS_CHECK_INTERVAL, engine::warnOfArtemis);
+    engine.repeat(RETRY_INTERVAL, engine::endEarlierLeases);
     Registry.register(engine);
     return engine;
   }
@@ -90,12 +90,12 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   @Override
   public void send(
       String user, Place target, byte[] message, String clientId, String connectionId) {
-    Publisher publisher = new Publisher(clientId, connectionId);
-    if (!LargeMessages.isLarge(message.length)) {
+    PublisherIdentity publisher = new PublisherIdentity(clientId, connectionId);
+    if (!LargeMessageMemory.isLarge(message.length)) {
       sendNow(user, target, message, publisher);
       return;
     }
-    Allowance.Share memory = Refusals.translated(() -> services.largeSends().await(message.length));
+    ByteSemaphore.Share memory = AdapterErrors.translated(() -> services.largeSends().await(message.length));
     try {
       sendNow(user, target, message, publisher);
     } finally {
@@ -103,13 +103,13 @@ final class LocalEngine implements Engine, AdapterNode.Running {
     }
   }
 
-  private void sendNow(String user, Place target, byte[] message, Publisher publisher) {
+  private void sendNow(String user, Place target, byte[] message, PublisherIdentity publisher) {
     CallersTransaction.State state = services.transaction().state();
-    OneItem command =
+    TransactedOperation command =
         call(
             user,
             caller -> {
-              OneItem prepared =
+              TransactedOperation prepared =
                   services
                       .sends()
                       .prepare(
@@ -127,9 +127,9 @@ final class LocalEngine implements Engine, AdapterNode.Running {
     // An application that has asked for a rollback expects no error, and no message.
     if (state != CallersTransaction.State.NONE
         && state != CallersTransaction.State.MARKED
-        && !Refusals.translated(
-            () -> services.transaction().send(command, Sends.amountOf(message)))) {
-      throw Refusals.rolledBack();
+        && !AdapterErrors.translated(
+            () -> services.transaction().send(command, ProducerService.amountOf(message)))) {
+      throw AdapterErrors.rolledBack();
     }
   }
 
@@ -140,14 +140,14 @@ final class LocalEngine implements Engine, AdapterNode.Running {
 
   @Override
   public void requireSelector(String selector) {
-    var unused = Refusals.translated(() -> Selector.parseForJms(selector));
+    var unused = AdapterErrors.translated(() -> Selector.parseForJms(selector));
   }
 
   @Override
   public String withoutLocal(String selector, boolean isDurable, String id) {
-    return Refusals.translated(
+    return AdapterErrors.translated(
         () ->
-            Publisher.skipping(Selector.parseForJms(selector).orElse(null), isDurable, id).text());
+            PublisherIdentity.skipping(Selector.parseForJms(selector).orElse(null), isDurable, id).text());
   }
 
   @Override
@@ -163,7 +163,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   @Override
   public OwnResource createTemporary(String user, boolean isTopic) {
     Address created = call(user, caller -> services.sources().createTemporary(caller, isTopic));
-    return new OwnResource(Addresses.of(created), null);
+    return new OwnResource(AmqpAddresses.of(created), null);
   }
 
   @Override
@@ -180,9 +180,9 @@ final class LocalEngine implements Engine, AdapterNode.Running {
   @Override
   public int slots() {
     if (connections == 0) {
-      connections = ServerModel.connections();
+      connections = WildFlyModel.connections();
     }
-    return connections == 0 ? FIRST_SLOTS : Math.max(1, connections / 2);
+    return connections == 0 ? INITIAL_SLOTS : Math.max(1, connections / 2);
   }
 
   @Override
@@ -213,8 +213,8 @@ final class LocalEngine implements Engine, AdapterNode.Running {
     }
   }
 
-  private OpenSource open(Caller caller, SourceRequest request) {
-    OpenSource.Opening opening = opening(caller, request);
+  private ConsumerSource open(Caller caller, SourceRequest request) {
+    ConsumerSource.OpenedFeed opening = opening(caller, request);
     try {
       // A temporary source and its leases end with their consumer.
       boolean outlivesNode =
@@ -224,7 +224,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
           outlivesNode && !opening.isOwnGroup()
               ? services.holders().holder(caller, opening.feed().address())
               : null;
-      return new OpenSource(services, threads, opening, holder);
+      return new ConsumerSource(services, threads, opening, holder);
     } catch (RuntimeException refused) {
       opening.onClose().run();
       throw refused;
@@ -241,8 +241,8 @@ final class LocalEngine implements Engine, AdapterNode.Running {
     }
   }
 
-  private OpenSource.Opening opening(Caller caller, SourceRequest request) {
-    Sources sources = services.sources();
+  private ConsumerSource.OpenedFeed opening(Caller caller, SourceRequest request) {
+    ConsumerService sources = services.sources();
     boolean isTemporary = request.place().kind().isTemporary();
     FeedRequest wanted =
         new FeedRequest(
@@ -251,31 +251,31 @@ final class LocalEngine implements Engine, AdapterNode.Running {
             request.browses(),
             false);
     if (!(wanted.source() instanceof TopicAddress topic) || request.browses()) {
-      return new OpenSource.Opening(
+      return new ConsumerSource.OpenedFeed(
           request.user(), caller, sources.open(caller, wanted, isTemporary), false, () -> {});
     }
     sources.ensure(caller, topic, isTemporary);
     SourceRequest.Named named = request.subscription();
     if (named == null) {
-      GroupAddress own = new GroupAddress(topic, Temporary.PREFIX + request.consumerId());
-      Feed feed = sources.join(caller, own, wanted.selectorText(), request.consumerId());
-      return new OpenSource.Opening(request.user(), caller, feed, true, () -> {});
+      GroupAddress own = new GroupAddress(topic, TemporaryResource.PREFIX + request.consumerId());
+      MessageFeed feed = sources.join(caller, own, wanted.selectorText(), request.consumerId());
+      return new ConsumerSource.OpenedFeed(request.user(), caller, feed, true, () -> {});
     }
     return opening(
         caller,
         request,
-        new Subscription(
+        new NamedSubscription(
             topic, named.clientId(), named.name(), wanted.selectorText(), named.isDurable()));
   }
 
-  private OpenSource.Opening opening(
-      Caller caller, SourceRequest request, Subscription subscription) {
-    Sources sources = services.sources();
+  private ConsumerSource.OpenedFeed opening(
+      Caller caller, SourceRequest request, NamedSubscription subscription) {
+    ConsumerService sources = services.sources();
     Object consumer = new Object();
     sources.enter(consumer, subscription, request.subscription().isShared());
     Runnable leave = sources.leaving(consumer);
     try {
-      Feed feed =
+      MessageFeed feed =
           subscription.isDurable()
               ? sources.subscribe(consumer, caller, subscription, request.isNew())
               : sources.join(
@@ -283,7 +283,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
                   subscription.temporaryGroup(),
                   subscription.selector(),
                   request.consumerId());
-      return new OpenSource.Opening(request.user(), caller, feed, !subscription.isDurable(), leave);
+      return new ConsumerSource.OpenedFeed(request.user(), caller, feed, !subscription.isDurable(), leave);
     } catch (RuntimeException refused) {
       leave.run();
       throw refused;
@@ -299,22 +299,22 @@ final class LocalEngine implements Engine, AdapterNode.Running {
         });
   }
 
-  private static TemporaryResources.Held held(OwnResource resource) {
-    return new TemporaryResources.Held(
-        Addresses.parse(resource.address(), false), resource.consumerId());
+  private static TemporaryResources.Handle held(OwnResource resource) {
+    return new TemporaryResources.Handle(
+        AmqpAddresses.parse(resource.address(), false), resource.consumerId());
   }
 
   private <T> T call(String user, Function<Caller, T> work) {
-    return Refusals.translated(() -> services.applications().call(user, work));
+    return AdapterErrors.translated(() -> services.applications().call(user, work));
   }
 
   private static Address addressOf(Place place) {
-    return Resources.addressOf(place.name(), place.kind().isTopic());
+    return DestinationResources.addressOf(place.name(), place.kind().isTopic());
   }
 
   /** The first run is soon, because the engine before may have stopped just before its next one. */
   private void repeat(Duration interval, Runnable task) {
-    repeat(Holder.PAUSE, interval, task);
+    repeat(LeaseOwner.RETRY_DELAY, interval, task);
   }
 
   private void repeat(Duration delay, Duration interval, Runnable task) {
@@ -344,7 +344,7 @@ final class LocalEngine implements Engine, AdapterNode.Running {
             .filter(place -> place != null && place.kind() == Place.Kind.QUEUE)
             .map(Place::name)
             .distinct()
-            .filter(queue -> ServerModel.messagesInArtemis(queue) > 0)
+            .filter(queue -> WildFlyModel.messagesInArtemis(queue) > 0)
             .collect(Collectors.toSet());
     for (String queue : filled) {
       if (!before.contains(queue)) {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Only this class uses the types of OpenTelemetry, because they may be absent. */
-final class OpenTelemetryTraces implements Traces {
+final class OpenTelemetryTraces implements DeliveryTraces {
 
   private final Tracer tracer;
 
@@ -29,7 +29,7 @@ final class OpenTelemetryTraces implements Traces {
     tracer = telemetry.getTracer("io.restante");
   }
 
-  static Traces of(BeanManager beans) {
+  static DeliveryTraces of(BeanManager beans) {
     Instance<OpenTelemetry> server = beans.createInstance().select(OpenTelemetry.class);
     return server.isResolvable() ? new OpenTelemetryTraces(server.get()) : NONE;
   }
@@ -39,7 +39,7 @@ final class OpenTelemetryTraces implements Traces {
     Context sender =
         W3CTraceContextPropagator.getInstance()
             .extract(
-                Context.root(), AmqpMessage.readUpToBody(new AmqpForm(message)), OfMessage.GETTER);
+                Context.root(), AmqpMessage.readUpToBody(new AmqpForm(message)), MessagePropertyGetter.GETTER);
     String name = (source instanceof GroupAddress group ? group.topic() : source).resource();
     Span span =
         tracer
@@ -64,7 +64,7 @@ final class OpenTelemetryTraces implements Traces {
   public AmqpMessage continuedBy(AmqpMessage message) {
     Map<String, Object> trace = new TreeMap<>();
     W3CTraceContextPropagator.getInstance().inject(Context.current(), trace, Map::put);
-    if (trace.toString().length() > MOST_BYTES / 2) {
+    if (trace.toString().length() > MAX_CONTEXT_BYTES / 2) {
       trace.remove("tracestate");
     }
     return trace.isEmpty() || message.applicationProperties().containsKey("traceparent")
@@ -72,7 +72,7 @@ final class OpenTelemetryTraces implements Traces {
         : message.withProperties(trace);
   }
 
-  private enum OfMessage implements TextMapGetter<AmqpMessage> {
+  private enum MessagePropertyGetter implements TextMapGetter<AmqpMessage> {
     GETTER;
 
     @Override

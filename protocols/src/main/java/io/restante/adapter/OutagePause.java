@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * After each failed delivery it asks these databases, because a bean may hide their errors.
  */
 final class OutagePause {
-  private static final Duration NEXT_CHECK = Duration.ofSeconds(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   /** A pool that has no connection joins no transaction. Only this error names its datasource. */
   private static final Pattern NO_CONNECTION = Pattern.compile("IJ000453: .*?(java:\\S+)");
@@ -47,7 +47,7 @@ final class OutagePause {
    * @param failure null if the bean has only asked for a rollback
    */
   Optional<String> excuse(
-      DatabaseOutages.Message message, Throwable failure, List<String> datasources) {
+      DatabaseOutages.ReceivedMessageId message, Throwable failure, List<String> datasources) {
     boolean isLoss = DatabaseOutages.isLostConnection(failure);
     List<String> refusing =
         DatabaseErrors.causes(failure)
@@ -78,7 +78,7 @@ final class OutagePause {
       unavailable = null;
       return true;
     }
-    LockSupport.parkNanos(NEXT_CHECK.toNanos());
+    LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
     return false;
   }
 }

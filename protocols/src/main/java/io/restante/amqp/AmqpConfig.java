@@ -1,7 +1,7 @@
 package io.restante.amqp;
 
 import io.restante.config.HeapShare;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import java.time.Duration;
 
 /**
@@ -30,18 +30,18 @@ public record AmqpConfig(
     Duration idle,
     boolean strictIds,
     boolean autoCreate) {
-  public static final int FRAME_BYTES = 64 << 10;
-  public static final int LOGIN_FRAME_BYTES = 16 << 10;
-  public static final Duration LOGIN_TIME = Duration.ofSeconds(10);
+  public static final int MAX_FRAME_BYTES = 64 << 10;
+  public static final int MAX_LOGIN_FRAME_BYTES = 16 << 10;
+  public static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
 
   private static final long MIB = 1L << 20;
-  private static final int LAST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
 
-  public static AmqpConfig read(Settings settings) {
+  public static AmqpConfig read(SettingsReader settings) {
     return new AmqpConfig(
         settings.flag("restante.amqp.websocket", false),
-        (int) settings.number("restante.amqp.port", 0, 0, LAST_PORT),
-        (int) settings.number("restante.amqp.tls.port", 0, 0, LAST_PORT),
+        (int) settings.number("restante.amqp.port", 0, 0, MAX_PORT),
+        (int) settings.number("restante.amqp.tls.port", 0, 0, MAX_PORT),
         (int) settings.number("restante.amqp.threads", 8, 1, 256),
         (int) settings.number("restante.amqp.connections", 2_000, 1, 100_000),
         (int) settings.number("restante.amqp.connections-per-principal", 100, 1, 100_000),

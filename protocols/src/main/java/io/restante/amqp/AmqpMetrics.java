@@ -2,8 +2,8 @@ package io.restante.amqp;
 
 import io.micrometer.core.instrument.Counter;
 import io.restante.error.ErrorCode;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -12,31 +12,31 @@ import java.util.function.Supplier;
 
 /** The meters of the endpoint. */
 public final class AmqpMetrics {
-  private static final Metric CONNECTIONS =
-      new Metric("restante_amqp_connections", "Open AMQP connections");
-  private static final Metric LINKS = new Metric("restante_amqp_links", "Attached AMQP links");
-  private static final Metric UNSETTLED =
-      new Metric("restante_amqp_unsettled", "Messages that AMQP receivers have not settled");
-  private static final Metric MEMORY =
-      new Metric("restante_amqp_memory_bytes", "Bytes that the node holds for AMQP connections");
-  private static final Metric TRANSFERS =
-      new Metric("restante_amqp_transfers_total", "Messages from AMQP senders, by their outcome");
-  private static final Metric DELIVERIES =
-      new Metric("restante_amqp_deliveries_total", "Messages sent to AMQP receivers");
-  private static final Metric REFUSALS =
-      new Metric(
+  private static final MetricDefinition CONNECTIONS =
+      new MetricDefinition("restante_amqp_connections", "Open AMQP connections");
+  private static final MetricDefinition LINKS = new MetricDefinition("restante_amqp_links", "Attached AMQP links");
+  private static final MetricDefinition UNSETTLED =
+      new MetricDefinition("restante_amqp_unsettled", "Messages that AMQP receivers have not settled");
+  private static final MetricDefinition MEMORY =
+      new MetricDefinition("restante_amqp_memory_bytes", "Bytes that the node holds for AMQP connections");
+  private static final MetricDefinition TRANSFERS =
+      new MetricDefinition("restante_amqp_transfers_total", "Messages from AMQP senders, by their outcome");
+  private static final MetricDefinition DELIVERIES =
+      new MetricDefinition("restante_amqp_deliveries_total", "Messages sent to AMQP receivers");
+  private static final MetricDefinition REFUSALS =
+      new MetricDefinition(
           "restante_amqp_refusals_total", "Refused AMQP logins, links, messages and commits");
-  private static final Metric BROKEN =
-      new Metric(
+  private static final MetricDefinition BROKEN_CONNECTIONS =
+      new MetricDefinition(
           "restante_amqp_broken_connections_total",
           "AMQP connections that were lost, timed out or broke the protocol");
-  private static final Metric LATE =
-      new Metric(
+  private static final MetricDefinition LATE_ACKNOWLEDGEMENTS =
+      new MetricDefinition(
           "restante_amqp_late_acknowledgements_total",
           "Messages that an AMQP receiver accepted after it had lost the lease");
 
   /** What became of a message from a sender. */
-  public enum Transfer {
+  public enum TransferOutcome {
     ACCEPTED,
     REJECTED,
     /** Refused, but the sender had settled it, and so does not know. */
@@ -49,18 +49,18 @@ public final class AmqpMetrics {
 
   private final AtomicLong links = new AtomicLong();
   private final AtomicLong unsettled = new AtomicLong();
-  private final Map<Transfer, Counter> transfers = new EnumMap<>(Transfer.class);
+  private final Map<TransferOutcome, Counter> transfers = new EnumMap<>(TransferOutcome.class);
   private final Map<ErrorCode, Counter> refusals = new EnumMap<>(ErrorCode.class);
   private final Counter deliveries;
   private final Counter broken;
   private final Counter late;
 
-  public AmqpMetrics(Meters meters, Supplier<Number> connections, Supplier<Number> memory) {
+  public AmqpMetrics(MeterFactory meters, Supplier<Number> connections, Supplier<Number> memory) {
     meters.gauge(CONNECTIONS, connections);
     meters.gauge(MEMORY, memory);
     meters.gauge(LINKS, links::get);
     meters.gauge(UNSETTLED, unsettled::get);
-    for (Transfer outcome : Transfer.values()) {
+    for (TransferOutcome outcome : TransferOutcome.values()) {
       transfers.put(
           outcome, meters.counter(TRANSFERS, "outcome", outcome.name().toLowerCase(Locale.ROOT)));
     }
@@ -68,8 +68,8 @@ public final class AmqpMetrics {
       refusals.put(code, meters.counter(REFUSALS, "code", code.name()));
     }
     deliveries = meters.counter(DELIVERIES);
-    broken = meters.counter(BROKEN);
-    late = meters.counter(LATE);
+    broken = meters.counter(BROKEN_CONNECTIONS);
+    late = meters.counter(LATE_ACKNOWLEDGEMENTS);
   }
 
   public void addLinks(int more) {
@@ -80,7 +80,7 @@ public final class AmqpMetrics {
     unsettled.addAndGet(more);
   }
 
-  public void transfer(Transfer outcome) {
+  public void transfer(TransferOutcome outcome) {
     transfers.get(outcome).increment();
   }
 

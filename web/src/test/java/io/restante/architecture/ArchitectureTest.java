@@ -21,11 +21,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.restante.database.RefusedBeforeStart;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.StartupGateInterceptor;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.job.MaintenanceTimers;
 import io.restante.node.NodeStart;
-import io.restante.outbox.EventConsumer;
+import io.restante.outbox.OutboxConsumer;
 import io.restante.ratelimit.RateLimit;
 import io.restante.time.ServerClock;
 import io.restante.web.access.WhoAmIResource;
@@ -207,14 +207,14 @@ class ArchitectureTest {
           .resideInAPackage("io.restante.format1")
           .should()
           .onlyHaveDependentClassesThat()
-          .haveNameMatching(".*\\.(format1\\..*|Migrations|DeliveryTokens|IdempotencyKey)");
+          .haveNameMatching(".*\\.(format1\\..*|MigrationRunner|DeliveryTokens|IdempotencyKey)");
 
   /** {@code EntityManager.find} can take a failure of the database for a missing row. */
   @ArchTest
-  static final ArchRule onlyEntitiesFindsById =
+  static final ArchRule onlyEntityLookupFindsById =
       noClasses()
           .that()
-          .doNotHaveSimpleName("Entities")
+          .doNotHaveSimpleName("EntityLookup")
           .should()
           .callMethodWhere(
               DescribedPredicate.describe(
@@ -280,9 +280,9 @@ class ArchitectureTest {
     assertThat(all)
         .filteredOn(bean -> bean.isAnnotatedWith(Interceptors.class))
         .map(bean -> List.<Class<?>>of(bean.getAnnotationOfType(Interceptors.class).value()))
-        .filteredOn(interceptors -> interceptors.contains(RefusedBeforeStart.class))
+        .filteredOn(interceptors -> interceptors.contains(StartupGateInterceptor.class))
         .isNotEmpty()
-        .allMatch(interceptors -> interceptors.contains(OnCallersConnection.class));
+        .allMatch(interceptors -> interceptors.contains(CallersConnectionInterceptor.class));
   }
 
   /** A bean that starts later could refuse its settings after the application has started. */
@@ -331,13 +331,13 @@ class ArchitectureTest {
           .beDeclaredInClassesThat()
           .areAnnotatedWith(MessageDriven.class)
           .orShould()
-          .beDeclaredIn(EventConsumer.class); // which only message beans extend
+          .beDeclaredIn(OutboxConsumer.class); // which only message beans extend
 
   @ArchTest
   static final ArchRule onlyMessageBeansConsumeEvents =
       classes()
           .that()
-          .areAssignableTo(EventConsumer.class)
+          .areAssignableTo(OutboxConsumer.class)
           .and()
           .doNotHaveModifier(JavaModifier.ABSTRACT)
           .should()
@@ -378,7 +378,7 @@ class ArchitectureTest {
     }
   }
 
-  /** The reason is at {@link EventConsumer}. */
+  /** The reason is at {@link OutboxConsumer}. */
   @ArchTest
   static void messageDrivenBeansHaveThreadsOfTheirOwn(JavaClasses all) {
     assertThat(all.stream().filter(type -> type.isAnnotatedWith(MessageDriven.class)))

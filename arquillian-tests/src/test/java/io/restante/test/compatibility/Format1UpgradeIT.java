@@ -3,9 +3,9 @@ package io.restante.test.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.database.Migrations;
+import io.restante.database.MigrationRunner;
 import io.restante.format1.Format1Upgrade;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.test.compatibility.fixture.Fixture;
 import io.restante.test.harness.OnOwnServer;
@@ -61,7 +61,7 @@ class Format1UpgradeIT {
   @TempDir static Path directory;
   private static EmbeddedMariaDb database;
   private static MariaDbDataSource dataSource;
-  private static Keys keys;
+  private static KeyRing keys;
 
   /** The schema and the rows after an upgrade that nothing has disturbed. */
   private static String upgradedSchema;
@@ -79,7 +79,7 @@ class Format1UpgradeIT {
     dataSource = new MariaDbDataSource(database.jdbcUrl());
     dataSource.setUser(database.user());
     dataSource.setPassword(database.password());
-    keys = Keys.at(Fixture.keyFile(Baseline.FORMAT_1.directory()));
+    keys = KeyRing.at(Fixture.keyFile(Baseline.FORMAT_1.directory()));
     Fixture.restore(Baseline.FORMAT_1.directory(), database);
     migrate();
     upgradedSchema = schema();
@@ -136,20 +136,20 @@ class Format1UpgradeIT {
   void nodesThatStartTogetherUpgradeOnce() throws SQLException {
     List<Callable<String>> nodes = List.of(Format1UpgradeIT::migrate, Format1UpgradeIT::migrate);
 
-    assertThat(Together.call(nodes)).containsOnly(new Migrations(dataSource).check());
+    assertThat(Together.call(nodes)).containsOnly(new MigrationRunner(dataSource).check());
     assertUpgraded();
   }
 
   @Test
   void missingKeyChangesNothing() throws SQLException {
-    Keys others = Keys.at(directory.resolve("other-keys.json"));
+    KeyRing others = KeyRing.at(directory.resolve("other-keys.json"));
     String needed = keys.olderEncryptionKeys().toString();
 
     assertRefused(
-        () -> new Migrations(dataSource).apply(others), "needs the encryption keys " + needed);
+        () -> new MigrationRunner(dataSource).apply(others), "needs the encryption keys " + needed);
     assertThat(diesAfter(20)).isTrue();
     assertRefused(
-        () -> new Migrations(dataSource).apply(others), "needs the encryption keys " + needed);
+        () -> new MigrationRunner(dataSource).apply(others), "needs the encryption keys " + needed);
   }
 
   @Test
@@ -177,7 +177,7 @@ class Format1UpgradeIT {
 
   @Test
   void nodeThatMayNotMigrateNamesTheSetting() throws SQLException {
-    assertRefused(() -> new Migrations(dataSource).check(), "restante.db.migrate=true");
+    assertRefused(() -> new MigrationRunner(dataSource).check(), "restante.db.migrate=true");
   }
 
   @Test
@@ -213,7 +213,7 @@ class Format1UpgradeIT {
   }
 
   private static String migrate() throws SQLException {
-    return new Migrations(dataSource).apply(keys);
+    return new MigrationRunner(dataSource).apply(keys);
   }
 
   /** Returns false if the upgrade ended before it had written that often. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.restante.access.Caller;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.installation.Beat;
+import io.restante.installation.CommittedBeat;
 import io.restante.installation.InstallationService;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
@@ -90,7 +90,7 @@ class DispatchBeansIT {
     OutgoingMessage message = OutgoingMessage.of(queue, "m1", "1");
 
     try {
-      installation.beat(Beat.NONE, true);
+      installation.beat(CommittedBeat.NONE, true);
       requireRefused(ErrorCode.UNAVAILABLE, () -> sagas.find(application, saga));
       requireRefused(ErrorCode.UNAVAILABLE, () -> queues.enqueue(administrator, message));
       assertThat(sagas.find(administrator, saga)).isEmpty();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.RestanteClient;
-import io.restante.database.Migrations;
+import io.restante.database.MigrationRunner;
 import io.restante.driver.PrimaryDriver;
 import io.restante.test.durability.Retries;
 import io.restante.test.fixture.TestDomain;
@@ -279,7 +279,7 @@ class HighAvailabilityIT {
     GaleraServer server = galera.writer();
     server.execute("CREATE DATABASE fresh CHARACTER SET utf8mb4");
 
-    new Migrations(server.dataSource("fresh")).apply(null);
+    new MigrationRunner(server.dataSource("fresh")).apply(null);
 
     assertThat(
             server.value(

@@ -5,10 +5,10 @@ import io.restante.test.harness.Hold;
 /** A moment in the life of an outbox event at which a test kills the node. */
 enum Moment {
   /** The dispatcher has claimed the events. The broker has none of them. */
-  CLAIMED("io.restante.outbox.EventPublisher", "publish(java.util.List)", "ENTRY", "TRUE", 1),
+  CLAIMED("io.restante.outbox.OutboxPublisher", "publish(java.util.List)", "ENTRY", "TRUE", 1),
 
   /** The broker has the events. Their rows are not PUBLISHED yet. */
-  PUBLISHED("io.restante.outbox.EventPublisher", "publish(java.util.List)", "EXIT", "TRUE", 1),
+  PUBLISHED("io.restante.outbox.OutboxPublisher", "publish(java.util.List)", "EXIT", "TRUE", 1),
 
   /** The consumer has the message, but has done nothing yet. */
   RECEIVED("io.restante.mailbox.service.AcknowledgementConsumer", "carryOut", "ENTRY", "TRUE", 1),

@@ -1,7 +1,7 @@
 package io.restante.test.schema;
 
-import io.restante.database.Migrations;
-import io.restante.keys.Keys;
+import io.restante.database.MigrationRunner;
+import io.restante.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
 import java.io.File;
 import java.io.IOException;
@@ -16,8 +16,8 @@ final class MigratingProcess {
   private MigratingProcess() {}
 
   public static void main(String[] arguments) throws SQLException {
-    new Migrations(dataSource(System.getenv("DB_URL"), "restante", System.getenv("DB_PASSWORD")))
-        .apply(Keys.at(Path.of(System.getenv("KEY_FILE"))));
+    new MigrationRunner(dataSource(System.getenv("DB_URL"), "restante", System.getenv("DB_PASSWORD")))
+        .apply(KeyRing.at(Path.of(System.getenv("KEY_FILE"))));
   }
 
   static Process start(EmbeddedMariaDb database, Path keyFile, File output) throws IOException {

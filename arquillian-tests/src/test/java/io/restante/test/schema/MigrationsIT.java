@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.restante.database.Migrations;
-import io.restante.keys.Keys;
+import io.restante.database.MigrationRunner;
+import io.restante.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.Together;
@@ -84,7 +84,7 @@ class MigrationsIT {
   void interruptedMigrationsRunAgain() throws SQLException {
     apply();
     execute("UPDATE flyway_schema_history SET success = 0");
-    assertThatThrownBy(() -> new Migrations(dataSource).check()).hasMessageContaining("001");
+    assertThatThrownBy(() -> new MigrationRunner(dataSource).check()).hasMessageContaining("001");
 
     assertThat(apply()).isEqualTo(newest);
 
@@ -134,7 +134,7 @@ class MigrationsIT {
     apply();
     execute("DROP TABLE flyway_schema_history");
 
-    assertThatThrownBy(() -> new Migrations(dataSource).apply(Keys.at(keyFile())))
+    assertThatThrownBy(() -> new MigrationRunner(dataSource).apply(KeyRing.at(keyFile())))
         .hasMessageContaining("non-empty schema");
   }
 
@@ -143,10 +143,10 @@ class MigrationsIT {
     apply();
     execute("UPDATE flyway_schema_history SET checksum = 1 WHERE version = '002'");
 
-    assertThatThrownBy(() -> new Migrations(dataSource).apply(Keys.at(keyFile())))
+    assertThatThrownBy(() -> new MigrationRunner(dataSource).apply(KeyRing.at(keyFile())))
         .hasMessageContaining("The migration 002 of this database differs")
         .hasMessageContaining("Deploy the build that created the database");
-    assertThatThrownBy(() -> new Migrations(dataSource).check())
+    assertThatThrownBy(() -> new MigrationRunner(dataSource).check())
         .hasMessageContaining("Deploy the build that created the database");
   }
 
@@ -158,14 +158,14 @@ class MigrationsIT {
             + " checksum, installed_by, execution_time, success)"
             + " VALUES (100, '900', 'newer', 'SQL', 'V900__newer_thing.sql', 0, 'test', 1, 0)");
 
-    assertThatThrownBy(() -> new Migrations(dataSource).apply(Keys.at(keyFile())))
+    assertThatThrownBy(() -> new MigrationRunner(dataSource).apply(KeyRing.at(keyFile())))
         .hasMessageContaining("Migration 900 of a newer version of Restante did not complete");
-    assertThatThrownBy(() -> new Migrations(dataSource).check()).hasMessageContaining("900");
+    assertThatThrownBy(() -> new MigrationRunner(dataSource).check()).hasMessageContaining("900");
   }
 
   private static void assertSchemaIsComplete() throws SQLException {
     assertThat(schema()).isEqualTo(schema);
-    assertThat(new Migrations(dataSource).check()).isEqualTo(newest);
+    assertThat(new MigrationRunner(dataSource).check()).isEqualTo(newest);
     assertThat(query("SELECT COUNT(*) FROM flyway_schema_history WHERE type = 'SQL'"))
         .isEqualTo(Integer.toString(Integer.parseInt(newest)));
     assertThat(query("SELECT COUNT(*) FROM domain")).isEqualTo("1");
@@ -187,7 +187,7 @@ class MigrationsIT {
 
   private static String apply() {
     try {
-      return new Migrations(dataSource).apply(Keys.at(keyFile()));
+      return new MigrationRunner(dataSource).apply(KeyRing.at(keyFile()));
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
@@ -229,9 +229,9 @@ class MigrationsIT {
     assertThatThrownBy(MigrationsIT::apply)
         .hasMessageContaining("The Flyway of an application")
         .hasMessageContaining("restante.db.repair-history");
-    new Migrations(dataSource).repairHistory();
+    new MigrationRunner(dataSource).repairHistory();
 
-    assertThat(new Migrations(dataSource).check()).isEqualTo(newest);
+    assertThat(new MigrationRunner(dataSource).check()).isEqualTo(newest);
     assertSchemaIsComplete();
   }
 

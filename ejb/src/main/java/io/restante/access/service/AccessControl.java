@@ -15,7 +15,7 @@ import io.restante.identifier.Address;
 import io.restante.job.RetrySignals;
 import io.restante.jwt.JwtVerifier;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import jakarta.ejb.EJBException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -43,10 +43,10 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 public class AccessControl {
-  private static final Duration MEMORY = Duration.ofSeconds(2);
-  private static final Duration PROVEN = Duration.ofMinutes(10);
+  private static final Duration CACHE_TTL = Duration.ofSeconds(2);
+  private static final Duration PROVEN_TOKEN_TTL = Duration.ofMinutes(10);
   private static final int MAX_ENTRIES = 100_000;
-  private static final int MAX_ID = 36;
+  private static final int MAX_ID_LENGTH = 36;
   private static final Set<Capability> RECEIVING =
       EnumSet.of(
           Capability.MAILBOX_RECEIVE,
@@ -60,13 +60,13 @@ public class AccessControl {
 
   @Inject private PolicyReader reader;
   @Inject private AuditTrail audit;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
   @Inject private JwtVerifier jwts;
   @Inject private RetrySignals retries;
   @Inject private Clock clock;
 
-  private final Cache<TokenHash, LookedUp> tokens =
-      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).expireAfterWrite(MEMORY).build();
+  private final Cache<TokenHash, CachedOwner> tokens =
+      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).expireAfterWrite(CACHE_TTL).build();
 
   /**
    * The number of changes to principals on this node. Owners that were cached before the last
@@ -75,7 +75,7 @@ public class AccessControl {
   private final AtomicLong changes = new AtomicLong();
 
   private final Cache<TokenHash, Boolean> proven =
-      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).expireAfterWrite(PROVEN).build();
+      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).expireAfterWrite(PROVEN_TOKEN_TTL).build();
 
   /** The audit entries of the last minute, without their request ids. */
   private final Cache<AuditEntry, Boolean> recorded =
@@ -84,7 +84,7 @@ public class AccessControl {
   private final LoadingCache<String, List<Grant>> grants =
       Caffeine.newBuilder()
           .maximumSize(MAX_ENTRIES)
-          .expireAfterWrite(MEMORY)
+          .expireAfterWrite(CACHE_TTL)
           .build(principalId -> reader.grants(principalId));
 
   /**
@@ -93,7 +93,7 @@ public class AccessControl {
    * @param owner empty if the token has no owner
    * @param changes the number of changes before the look-up
    */
-  private record LookedUp(Optional<TokenOwner> owner, long changes) {}
+  private record CachedOwner(Optional<TokenOwner> owner, long changes) {}
 
   /**
    * Returns the principal of a token, which Restante or the identity provider has issued. Returns
@@ -120,7 +120,7 @@ public class AccessControl {
     if (token.startsWith(SecretToken.PREFIX)) {
       return lookUp(hash, () -> reader.owner(hash.bytes()));
     }
-    LookedUp known = tokens.getIfPresent(hash);
+    CachedOwner known = tokens.getIfPresent(hash);
     return known != null && known.changes() >= changes.get()
         ? known.owner()
         : jwts.verify(token).flatMap(subject -> lookUp(hash, () -> reader.owner(subject)));
@@ -132,7 +132,7 @@ public class AccessControl {
    */
   private Optional<TokenOwner> lookUp(TokenHash hash, Supplier<Optional<TokenOwner>> read) {
     long earliest = changes.get();
-    LookedUp found = tokens.get(hash, h -> lookUp(read));
+    CachedOwner found = tokens.get(hash, h -> lookUp(read));
     while (found.changes() < earliest) {
       tokens.asMap().remove(hash, found);
       found = tokens.get(hash, h -> lookUp(read));
@@ -140,9 +140,9 @@ public class AccessControl {
     return found.owner();
   }
 
-  private LookedUp lookUp(Supplier<Optional<TokenOwner>> read) {
+  private CachedOwner lookUp(Supplier<Optional<TokenOwner>> read) {
     long before = changes.get();
-    return new LookedUp(read.get(), before);
+    return new CachedOwner(read.get(), before);
   }
 
   /**
@@ -292,7 +292,7 @@ public class AccessControl {
   /** Applications on the server may pass callers with longer ids than those of principals. */
   private static AuditEntry entry(Caller caller, String action) {
     String id = caller.principalId();
-    return AuditEntry.of(id.length() > MAX_ID ? id.substring(0, MAX_ID) : id, action);
+    return AuditEntry.of(id.length() > MAX_ID_LENGTH ? id.substring(0, MAX_ID_LENGTH) : id, action);
   }
 
   private static AuditEntry entry(Caller caller, Capability used) {

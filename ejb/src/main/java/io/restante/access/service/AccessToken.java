@@ -41,7 +41,7 @@ class AccessToken {
   @Column(name = "revoked_at")
   private Instant revokedAt;
 
-  /** {@link TokenUses} writes it. */
+  /** {@link TokenUseTracker} writes it. */
   @Column(name = "last_used_on", insertable = false, updatable = false)
   private Instant lastUsedOn;
 

@@ -1,7 +1,7 @@
 package io.restante.access.service;
 
 import io.restante.config.ConfigurationException;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.database.TransactionRetry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,7 +16,7 @@ import java.util.Optional;
 public class AdministratorBootstrap {
   private static final int MIN_LENGTH = 24;
 
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
   @Inject private PrincipalService principals;
   @Inject private TransactionRetry retry;
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class PolicyReader {
   @Inject private PrincipalStore store;
-  @Inject private TokenUses uses;
+  @Inject private TokenUseTracker uses;
   @Inject private Clock clock;
 
   public Optional<TokenOwner> owner(byte[] hash) {

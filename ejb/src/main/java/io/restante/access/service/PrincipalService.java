@@ -133,12 +133,12 @@ public class PrincipalService {
   }
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public Policy policy(Caller caller, String principalId) {
+  public PrincipalPolicy policy(Caller caller, String principalId) {
     if (!caller.principalId().equals(principalId)) {
       access.requireAdministrator(caller, "principal.show");
     }
     Principal principal = store.require(principalId);
-    return new Policy(principal.state(), store.grantsOf(principal));
+    return new PrincipalPolicy(principal.state(), store.grantsOf(principal));
   }
 
   /**
@@ -147,7 +147,7 @@ public class PrincipalService {
    * @throws RestanteException REVISION_CONFLICT if the current policy epoch is not the expected
    *     one; CONFLICT if this would leave the instance without an administrator
    */
-  public Policy replaceGrants(
+  public PrincipalPolicy replaceGrants(
       Caller caller, String principalId, long expectedEpoch, List<Grant> grants) {
     access.requireAdministrator(caller, "principal.grants");
     if (grants.size() > MAX_GRANTS) {
@@ -180,7 +180,7 @@ public class PrincipalService {
             grants)
         .forEach(audit::record);
     forgetAfterCommit(principalId);
-    return new Policy(principal.state(), store.grantsOf(principal));
+    return new PrincipalPolicy(principal.state(), store.grantsOf(principal));
   }
 
   /**
@@ -306,7 +306,7 @@ public class PrincipalService {
 
   /** Clears the caches after the commit, because until then other requests read the old rows. */
   private void forgetAfterCommit(String principalId) {
-    transaction.registerInterposedSynchronization(new Forgetting(access, principalId));
+    transaction.registerInterposedSynchronization(new CacheInvalidation(access, principalId));
   }
 
   private void record(Caller caller, String action, Principal principal) {
@@ -321,7 +321,7 @@ public class PrincipalService {
     return UuidCreator.getTimeOrderedEpoch().toString();
   }
 
-  private record Forgetting(AccessControl access, String principalId) implements Synchronization {
+  private record CacheInvalidation(AccessControl access, String principalId) implements Synchronization {
     @Override
     public void beforeCompletion() {}
 

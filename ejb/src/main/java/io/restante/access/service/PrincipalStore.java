@@ -1,7 +1,7 @@
 package io.restante.access.service;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,8 +19,8 @@ import java.util.Optional;
  */
 @ApplicationScoped
 class PrincipalStore {
-  private static final Sql LOCK_ANOTHER_ADMINISTRATOR =
-      new Sql(
+  private static final SqlStatement LOCK_ANOTHER_ADMINISTRATOR =
+      new SqlStatement(
           """
           SELECT p.id FROM access_grant g STRAIGHT_JOIN principal p ON p.id = g.principal
             WHERE g.domain = '*' AND g.capability = 'admin' AND g.resource = '*'
@@ -28,7 +28,7 @@ class PrincipalStore {
           """);
 
   /** Names have only visible ASCII characters. */
-  private static final char AFTER_ALL = '\u007f';
+  private static final char PREFIX_RANGE_END = '\u007f';
 
   private static final String IN_RANGE = " where p.name >= :lowest and p.name < :end";
 
@@ -80,7 +80,7 @@ class PrincipalStore {
                     + rest,
                 type)
             .setParameter("lowest", filter.prefix())
-            .setParameter("end", filter.prefix() + AFTER_ALL);
+            .setParameter("end", filter.prefix() + PREFIX_RANGE_END);
     return byGrant
         ? query
             .setParameter("domain", filter.domain())
@@ -159,7 +159,7 @@ class PrincipalStore {
    */
   boolean lockAnotherAdministrator(Principal principal) {
     entities.flush();
-    return !LOCK_ANOTHER_ADMINISTRATOR.list(entities, Row::text, principal.id()).isEmpty();
+    return !LOCK_ANOTHER_ADMINISTRATOR.list(entities, ResultRow::text, principal.id()).isEmpty();
   }
 
   /** Returns tokens, oldest first: after the one with an id, or from the first if it is null. */

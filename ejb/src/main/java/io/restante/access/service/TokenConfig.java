@@ -1,6 +1,6 @@
 package io.restante.access.service;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.error.ValidationFailedException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -15,14 +15,14 @@ import java.util.Optional;
  *     empty for no limit
  */
 record TokenConfig(Optional<Duration> maxLifetime) {
-  private static final String MAXIMUM = "restante.token.lifetime.maximum";
-  private static final Duration LONGEST = Duration.ofDays(3650);
+  private static final String MAX_LIFETIME_SETTING = "restante.token.lifetime.maximum";
+  private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
 
-  static TokenConfig read(Settings settings) {
+  static TokenConfig read(SettingsReader settings) {
     return new TokenConfig(
         settings
-            .text(MAXIMUM)
-            .map(value -> settings.duration(MAXIMUM, LONGEST, Duration.ofMinutes(1), LONGEST)));
+            .text(MAX_LIFETIME_SETTING)
+            .map(value -> settings.duration(MAX_LIFETIME_SETTING, MAX_LIFETIME, Duration.ofMinutes(1), MAX_LIFETIME)));
   }
 
   /**
@@ -50,7 +50,7 @@ record TokenConfig(Optional<Duration> maxLifetime) {
   @ApplicationScoped
   static class Reader {
     @Produces
-    TokenConfig read(Settings settings) {
+    TokenConfig read(SettingsReader settings) {
       return TokenConfig.read(settings);
     }
   }

@@ -15,5 +15,5 @@ public interface PendingWrite {
    * @param before the parts of the same commit that have passed
    * @throws RestanteException the refusal of that command
    */
-  Optional<Part> check(UnitOfWork work, List<Part> before);
+  Optional<CommitPart> check(UnitOfWork work, List<CommitPart> before);
 }

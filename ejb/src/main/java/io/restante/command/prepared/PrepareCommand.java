@@ -1,6 +1,6 @@
 package io.restante.command.prepared;
 
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
@@ -8,7 +8,7 @@ import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
 import io.restante.pipeline.RequestSize;
 import io.restante.prepared.PreparedCommit;
-import io.restante.prepared.Reservations;
+import io.restante.prepared.SendReservations;
 import io.restante.prepared.ReservedIdException;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -31,7 +31,7 @@ public record PrepareCommand(
     PreparedCommit commit, String writer, List<? extends Write> writes, LongSupplier numbers)
     implements Command<PreparedParts> {
   /** The deletion of old decisions relies on this limit. */
-  private static final Duration OLDEST = Duration.ofMinutes(5);
+  private static final Duration MAX_COMMIT_AGE = Duration.ofMinutes(5);
 
   /** A write of the transaction. As a command, it does the same without a preparation. */
   public interface Write extends Command<Void> {
@@ -53,7 +53,7 @@ public record PrepareCommand(
 
   @Override
   public boolean isLarge() {
-    return size().bytes() > LargeMessages.USUAL_BYTES;
+    return size().bytes() > LargeMessageMemory.THRESHOLD_BYTES;
   }
 
   @Override
@@ -63,38 +63,38 @@ public record PrepareCommand(
 
   @Override
   public PreparedParts execute(UnitOfWork work) {
-    if (commit.id().time().plus(OLDEST).isBefore(work.now())) {
+    if (commit.id().time().plus(MAX_COMMIT_AGE).isBefore(work.now())) {
       throw new RestanteException(
           ErrorCode.UNAVAILABLE,
           "The commit has waited for five minutes. Nothing was changed. Try again.");
     }
-    Map<ResourceId, Reservations> targets = new HashMap<>();
-    List<Part> checked;
+    Map<ResourceId, SendReservations> targets = new HashMap<>();
+    List<CommitPart> checked;
     try {
       checked = checkAndReserve(work, targets);
     } catch (RestanteException refusal) {
       targets.values().forEach(reservations -> reservations.remove(commit.id()));
       throw refusal;
     }
-    List<Part> parts = checked.stream().map(part -> part.hold(work)).toList();
-    work.prepared().add(commit, parts.stream().map(Part::row).toList(), targets);
+    List<CommitPart> parts = checked.stream().map(part -> part.hold(work)).toList();
+    work.prepared().add(commit, parts.stream().map(CommitPart::row).toList(), targets);
     return new PreparedParts(
         commit.id(),
-        parts.stream().map(Part::resource).distinct().toList(),
+        parts.stream().map(CommitPart::resource).distinct().toList(),
         parts,
         parts.size(),
         numbers.getAsLong());
   }
 
-  private List<Part> checkAndReserve(UnitOfWork work, Map<ResourceId, Reservations> targets) {
+  private List<CommitPart> checkAndReserve(UnitOfWork work, Map<ResourceId, SendReservations> targets) {
     Map<List<?>, KeyedDigest> sent = new HashMap<>();
-    List<Part> parts = new ArrayList<>();
+    List<CommitPart> parts = new ArrayList<>();
     for (Write write : writes) {
       try {
-        Part part = write.pending().check(work, parts).orElse(null);
-        if (part instanceof Part.Pinned) {
+        CommitPart part = write.pending().check(work, parts).orElse(null);
+        if (part instanceof CommitPart.Pinned) {
           parts.add(part);
-        } else if (part instanceof Part.Send send && isFirstWithItsId(send, sent)) {
+        } else if (part instanceof CommitPart.Send send && isFirstWithItsId(send, sent)) {
           targets
               .computeIfAbsent(send.resource(), same -> send.reservations(work))
               .add(commit.id(), writer, send.claim().key(), send.claim().bytes());
@@ -109,7 +109,7 @@ public record PrepareCommand(
     return parts;
   }
 
-  private static boolean isFirstWithItsId(Part.Send send, Map<List<?>, KeyedDigest> sent) {
+  private static boolean isFirstWithItsId(CommitPart.Send send, Map<List<?>, KeyedDigest> sent) {
     KeyedDigest earlier =
         sent.putIfAbsent(List.of(send.resource(), send.claim().itemId()), send.claim().digest());
     if (earlier != null && !send.claim().digest().recognizes(earlier.toBytes())) {

@@ -14,15 +14,15 @@ import java.util.List;
  * @param number rises with each commit that this node prepares. 0 if the parts were read
  */
 public record PreparedParts(
-    CommitId id, List<ResourceId> resources, List<Part> parts, int rows, long number) {
-  private static final int OVERHEAD = 512;
+    CommitId id, List<ResourceId> resources, List<CommitPart> parts, int rows, long number) {
+  private static final int PART_OVERHEAD_BYTES = 512;
 
   public RequestSize size() {
     return new RequestSize(
         Math.max(1, rows),
         parts.stream()
             .mapToLong(
-                part -> OVERHEAD + (part instanceof Part.Send send ? send.claim().bytes() : 0L))
+                part -> PART_OVERHEAD_BYTES + (part instanceof CommitPart.Send send ? send.claim().bytes() : 0L))
             .sum());
   }
 }

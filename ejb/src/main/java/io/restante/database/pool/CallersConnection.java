@@ -13,7 +13,7 @@ public final class CallersConnection {
    * The driver runs a statement with this comment in the schema and with the variables of the
    * login, whatever the application has set.
    */
-  private static final String OF_RESTANTE = "/* restante */ ";
+  private static final String STATEMENT_MARKER = "/* restante */ ";
 
   /** The connection of the driver behind the pool's handles. Null until the first one is taken. */
   private volatile Connection physical;
@@ -66,7 +66,7 @@ public final class CallersConnection {
       return physical.getTransactionIsolation();
     }
     if (method.getName().equals("prepareStatement")) {
-      arguments[0] = OF_RESTANTE + arguments[0];
+      arguments[0] = STATEMENT_MARKER + arguments[0];
     }
     try {
       return method.invoke(handle, arguments);

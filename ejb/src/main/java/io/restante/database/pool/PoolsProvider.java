@@ -5,13 +5,13 @@ import java.sql.SQLException;
 import org.hibernate.engine.jdbc.connections.spi.ConnectionProvider;
 import org.hibernate.service.UnknownUnwrapTypeException;
 
-/** Gives Hibernate the connections of {@link Pools}. {@code persistence.xml} names this class. */
+/** Gives Hibernate the connections of {@link ConnectionPools}. {@code persistence.xml} names this class. */
 public final class PoolsProvider implements ConnectionProvider {
   private static final long serialVersionUID = 1L;
 
   @Override
   public Connection getConnection() throws SQLException {
-    return Pools.connection();
+    return ConnectionPools.connection();
   }
 
   @Override

@@ -10,7 +10,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
-/** Gives {@link Pools} its datasources. The server stops them only after this bean. */
+/** Gives {@link ConnectionPools} its datasources. The server stops them only after this bean. */
 @Singleton
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
@@ -31,8 +31,8 @@ public class PoolsStart {
 
   @PostConstruct
   void start() {
-    Pools.start(new Pools.Sources(shared, own, transactions));
-    if (!Pools.hasOwn()) {
+    ConnectionPools.start(new ConnectionPools.Sources(shared, own, transactions));
+    if (!ConnectionPools.hasOwn()) {
       LOG.warn(
           "This server lacks the datasource RestanteOwnDS, so applications can take all connections of Restante. Run configure.sh apply of this release.");
     }

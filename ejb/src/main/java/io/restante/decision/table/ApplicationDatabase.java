@@ -23,46 +23,46 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The table of decisions behind one datasource. Each database has its own two {@link Line}s, so it
+ * The table of decisions behind one datasource. Each database has its own two {@link DecisionConnection}s, so it
  * delays no other. Applications wait for the first line. The recovery has the second one, because
  * its probes may wait for open transactions.
  */
-public final class ApplicationDatabase implements Decisions {
-  private static final int READ_AT_ONCE = 200;
-  private static final int DELETED_AT_ONCE = 2_000;
+public final class ApplicationDatabase implements DecisionLookup {
+  private static final int READ_BATCH_SIZE = 200;
+  private static final int DELETE_BATCH_SIZE = 2_000;
 
-  private final Datasource datasource;
+  private final DecisionDatasource datasource;
   private final Supplier<String> installation;
-  private final Line foreground;
-  private final Line background;
-  private final TableCheck check;
+  private final DecisionConnection foreground;
+  private final DecisionConnection background;
+  private final DecisionTableCheck check;
   private final DatabaseMarkers markers;
-  private final Queue<Read> unread = new ConcurrentLinkedQueue<>();
+  private final Queue<PendingRead> unread = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isReading = new AtomicBoolean();
   private CompletableFuture<?> pruning = CompletableFuture.completedFuture(null);
   private volatile String lastId;
 
-  private record Read(CommitId id, CompletableFuture<Boolean> isSeen) {}
+  private record PendingRead(CommitId id, CompletableFuture<Boolean> isSeen) {}
 
   /** What all databases of a node share. */
-  record Shared(
+  record NodeContext(
       Supplier<String> installation, ThreadFactory threads, Clock clock, boolean createsTable) {}
 
-  ApplicationDatabase(Datasource datasource, Shared shared) {
+  ApplicationDatabase(DecisionDatasource datasource, NodeContext shared) {
     this.datasource = datasource;
     this.installation = shared.installation();
-    this.foreground = new Line(datasource, shared.threads());
-    this.background = new Line(datasource, shared.threads());
-    this.check = new TableCheck(datasource, foreground, shared.clock(), shared.createsTable());
+    this.foreground = new DecisionConnection(datasource, shared.threads());
+    this.background = new DecisionConnection(datasource, shared.threads());
+    this.check = new DecisionTableCheck(datasource, foreground, shared.clock(), shared.createsTable());
     this.markers =
         new DatabaseMarkers(id -> foreground.run(table -> table.probe(id, installation.get())));
   }
 
-  Datasource datasource() {
+  DecisionDatasource datasource() {
     return datasource;
   }
 
-  TableCheck check() {
+  DecisionTableCheck check() {
     return check;
   }
 
@@ -156,7 +156,7 @@ public final class ApplicationDatabase implements Decisions {
               .formatted(datasource.name()));
     }
     // Release 5 has also marked the commits on RestanteDS, whose decisions are restored with them.
-    if (commit.isRestored() && !(datasource instanceof Datasource.OfRestante)) {
+    if (commit.isRestored() && !(datasource instanceof DecisionDatasource.OfRestante)) {
       return table
           .confirm(commit.id())
           .orElseThrow(
@@ -179,7 +179,7 @@ public final class ApplicationDatabase implements Decisions {
 
   @Override
   public CompletableFuture<Boolean> read(PreparedCommit commit) {
-    Read read = new Read(commit.id(), new CompletableFuture<>());
+    PendingRead read = new PendingRead(commit.id(), new CompletableFuture<>());
     unread.add(read);
     readNext();
     return read.isSeen().thenCompose(isSeen -> isSeen ? read.isSeen() : probe(commit));
@@ -218,10 +218,10 @@ public final class ApplicationDatabase implements Decisions {
         .run(
             table ->
                 table.deleteBefore(
-                    before.apply(check.databaseId(table)), installation.get(), DELETED_AT_ONCE))
+                    before.apply(check.databaseId(table)), installation.get(), DELETE_BATCH_SIZE))
         .thenCompose(
             deleted ->
-                deleted < DELETED_AT_ONCE
+                deleted < DELETE_BATCH_SIZE
                     ? CompletableFuture.completedFuture(null)
                     : pruneBatches(before));
   }
@@ -230,15 +230,15 @@ public final class ApplicationDatabase implements Decisions {
     if (unread.isEmpty() || !isReading.compareAndSet(false, true)) {
       return;
     }
-    List<Read> batch =
-        Stream.generate(unread::poll).limit(READ_AT_ONCE).takeWhile(Objects::nonNull).toList();
+    List<PendingRead> batch =
+        Stream.generate(unread::poll).limit(READ_BATCH_SIZE).takeWhile(Objects::nonNull).toList();
     var unused =
         foreground
             .run(
                 table ->
                     batch.isEmpty()
                         ? Set.<String>of()
-                        : table.committed(batch.stream().map(Read::id).toList()))
+                        : table.committed(batch.stream().map(PendingRead::id).toList()))
             .whenComplete(
                 (seen, failure) -> {
                   isReading.set(false);

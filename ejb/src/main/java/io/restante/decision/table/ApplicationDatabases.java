@@ -2,10 +2,10 @@ package io.restante.decision.table;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.config.WarningOnce;
-import io.restante.database.pool.Pools;
-import io.restante.decision.table.Deciding.PoolConnection;
+import io.restante.database.pool.ConnectionPools;
+import io.restante.decision.table.DecidingTransaction.PoolConnection;
 import io.restante.prepared.CommitId;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -35,11 +35,11 @@ import org.jboss.logging.Logger;
 /** The databases that decide commits on this node. It finds them by a transaction, or by a name. */
 @ApplicationScoped
 public class ApplicationDatabases {
-  public static final String RESTANTE_DS = Datasource.OfRestante.NAME;
+  public static final String RESTANTE_DS = DecisionDatasource.OfRestante.NAME;
 
   private static final Logger LOG = Logger.getLogger("io.restante.decision.table.ApplicationDatabases");
 
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
   @Inject private Clock clock;
   @Resource private ManagedThreadFactory threads;
 
@@ -57,9 +57,9 @@ public class ApplicationDatabases {
   private final Cache<Object, Optional<PoolConnection>> connections =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
-  private final DuplicateIds duplicates = new DuplicateIds();
+  private final DuplicateDatabaseIds duplicates = new DuplicateDatabaseIds();
   private ServerInternals server;
-  private ApplicationDatabase.Shared shared;
+  private ApplicationDatabase.NodeContext shared;
   private ApplicationDatabase own;
   private volatile String installation;
 
@@ -67,12 +67,12 @@ public class ApplicationDatabases {
   void start() {
     server = new ServerInternals(transactions, registry);
     shared =
-        new ApplicationDatabase.Shared(
+        new ApplicationDatabase.NodeContext(
             () -> installation,
             threads,
             clock,
             settings.flag("restante.jms.create-decision-table", false));
-    own = database(Datasource.OfRestante.NAME, new Datasource.OfRestante());
+    own = database(DecisionDatasource.OfRestante.NAME, new DecisionDatasource.OfRestante());
   }
 
   /** Sets the id that the decisions of this installation have. */
@@ -86,17 +86,17 @@ public class ApplicationDatabases {
    * @param obstacle null, or why no datasource of an application may decide
    * @throws DecisionFailure if it is unknown whether the datasource has the table
    */
-  public Enlisted enlisted(String obstacle) {
+  public EnlistedResources enlisted(String obstacle) {
     try {
       Object transaction = server.transaction();
       List<Object> all = server.resources(transaction);
       List<Object> others =
           all.stream()
-              .filter(resource -> !server.nameOf(resource).equals(Datasource.OfRestante.NAME))
+              .filter(resource -> !server.nameOf(resource).equals(DecisionDatasource.OfRestante.NAME))
               .toList();
       if (others.isEmpty()) {
-        return new Enlisted.OfRestante(
-            new Deciding(
+        return new EnlistedResources.OfRestante(
+            new DecidingTransaction(
                 server,
                 transaction,
                 new PoolConnection(own, false, null),
@@ -109,7 +109,7 @@ public class ApplicationDatabases {
       if (all.size() == 1) {
         return ofApplication(transaction, others.get(0), isXa);
       }
-      if (others.size() < all.size() && !Pools.hasOwn()) {
+      if (others.size() < all.size() && !ConnectionPools.hasOwn()) {
         // The preparation would wait for a second connection of the same pool.
         return unfit(
             all, "Apply the server's scripts of this release, which add RestanteOwnDS.", isXa);
@@ -124,14 +124,14 @@ public class ApplicationDatabases {
     } catch (ServerInternals.Missing missing) {
       LOG.debug("The datasource of a transaction is not found.", missing);
       WarningOnce.log(missing.getMessage() + " Only RestanteDS commits together with messages.");
-      return new Enlisted.Unfit(missing.getMessage(), false);
+      return new EnlistedResources.Unfit(missing.getMessage(), false);
     }
   }
 
   /**
    * Returns the databases behind a JNDI name. Of several, only the right one can decide a commit.
    */
-  public Decisions named(String name, Predicate<CommitId> exists) {
+  public DecisionLookup named(String name, Predicate<CommitId> exists) {
     try {
       return new CandidateDatabases(
           name,
@@ -226,8 +226,8 @@ public class ApplicationDatabases {
     databases.values().forEach(ApplicationDatabase::close);
   }
 
-  private Enlisted unfit(List<Object> resources, String obstacle, boolean isXa) {
-    return new Enlisted.Unfit(
+  private EnlistedResources unfit(List<Object> resources, String obstacle, boolean isXa) {
+    return new EnlistedResources.Unfit(
         "The transaction uses %s. %s"
             .formatted(
                 resources.stream()
@@ -238,25 +238,25 @@ public class ApplicationDatabases {
         isXa);
   }
 
-  private Enlisted ofApplication(Object transaction, Object resource, boolean isXa) {
+  private EnlistedResources ofApplication(Object transaction, Object resource, boolean isXa) {
     Optional<PoolConnection> connection = connectionOf(resource);
     if (connection.isEmpty()) {
-      return new Enlisted.Unfit(
+      return new EnlistedResources.Unfit(
           "The transaction uses %s. Only a datasource with its configured user can decide about its messages."
               .formatted(server.nameOf(resource)),
           isXa);
     }
-    TableCheck.Result table = connection.get().database().check().result(!isXa);
+    DecisionTableCheck.Result table = connection.get().database().check().result(!isXa);
     return table.obstacle() == null
         ? deciding(transaction, resource, connection.get(), table)
-        : new Enlisted.Unfit(table.obstacle(), isXa);
+        : new EnlistedResources.Unfit(table.obstacle(), isXa);
   }
 
   /**
    * Chooses the first XA datasource by name that can decide. The server commits it together with
    * the other resources. A database in memory would lose the decision in a crash that they survive.
    */
-  private Optional<Enlisted> ofSeveral(Object transaction, List<Object> resources, boolean areXa) {
+  private Optional<EnlistedResources> ofSeveral(Object transaction, List<Object> resources, boolean areXa) {
     DecisionFailure unknown = null;
     for (Object resource :
         resources.stream()
@@ -265,7 +265,7 @@ public class ApplicationDatabases {
             .toList()) {
       try {
         Optional<PoolConnection> connection = connectionOf(resource);
-        Optional<TableCheck.Result> table =
+        Optional<DecisionTableCheck.Result> table =
             connection
                 .map(usable -> usable.database().check().result(!areXa))
                 .filter(result -> result.obstacle() == null && !result.isInMemory())
@@ -283,12 +283,12 @@ public class ApplicationDatabases {
     return Optional.empty();
   }
 
-  private static boolean isWritable(PoolConnection connection, Dialect dialect) {
-    Datasource datasource = connection.database().datasource();
+  private static boolean isWritable(PoolConnection connection, SqlDialect dialect) {
+    DecisionDatasource datasource = connection.database().datasource();
     try (Connection handle = datasource.ofTransaction()) {
       // PostgreSQL's driver does not see SET TRANSACTION READ ONLY.
       return !handle.isReadOnly()
-          && (dialect != Dialect.POSTGRESQL
+          && (dialect != SqlDialect.POSTGRESQL
               || new SqlSession(handle, dialect, 0)
                   .column("SHOW transaction_read_only", 0)
                   .contains("off"));
@@ -301,13 +301,13 @@ public class ApplicationDatabases {
     }
   }
 
-  private Enlisted deciding(
-      Object transaction, Object resource, PoolConnection connection, TableCheck.Result table) {
+  private EnlistedResources deciding(
+      Object transaction, Object resource, PoolConnection connection, DecisionTableCheck.Result table) {
     ApplicationDatabase database = connection.database();
-    return new Enlisted.OfApplication(
-        new Deciding(server, transaction, connection, table),
+    return new EnlistedResources.OfApplication(
+        new DecidingTransaction(server, transaction, connection, table),
         database.marker(table.databaseId(), clock.instant()),
-        connection.isXa() && database.datasource() instanceof ServerInternals.Pooled pooled
+        connection.isXa() && database.datasource() instanceof ServerInternals.PooledDatasource pooled
             ? new OnePhaseCheck(server.delegateOf(resource), pooled.retirement())
             : null);
   }
@@ -331,12 +331,12 @@ public class ApplicationDatabases {
   }
 
   private List<ApplicationDatabase> behind(String name) {
-    return name.equals(Datasource.OfRestante.NAME)
+    return name.equals(DecisionDatasource.OfRestante.NAME)
         ? List.of(own)
         : server.datasources(name).stream().map(pooled -> database(pooled.key(), pooled)).toList();
   }
 
-  private ApplicationDatabase database(Object key, Datasource datasource) {
+  private ApplicationDatabase database(Object key, DecisionDatasource datasource) {
     return databases.computeIfAbsent(key, same -> new ApplicationDatabase(datasource, shared));
   }
 }

@@ -12,11 +12,11 @@ import java.util.function.Supplier;
  * each other. So one answer "committed" decides, but "aborted" needs the answer of each database
  * that may have had the transaction.
  */
-record CandidateDatabases(String name, List<Candidate> candidates) implements Decisions {
+record CandidateDatabases(String name, List<Candidate> candidates) implements DecisionLookup {
   /**
    * @param lastId returns the id that the database had at its last use, or null
    */
-  record Candidate(Decisions decisions, Supplier<String> lastId) {
+  record Candidate(DecisionLookup decisions, Supplier<String> lastId) {
     private boolean mayHave(PreparedCommit commit, Throwable failure) {
       String id = lastId.get();
       return id == null

@@ -19,7 +19,7 @@ final class DatabaseMarkers {
   private static final Duration LIFETIME = Duration.ofMinutes(1);
 
   /** The next marker is stored early, so that no commit waits, and a lagging replica has it. */
-  private static final Duration RENEWAL = LIFETIME.dividedBy(2);
+  private static final Duration RENEWAL_INTERVAL = LIFETIME.dividedBy(2);
 
   private final Function<CommitId, CompletableFuture<?>> insert;
   private Marker previous;
@@ -46,7 +46,7 @@ final class DatabaseMarkers {
 
   /** Returns the marker for a commit, which must wait until it is stored. */
   synchronized Marker forCommit(String databaseId, Instant now) {
-    if (latest == null || !latest.isValid(databaseId, now, RENEWAL)) {
+    if (latest == null || !latest.isValid(databaseId, now, RENEWAL_INTERVAL)) {
       previous = lastStored().orElse(null);
       CommitId id = CommitId.at(now);
       latest = new Marker(id, databaseId, insert.apply(id));

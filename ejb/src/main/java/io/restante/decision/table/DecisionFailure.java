@@ -21,7 +21,7 @@ public final class DecisionFailure extends RestanteException {
   private static final long serialVersionUID = 1L;
 
   /** Classes of SQL states: connections, logins, resources, shutdowns, system errors and kills. */
-  private static final List<String> OUTAGES = List.of("08", "28", "53", "57", "58", "70");
+  private static final List<String> OUTAGE_STATE_CLASSES = List.of("08", "28", "53", "57", "58", "70");
 
   /** MariaDB and MySQL have only the general state for a server that is full or read-only. */
   private static final Set<Integer> GENERAL_OUTAGES = Set.of(1021, 1040, 1114, 1290, 1836);
@@ -39,7 +39,7 @@ public final class DecisionFailure extends RestanteException {
    * The states of a statement in a transaction that an earlier error has ended: on PostgreSQL, with
    * MariaDB's XA, and with the driver {@code restante}.
    */
-  private static final Set<String> AFTER_ROLLBACK = Set.of("25P02", "XAE07", "40000");
+  private static final Set<String> AFTER_ROLLBACK_STATES = Set.of("25P02", "XAE07", "40000");
 
   DecisionFailure(ErrorCode code, String text, Throwable cause) {
     super(code, text, null, cause);
@@ -67,11 +67,11 @@ public final class DecisionFailure extends RestanteException {
    */
   static Optional<DecisionFailure> ofRollback(String datasource, SQLException failure) {
     String state = stateOf(failure);
-    if (AFTER_ROLLBACK.contains(state) && !DatabaseErrors.isReadOnly(failure)) {
+    if (AFTER_ROLLBACK_STATES.contains(state) && !DatabaseErrors.isReadOnly(failure)) {
       return Optional.of(
           new DecisionFailure(
               ErrorCode.UNSUPPORTED_CAPABILITY,
-              "The commit on %s has failed. %s".formatted(datasource, Deciding.CONTINUED),
+              "The commit on %s has failed. %s".formatted(datasource, DecidingTransaction.CONTINUED_AFTER_ROLLBACK),
               new SQLException("The transaction is rolled back", "40000")));
     }
     return state.equals("40001")
@@ -116,7 +116,7 @@ public final class DecisionFailure extends RestanteException {
 
   private static boolean hasStateOfOutage(SQLException error) {
     String state = stateOf(error);
-    return OUTAGES.stream().anyMatch(state::startsWith)
+    return OUTAGE_STATE_CLASSES.stream().anyMatch(state::startsWith)
         || (state.equals("HY000") && GENERAL_OUTAGES.contains(error.getErrorCode()))
         || SQL_SERVER_OUTAGES.contains(sqlServerNumber(error))
         || ORACLE_OUTAGES.stream().anyMatch(String.valueOf(error.getMessage())::startsWith);

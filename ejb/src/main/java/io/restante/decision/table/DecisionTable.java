@@ -32,10 +32,10 @@ record DecisionTable(SqlSession session, String name) {
   private static final String ABORTED = "aborted";
 
   /** The key of the row whose column {@code installation} has the id of the database. */
-  private static final String DATABASE = "0";
+  private static final String DATABASE_ID_KEY = "0";
 
   /** The class of SQL states for a key that exists. */
-  private static final String DUPLICATE = "23";
+  private static final String DUPLICATE_KEY_STATE_CLASS = "23";
 
   private static final String INSERT =
       "INSERT INTO %s (id, installation, outcome, probes) VALUES (?, ?, ?, 0)";
@@ -75,13 +75,13 @@ record DecisionTable(SqlSession session, String name) {
   }
 
   Optional<String> databaseId() throws SQLException {
-    return column("SELECT installation FROM %s WHERE id = ?", 0, DATABASE).stream().findAny();
+    return column("SELECT installation FROM %s WHERE id = ?", 0, DATABASE_ID_KEY).stream().findAny();
   }
 
   /** Gives the database an id, unless it has one. Returns its id. */
   String ensureDatabaseId(CommitId proposed) throws SQLException {
     if (databaseId().isEmpty()) {
-      insertUnlessPresent(DATABASE, proposed.text(), "database");
+      insertUnlessPresent(DATABASE_ID_KEY, proposed.text(), "database");
     }
     return databaseId().orElseThrow(() -> new SQLException("Its rows cannot be read"));
   }
@@ -108,12 +108,12 @@ record DecisionTable(SqlSession session, String name) {
         session.rolledBack(
             () -> {
               delete(unused);
-              insert(unused.text(), DATABASE, COMMITTED);
+              insert(unused.text(), DATABASE_ID_KEY, COMMITTED);
               if (!confirm(unused).orElse(false)) {
                 return "It does not return a row as it was written";
               }
               // A refused insert is an error in the database's log, so it is the last resort.
-              return !hasKey && insertUnlessPresent(unused.text(), DATABASE, ABORTED)
+              return !hasKey && insertUnlessPresent(unused.text(), DATABASE_ID_KEY, ABORTED)
                   ? "It takes two rows with one id. Make id its primary key"
                   : null;
             });
@@ -184,7 +184,7 @@ record DecisionTable(SqlSession session, String name) {
   }
 
   private boolean isPostgres() {
-    return session.dialect() == Dialect.POSTGRESQL;
+    return session.dialect() == SqlDialect.POSTGRESQL;
   }
 
   private boolean hasPrimaryKey() throws SQLException {
@@ -211,7 +211,7 @@ record DecisionTable(SqlSession session, String name) {
     String sql = "UPDATE %s SET probes = probes + 1 WHERE id = ?";
     return isPostgres()
         ? session
-            .committed(() -> column(sql + " RETURNING " + PostgresCommits.REPLICATED, 0, id.text()))
+            .committed(() -> column(sql + " RETURNING " + PostgresCommits.WAIT_FOR_STANDBY, 0, id.text()))
             .size()
         : update(sql, id.text());
   }
@@ -222,7 +222,7 @@ record DecisionTable(SqlSession session, String name) {
       insert(id, installation, outcome);
       return true;
     } catch (SQLException failure) {
-      if (Objects.toString(failure.getSQLState(), "").startsWith(DUPLICATE)) {
+      if (Objects.toString(failure.getSQLState(), "").startsWith(DUPLICATE_KEY_STATE_CLASS)) {
         return false;
       }
       throw failure;

@@ -19,8 +19,8 @@ import javax.transaction.xa.XAResource;
  * the end of one transaction, and replaces the code by the answer of a probe (ADR 68).
  */
 public final class OnePhaseCheck {
-  private static final Duration PROBE = Duration.ofSeconds(10);
-  private static final Set<String> LAST_CALLS = Set.of("prepare", "commit", "rollback");
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Set<String> COMPLETION_METHODS = Set.of("prepare", "commit", "rollback");
 
   private final ServerInternals.XaDelegate delegate;
   private final Runnable retirement;
@@ -59,7 +59,7 @@ public final class OnePhaseCheck {
       Object[] arguments,
       Supplier<CompletableFuture<Boolean>> probe)
       throws Throwable {
-    if (LAST_CALLS.contains(method.getName())) {
+    if (COMPLETION_METHODS.contains(method.getName())) {
       remove();
     }
     try {
@@ -87,7 +87,7 @@ public final class OnePhaseCheck {
     XAException outcome;
     try {
       retirement.run();
-      if (probe.get().copy().orTimeout(PROBE.toMillis(), TimeUnit.MILLISECONDS).join()) {
+      if (probe.get().copy().orTimeout(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join()) {
         return;
       }
       outcome = new XAException(XAException.XA_RBROLLBACK);

@@ -32,7 +32,7 @@ final class PostgresCommits {
    * Lets the commit wait for the synchronous standby, if there is one. A probe cannot know whether
    * the application has asked for that in its transaction.
    */
-  static final String REPLICATED =
+  static final String WAIT_FOR_STANDBY =
       """
       CASE WHEN current_setting('synchronous_commit') <> 'remote_apply'
         THEN set_config('synchronous_commit', 'on', true) END

@@ -154,10 +154,10 @@ final class ServerInternals {
   }
 
   /** Returns the running datasources with a JNDI name. Each application can have its own. */
-  List<Pooled> datasources(String name) {
+  List<PooledDatasource> datasources(String name) {
     Object services = services();
     Set<Object> seen = new HashSet<>();
-    List<Pooled> found = new ArrayList<>();
+    List<PooledDatasource> found = new ArrayList<>();
     for (Object service : (List<?>) call(services, "getServiceNames")) {
       if (DATASOURCES.stream().anyMatch(call(service, "getCanonicalName").toString()::startsWith)) {
         Object controller = call(services, "getService", service);
@@ -165,7 +165,7 @@ final class ServerInternals {
             && isUp(controller)
             && seen.add(controller)
             && isDatasource(controller)) {
-          found.add(new Pooled(controller));
+          found.add(new PooledDatasource(controller));
         }
       }
     }
@@ -173,14 +173,14 @@ final class ServerInternals {
   }
 
   /** A datasource with its pool. */
-  final class Pooled implements Datasource {
+  final class PooledDatasource implements DecisionDatasource {
     private final Object controller;
     private final DataSource handles;
     private final Object connections;
     private final ManagedConnectionFactory factory;
     private final String name;
 
-    private Pooled(Object controller) {
+    private PooledDatasource(Object controller) {
       this.controller = controller;
       Object service = call(controller, "getService");
       handles = (DataSource) call(service, "getValue");
@@ -237,10 +237,10 @@ final class ServerInternals {
     }
 
     @Override
-    public Opened open() throws SQLException {
+    public OpenedConnection open() throws SQLException {
       try {
         ManagedConnection opened = factory.createManagedConnection(subject(), null);
-        return new Opened((Connection) call(opened, "getRealConnection"), opened::destroy);
+        return new OpenedConnection((Connection) call(opened, "getRealConnection"), opened::destroy);
       } catch (ResourceException failure) {
         throw new SQLException(failure);
       }

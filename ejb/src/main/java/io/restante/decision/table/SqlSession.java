@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 final class SqlSession {
   private final Connection connection;
-  private final Dialect dialect;
+  private final SqlDialect dialect;
   private final int seconds;
   private int isolation;
 
@@ -38,7 +38,7 @@ final class SqlSession {
    *
    * @param seconds the time limit of each statement, or 0 for that of the caller's transaction
    */
-  SqlSession(Connection connection, Dialect dialect, int seconds) {
+  SqlSession(Connection connection, SqlDialect dialect, int seconds) {
     this.connection = connection;
     this.dialect = dialect;
     this.seconds = seconds;
@@ -47,7 +47,7 @@ final class SqlSession {
   /** Returns a session in which each statement commits. The connection needs a network timeout. */
   static SqlSession committing(Connection connection, int seconds) throws SQLException {
     connection.setAutoCommit(true);
-    SqlSession session = new SqlSession(connection, Dialect.of(connection), seconds);
+    SqlSession session = new SqlSession(connection, SqlDialect.of(connection), seconds);
     session.isolation = connection.getTransactionIsolation();
     session.commitsEach = true;
     return session;
@@ -57,7 +57,7 @@ final class SqlSession {
     return connection;
   }
 
-  Dialect dialect() {
+  SqlDialect dialect() {
     return dialect;
   }
 
@@ -65,7 +65,7 @@ final class SqlSession {
   int update(String sql, String... values) throws SQLException {
     // MariaDB's max_statement_time does not end the wait for a replica. So it keeps auto-commit,
     // with which a lost node leaves no lock.
-    if (commitsEach && dialect != Dialect.MARIADB) {
+    if (commitsEach && dialect != SqlDialect.MARIADB) {
       return committed(() -> update(sql, values));
     }
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -119,7 +119,7 @@ final class SqlSession {
       if (dialect.hasLocalIsolation()) {
         execute(
             "SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
-                + (dialect == Dialect.POSTGRESQL ? "; SELECT " + PostgresCommits.SETTINGS : ""));
+                + (dialect == SqlDialect.POSTGRESQL ? "; SELECT " + PostgresCommits.SETTINGS : ""));
       }
       T result = work.run();
       if (commits) {
@@ -143,7 +143,7 @@ final class SqlSession {
    * process stays behind. Other commits end by the network timeout.
    */
   private void commit() throws SQLException {
-    if (dialect != Dialect.POSTGRESQL) {
+    if (dialect != SqlDialect.POSTGRESQL) {
       connection.commit();
       return;
     }
@@ -155,7 +155,7 @@ final class SqlSession {
 
   private SQLWarning execute(String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      if (dialect == Dialect.POSTGRESQL) {
+      if (dialect == SqlDialect.POSTGRESQL) {
         statement.setQueryTimeout(seconds);
       }
       statement.execute(sql);

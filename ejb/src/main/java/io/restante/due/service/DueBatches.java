@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 final class DueBatches {
   private static final int WINDOW_UNITS = 500;
   private static final int WINDOW_BYTES = 4 << 20;
-  private static final Duration PATIENCE = Duration.ofMillis(200);
+  private static final Duration SLOW_BATCH_THRESHOLD = Duration.ofMillis(200);
 
   private final DueWork work;
   private final Function<Command<Boolean>, CompletionStage<Boolean>> runner;
@@ -62,17 +62,17 @@ final class DueBatches {
   }
 
   /** Starts the batches for a page of rows. Blocks while the window is full. */
-  void run(List<DueRows.Due> page) throws InterruptedException {
+  void run(List<DueRows.DueEntry> page) throws InterruptedException {
     slowTargets.values().removeIf(CompletableFuture::isDone);
     slowResources.values().removeIf(CompletableFuture::isDone);
-    Map<String, List<DueRows.Due>> byTarget =
+    Map<String, List<DueRows.DueEntry>> byTarget =
         page.stream()
             .filter(row -> !running.contains(row.position().id()))
             .collect(
                 Collectors.groupingBy(
-                    DueRows.Due::target, LinkedHashMap::new, Collectors.toList()));
-    for (Map.Entry<String, List<DueRows.Due>> target : byTarget.entrySet()) {
-      Deque<DueRows.Due> rows = new ArrayDeque<>(target.getValue());
+                    DueRows.DueEntry::target, LinkedHashMap::new, Collectors.toList()));
+    for (Map.Entry<String, List<DueRows.DueEntry>> target : byTarget.entrySet()) {
+      Deque<DueRows.DueEntry> rows = new ArrayDeque<>(target.getValue());
       while (!rows.isEmpty() && !slowTargets.containsKey(target.getKey())) {
         start(target.getKey(), takeBatch(rows));
         awaitRoom();
@@ -80,14 +80,14 @@ final class DueBatches {
     }
   }
 
-  private static List<Long> takeBatch(Deque<DueRows.Due> rows) {
+  private static List<Long> takeBatch(Deque<DueRows.DueEntry> rows) {
     List<Long> ids = new ArrayList<>();
     long bytes = 0;
     do {
       bytes += rows.element().bytes();
       ids.add(rows.remove().position().id());
     } while (!rows.isEmpty()
-        && ids.size() < DueWork.BATCH
+        && ids.size() < DueWork.BATCH_SIZE
         && bytes + rows.element().bytes() <= DueWork.BATCH_BYTES);
     return ids;
   }
@@ -125,7 +125,7 @@ final class DueBatches {
       try {
         oldest
             .done()
-            .get(oldest.beganAt() + PATIENCE.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+            .get(oldest.beganAt() + SLOW_BATCH_THRESHOLD.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
       } catch (TimeoutException | ExecutionException slow) {
         slowTargets.put(oldest.target(), oldest.done().thenRun(lookAgain));
         oldest.resources().forEach(resource -> slowResources.put(resource, oldest.done()));

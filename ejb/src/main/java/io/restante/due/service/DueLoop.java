@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
  * behind a backlog.
  */
 final class DueLoop implements Runnable {
-  private static final int PAGE = 1_000;
-  private static final int SECOND = 1_000;
+  private static final int PAGE_SIZE = 1_000;
+  private static final int POLL_INTERVAL_MILLIS = 1_000;
 
   /** Prevents a busy loop if the clock stands just before a full second. */
-  private static final int SHORTEST_WAIT = 20;
+  private static final int MIN_WAIT_MILLIS = 20;
 
   private final ResourceKind kind;
-  private final DueNode node;
+  private final DueLoopContext node;
   private final DueBatches batches;
   private final Semaphore wakeUp = new Semaphore(0);
   private final Set<String> retried = ConcurrentHashMap.newKeySet();
@@ -37,7 +37,7 @@ final class DueLoop implements Runnable {
   private Instant lastRound = Instant.EPOCH;
   private DueRows.Position backlog = DueRows.Position.FIRST;
 
-  DueLoop(DueWork work, DueNode node) {
+  DueLoop(DueWork work, DueLoopContext node) {
     this.kind = work.kind();
     this.node = node;
     this.batches = new DueBatches(work, node::run, wakeUp::release);
@@ -92,13 +92,13 @@ final class DueLoop implements Runnable {
 
   /** If very many rows become due at once, the targets that fill the first page come last. */
   private void scanNew(DueRows.Position start, Instant until) throws InterruptedException {
-    List<DueRows.Due> first = node.rows().page(kind, start, until, PAGE);
-    if (first.size() < PAGE) {
+    List<DueRows.DueEntry> first = node.rows().page(kind, start, until, PAGE_SIZE);
+    if (first.size() < PAGE_SIZE) {
       batches.run(first);
       return;
     }
-    Set<String> crowded = first.stream().map(DueRows.Due::target).collect(Collectors.toSet());
-    scan(first.get(PAGE - 1).position(), until, row -> !crowded.contains(row.target()));
+    Set<String> crowded = first.stream().map(DueRows.DueEntry::target).collect(Collectors.toSet());
+    scan(first.get(PAGE_SIZE - 1).position(), until, row -> !crowded.contains(row.target()));
     scan(start, until, row -> true);
   }
 
@@ -107,16 +107,16 @@ final class DueLoop implements Runnable {
    * scan begins.
    */
   private DueRows.Position scan(
-      DueRows.Position start, Instant until, Predicate<DueRows.Due> selected)
+      DueRows.Position start, Instant until, Predicate<DueRows.DueEntry> selected)
       throws InterruptedException {
     DueRows.Position after = start;
     do {
-      List<DueRows.Due> page = node.rows().page(kind, after, until, PAGE);
+      List<DueRows.DueEntry> page = node.rows().page(kind, after, until, PAGE_SIZE);
       batches.run(page.stream().filter(selected).toList());
-      if (page.size() < PAGE) {
+      if (page.size() < PAGE_SIZE) {
         return DueRows.Position.FIRST;
       }
-      after = page.get(PAGE - 1).position();
+      after = page.get(PAGE_SIZE - 1).position();
     } while (!stopped && node.now().getEpochSecond() == lastRound.getEpochSecond());
     return after;
   }
@@ -124,7 +124,7 @@ final class DueLoop implements Runnable {
   /** Waits for the next full second by the monotonic clock, unless it has begun. */
   private void awaitNextRound() throws InterruptedException {
     long elapsed = Duration.between(lastRound, node.now()).toMillis();
-    long wait = elapsed >= SECOND ? 0 : Math.max(SHORTEST_WAIT, SECOND - Math.max(0, elapsed));
+    long wait = elapsed >= POLL_INTERVAL_MILLIS ? 0 : Math.max(MIN_WAIT_MILLIS, POLL_INTERVAL_MILLIS - Math.max(0, elapsed));
     if (wakeUp.tryAcquire(wait, TimeUnit.MILLISECONDS)) {
       wakeUp.drainPermits();
     }

@@ -4,8 +4,8 @@ import io.micrometer.core.instrument.Counter;
 import io.restante.command.UnitOfWork;
 import io.restante.due.SendRefusal;
 import io.restante.error.ErrorCode;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,14 +18,14 @@ public class DueReports {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.due.DueReports");
 
-  private static final Metric DECIDED =
-      new Metric(
+  private static final MetricDefinition DECIDED =
+      new MetricDefinition(
           "restante_due_decided_total", "Occurrences and deadlines that this node has handled");
-  private static final Metric REFUSED =
-      new Metric(
+  private static final MetricDefinition REFUSED =
+      new MetricDefinition(
           "restante_due_refused_total", "Attempts of schedules and deadlines that were refused");
 
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
 
   /** Registers the counters of a kind, with 0. */
   public void register(ResourceKind kind, Enum<?>... outcomes) {

@@ -1,7 +1,7 @@
 package io.restante.due.service;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.resource.ResourceKind;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -23,7 +23,7 @@ public class DueRows {
         FROM %1$s FORCE INDEX (%1$s_due)
         WHERE (due_at > ? OR (due_at = ? AND id > ?)) AND due_at <= ? ORDER BY due_at, id LIMIT ?
       """;
-  private static final Sql NOW = new Sql("SELECT UTC_TIMESTAMP(3)");
+  private static final SqlStatement NOW = new SqlStatement("SELECT UTC_TIMESTAMP(3)");
 
   @PersistenceContext private EntityManager entities;
 
@@ -42,14 +42,14 @@ public class DueRows {
    * @param target the same for rows that send to the same resource
    * @param refusal the code of its last refusal, or null
    */
-  public record Due(Position position, String target, int bytes, String refusal) {}
+  public record DueEntry(Position position, String target, int bytes, String refusal) {}
 
-  public List<Due> page(ResourceKind kind, Position after, Instant until, int limit) {
-    return new Sql(PAGE.formatted(kind.label()))
+  public List<DueEntry> page(ResourceKind kind, Position after, Instant until, int limit) {
+    return new SqlStatement(PAGE.formatted(kind.label()))
         .list(
             entities,
             row ->
-                new Due(
+                new DueEntry(
                     new Position(row.instant(), row.number()),
                     row.text(),
                     row.integer(),
@@ -63,6 +63,6 @@ public class DueRows {
 
   /** Returns the time of the database. */
   public Instant now() {
-    return NOW.list(entities, Row::instant).get(0);
+    return NOW.list(entities, ResultRow::instant).get(0);
   }
 }

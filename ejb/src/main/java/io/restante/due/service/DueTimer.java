@@ -2,7 +2,7 @@ package io.restante.due.service;
 
 import io.restante.job.RetrySignals;
 import io.restante.time.Deadline;
-import io.restante.time.StopLimit;
+import io.restante.time.ShutdownTimeout;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.ejb.DependsOn;
@@ -29,7 +29,7 @@ public class DueTimer {
   private final Map<DueLoop, Thread> loops = new HashMap<>();
 
   @Inject @Any private Instance<DueWork> kinds;
-  @Inject private DueNode node;
+  @Inject private DueLoopContext node;
   @Inject private RetrySignals retries;
   @Resource private ManagedThreadFactory threads;
 
@@ -47,7 +47,7 @@ public class DueTimer {
   @PreDestroy
   void stop() {
     loops.keySet().forEach(DueLoop::stop);
-    Deadline deadline = StopLimit.DUE_WORK.fromNow();
+    Deadline deadline = ShutdownTimeout.DUE_WORK.fromNow();
     try {
       for (Thread thread : loops.values()) {
         thread.join(deadline.millis());

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public interface DueWork {
   /** The most rows, and the most messages of schedules, in one batch. */
-  int BATCH = 100;
+  int BATCH_SIZE = 100;
 
   /** The size of the items of one batch, unless one row has more. */
   int BATCH_BYTES = 1 << 20;

@@ -27,17 +27,17 @@ public class TargetCheck {
    * Requires that the item is valid, that the principal may send it, and that the settings of its
    * target allow it.
    */
-  public void require(SendItem item, Origin origin) {
+  public void require(SendItem item, SendContext origin) {
     try {
       check(item, origin);
     } catch (ValidationFailedException ofField) {
       throw ofField;
     } catch (RestanteException refusal) {
-      throw Sends.naming(item.target(), refusal);
+      throw SendCommandFactory.naming(item.target(), refusal);
     }
   }
 
-  private void check(SendItem item, Origin origin) {
+  private void check(SendItem item, SendContext origin) {
     if (item instanceof SendItem.ToQueue message) {
       queues.requireAcceptable(origin.runsAs(), origin.message(message), origin.name());
       JsonText.require("payload", message.payload());

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 final class ErrorText {
   static final int MAX_BYTES = 2_048;
-  static final String MARK = " [cut]";
+  static final String TRUNCATION_MARKER = " [cut]";
 
   private ErrorText() {}
 
@@ -41,7 +41,7 @@ final class ErrorText {
       return wellFormed;
     }
     int end = 0;
-    int used = MARK.length();
+    int used = TRUNCATION_MARKER.length();
     while (end < wellFormed.length()) {
       int next = wellFormed.offsetByCodePoints(end, 1);
       used += bytes(wellFormed.substring(end, next));
@@ -50,7 +50,7 @@ final class ErrorText {
       }
       end = next;
     }
-    return wellFormed.substring(0, end) + MARK;
+    return wellFormed.substring(0, end) + TRUNCATION_MARKER;
   }
 
   private static int bytes(String text) {

@@ -1,8 +1,8 @@
 package io.restante.inbox.service;
 
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -40,7 +40,7 @@ import java.util.function.Supplier;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.MANDATORY)
-@Interceptors({RefusedBeforeStart.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, CallersConnectionInterceptor.class})
 public class InboxBean implements Inbox {
   @Inject private InboxStore store;
   @Inject private InboxTransaction transactions;

@@ -1,6 +1,6 @@
 package io.restante.inbox.service;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.inbox.Inbox;
 import io.restante.inbox.InboxPurgeRequest;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,7 +31,7 @@ record InboxConfig(
   private static final Duration MIN = Duration.ofMinutes(1);
   private static final Duration MAX = Duration.ofDays(3650);
 
-  static InboxConfig read(Settings settings) {
+  static InboxConfig read(SettingsReader settings) {
     return new InboxConfig(
         (int) settings.number("restante.inbox.max-attempts", 10, 1, Inbox.MAX_ATTEMPTS),
         settings.duration(
@@ -50,7 +50,7 @@ record InboxConfig(
     return completedMaxAge.compareTo(longestRedelivery) < 0;
   }
 
-  private static Optional<Duration> optional(Settings settings, String key) {
+  private static Optional<Duration> optional(SettingsReader settings, String key) {
     return settings.text(key).map(value -> settings.duration(key, MAX, MIN, MAX));
   }
 
@@ -58,7 +58,7 @@ record InboxConfig(
   @ApplicationScoped
   static class Reader {
     @Produces
-    InboxConfig read(Settings settings) {
+    InboxConfig read(SettingsReader settings) {
       return InboxConfig.read(settings);
     }
   }

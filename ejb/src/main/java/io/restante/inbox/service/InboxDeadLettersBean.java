@@ -1,8 +1,8 @@
 package io.restante.inbox.service;
 
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.error.ValidationFailedException;
 import io.restante.inbox.DeadLetterPage;
 import io.restante.inbox.DeadLetterQuery;
@@ -22,7 +22,7 @@ import java.util.List;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, CallersConnectionInterceptor.class})
 public class InboxDeadLettersBean implements InboxDeadLetters {
   @Inject private DeadLetterService dead;
   @Inject private InboxDomains domains;

@@ -1,8 +1,8 @@
 package io.restante.inbox.service;
 
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.inbox.InboxOpenMessages;
 import io.restante.inbox.InboxRecord;
 import io.restante.inbox.OpenMessagePage;
@@ -17,7 +17,7 @@ import java.util.List;
 /** Implements {@link InboxOpenMessages} by one statement, without locks. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, CallersConnectionInterceptor.class})
 public class InboxOpenMessagesBean implements InboxOpenMessages {
   @Inject private InboxOperatorStore store;
   @Inject private InboxDomains domains;

@@ -5,7 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.database.pool.Pools;
+import io.restante.database.pool.ConnectionPools;
 import io.restante.error.NotFoundException;
 import io.restante.inbox.DeadLetterPage;
 import io.restante.inbox.DeadLetterQuery;
@@ -62,7 +62,7 @@ public class InboxOperation {
   /** Opens dead messages again. Returns the ids of those that were dead. */
   public List<MessageId> retry(Caller caller, InboxScope scope, List<MessageId> ids) {
     require(caller, scope);
-    Pools.keepOwn();
+    ConnectionPools.keepOwn();
     List<MessageId> opened = dead.retry(scope, ids);
     record(caller, scope, "inbox.retry", "messages " + opened.size());
     return opened;
@@ -71,7 +71,7 @@ public class InboxOperation {
   /** Deletes dead messages. Returns the ids of those that were dead. */
   public List<MessageId> purge(Caller caller, InboxScope scope, List<MessageId> ids) {
     require(caller, scope);
-    Pools.keepOwn();
+    ConnectionPools.keepOwn();
     List<MessageId> deleted = dead.purge(scope, ids);
     record(caller, scope, "inbox.purge-dead", "messages " + deleted.size());
     return deleted;

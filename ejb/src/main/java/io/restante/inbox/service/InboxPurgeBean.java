@@ -1,8 +1,8 @@
 package io.restante.inbox.service;
 
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.inbox.InboxPurge;
 import io.restante.inbox.InboxPurgeReport;
 import io.restante.inbox.InboxPurgeRequest;
@@ -19,7 +19,7 @@ import java.time.Duration;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-@Interceptors({RefusedBeforeStart.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, CallersConnectionInterceptor.class})
 public class InboxPurgeBean implements InboxPurge {
   @Inject private InboxTransaction transactions;
   @Inject private InboxDomains domains;
@@ -33,13 +33,13 @@ public class InboxPurgeBean implements InboxPurge {
     return TransactionRetry.inSeveralCommits(
         () ->
             new InboxPurgeReport(
-                sweep(InboxStore.Sweep.COMPLETED, request, request.completed()),
-                sweep(InboxStore.Sweep.ABANDONED, request, request.completed()),
-                sweep(InboxStore.Sweep.INCOMPLETE, request, request.incomplete()),
-                sweep(InboxStore.Sweep.DEAD, request, request.dead())));
+                sweep(InboxStore.PurgeCategory.COMPLETED, request, request.completed()),
+                sweep(InboxStore.PurgeCategory.ABANDONED, request, request.completed()),
+                sweep(InboxStore.PurgeCategory.INCOMPLETE, request, request.incomplete()),
+                sweep(InboxStore.PurgeCategory.DEAD, request, request.dead())));
   }
 
-  private int sweep(InboxStore.Sweep sweep, InboxPurgeRequest request, Duration age) {
+  private int sweep(InboxStore.PurgeCategory sweep, InboxPurgeRequest request, Duration age) {
     return age == null
         ? 0
         : retry.call(() -> transactions.sweep(sweep, request.scope(), age, request.limit()));

@@ -5,7 +5,7 @@ import io.restante.inbox.InboxDeadLetters;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
 import io.restante.outbox.DeadLetterReference;
-import io.restante.outbox.Redriver;
+import io.restante.outbox.DeadLetterRedriver;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -15,7 +15,7 @@ import java.time.Clock;
  * administrator who moved the reference must have the message delivered again.
  */
 @ApplicationScoped
-class InboxRedriver implements Redriver {
+class InboxRedriver implements DeadLetterRedriver {
   @Inject private InboxOperatorStore store;
   @Inject private Clock clock;
 

@@ -70,7 +70,7 @@ class InboxStore extends InboxTable {
           + " id VARCHAR(200) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin PATH '$[2]')) k";
 
   /** The kinds of records to delete. Each condition has a first and a last time as parameters. */
-  enum Sweep {
+  enum PurgeCategory {
     COMPLETED("i.completed_at BETWEEN ? AND ?"),
     INCOMPLETE(
         "i.completed_at IS NULL AND i.dead_at IS NULL AND i.attempts > 0"
@@ -83,7 +83,7 @@ class InboxStore extends InboxTable {
 
     private final String condition;
 
-    Sweep(String condition) {
+    PurgeCategory(String condition) {
       this.condition = condition;
     }
   }
@@ -191,7 +191,7 @@ class InboxStore extends InboxTable {
    *
    * @param scope null for all scopes
    */
-  int sweep(Sweep sweep, InboxScope scope, Instant first, Instant until, int limit) {
+  int sweep(PurgeCategory sweep, InboxScope scope, Instant first, Instant until, int limit) {
     String condition = sweep.condition + (scope == null ? "" : " AND i.domain = ? AND i.scope = ?");
     String find =
         "SELECT i.domain, i.scope, i.message_id FROM inbox i FORCE INDEX (inbox_completed_at)"

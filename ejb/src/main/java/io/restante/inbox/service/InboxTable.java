@@ -2,7 +2,7 @@ package io.restante.inbox.service;
 
 import io.restante.database.DatabaseErrors;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.Pools;
+import io.restante.database.pool.ConnectionPools;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.inbox.InboxMessage;
@@ -98,7 +98,7 @@ abstract class InboxTable {
    * not repeat that, so the caller waits only once.
    */
   <T> T run(Work<T> work) {
-    try (Connection connection = Pools.connection()) {
+    try (Connection connection = ConnectionPools.connection()) {
       return work.on(connection);
     } catch (SQLException e) {
       if (DatabaseErrors.isLockWaitTimeout(e)) {

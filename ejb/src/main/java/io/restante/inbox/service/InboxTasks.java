@@ -10,7 +10,7 @@ import org.jboss.logging.Logger;
 class InboxTasks {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.inbox.InboxTasks");
-  private static final int BATCHES = 100;
+  private static final int MAX_BATCHES = 100;
 
   /** Deletes old records of completed, open and dead messages. */
   @Produces
@@ -26,8 +26,8 @@ class InboxTasks {
         "9/10",
         "purge the inbox",
         () -> {
-          for (InboxStore.Sweep sweep : InboxStore.Sweep.values()) {
-            BoundedSweep.run(limit -> transactions.sweep(sweep, limit), BATCHES);
+          for (InboxStore.PurgeCategory sweep : InboxStore.PurgeCategory.values()) {
+            BoundedSweep.run(limit -> transactions.sweep(sweep, limit), MAX_BATCHES);
           }
         });
   }

@@ -1,6 +1,6 @@
 package io.restante.inbox.service;
 
-import io.restante.database.FirstEntries;
+import io.restante.database.OldestEntryFinder;
 import io.restante.database.TimeIndex;
 import io.restante.inbox.InboxFailure;
 import io.restante.inbox.InboxMessage;
@@ -25,7 +25,7 @@ public class InboxTransaction {
       TimeIndex.of("inbox", "inbox_completed_at", "completed_at");
 
   @Inject private InboxStore store;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
   @Inject private Outbox outbox;
   @Inject private InboxConfig config;
   @Inject private Clock clock;
@@ -50,7 +50,7 @@ public class InboxTransaction {
   }
 
   /** Deletes up to {@code limit} records that are older than the configured age. */
-  public int sweep(InboxStore.Sweep sweep, int limit) {
+  public int sweep(InboxStore.PurgeCategory sweep, int limit) {
     Optional<Duration> age =
         switch (sweep) {
           case COMPLETED, ABANDONED -> Optional.of(config.completedMaxAge());
@@ -60,10 +60,10 @@ public class InboxTransaction {
     return age.map(maxAge -> sweep(sweep, clock.instant().minus(maxAge), limit)).orElse(0);
   }
 
-  private int sweep(InboxStore.Sweep sweep, Instant until, int limit) {
+  private int sweep(InboxStore.PurgeCategory sweep, Instant until, int limit) {
     Optional<Instant> first =
-        sweep == InboxStore.Sweep.COMPLETED
-            ? firstEntries.find(COMPLETED, until)
+        sweep == InboxStore.PurgeCategory.COMPLETED
+            ? oldestEntries.find(COMPLETED, until)
             : Optional.of(Instant.EPOCH);
     return first.map(from -> store.sweep(sweep, null, from, until, limit)).orElse(0);
   }
@@ -74,7 +74,7 @@ public class InboxTransaction {
    *
    * @param scope null for all scopes
    */
-  public int sweep(InboxStore.Sweep sweep, InboxScope scope, Duration age, int limit) {
+  public int sweep(InboxStore.PurgeCategory sweep, InboxScope scope, Duration age, int limit) {
     return store.sweep(sweep, scope, Instant.EPOCH, clock.instant().minus(age), limit);
   }
 }

@@ -26,8 +26,8 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class EnvelopeExpirer {
   private static final Logger LOG = Logger.getLogger(EnvelopeExpirer.class);
-  private static final int MAILBOXES = 1_000;
-  private static final int BATCHES = 20;
+  private static final int MAX_MAILBOXES = 1_000;
+  private static final int MAX_BATCHES = 20;
 
   @Inject private EnvelopeReader reader;
   @Inject private CommandBus commands;
@@ -36,8 +36,8 @@ public class EnvelopeExpirer {
 
   void expire() {
     long expired = 0;
-    for (long mailboxId : reader.mailboxesWithExpired(MAILBOXES)) {
-      expired += BoundedSweep.run(limit -> expire(mailboxId, limit), BATCHES);
+    for (long mailboxId : reader.mailboxesWithExpired(MAX_MAILBOXES)) {
+      expired += BoundedSweep.run(limit -> expire(mailboxId, limit), MAX_BATCHES);
     }
     if (expired > 0) {
       LOG.debugf("Removed %d expired envelopes.", expired);

@@ -9,7 +9,7 @@ import io.restante.mailbox.service.EnvelopeReader;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.mailbox.store.PageBytes;
+import io.restante.mailbox.store.PageByteLimit;
 import io.restante.mailbox.store.StoredEnvelope;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -30,14 +30,14 @@ public class EnvelopeInspection {
   @Inject private AccessControl access;
 
   /** A pending envelope, and whether this node cannot decrypt its body. */
-  public record Inspected(EnvelopeHead head, boolean damaged) {}
+  public record InspectedEnvelope(EnvelopeHead head, boolean damaged) {}
 
   /**
    * A page of envelopes.
    *
    * @param position the sequence after which the next page begins
    */
-  public record Page(List<Inspected> envelopes, long position, boolean hasMore) {}
+  public record Page(List<InspectedEnvelope> envelopes, long position, boolean hasMore) {}
 
   /** Requires that the caller manages the mailbox, and that it exists. Returns its id. */
   public long require(Caller caller, MailboxAddress address) {
@@ -49,12 +49,12 @@ public class EnvelopeInspection {
     long id = require(caller, query.mailbox());
     List<StoredEnvelope> found = reader.stored(id, query, reader.range(id));
     List<StoredEnvelope> taken =
-        PageBytes.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
+        PageByteLimit.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
     return new Page(
         taken.stream()
             .map(
                 envelope ->
-                    new Inspected(envelope.head(), !decryption.canRead(query.mailbox(), envelope)))
+                    new InspectedEnvelope(envelope.head(), !decryption.canRead(query.mailbox(), envelope)))
             .toList(),
         taken.isEmpty() ? query.after() : taken.get(taken.size() - 1).head().sequence(),
         found.size() > taken.size());

@@ -1,8 +1,8 @@
 package io.restante.mailbox.administration;
 
 import io.restante.consistency.CountStore;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.SenderStore;
@@ -20,8 +20,8 @@ import java.util.Optional;
 @ApplicationScoped
 class MailboxCountStore extends CountStore<MailboxTotals> {
 
-  private static final Sql COUNT =
-      Sql.numbered(
+  private static final SqlStatement COUNT =
+      SqlStatement.numbered(
           """
           SELECT d.name AS domain, m.name, m.inconsistent_since, m.pending_count, m.pending_bytes,
             m.quarantined_count, m.next_sequence, e.envelopes, e.bytes, q.quarantined,
@@ -41,8 +41,8 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
           """
               .formatted(SenderStore.MISCOUNTED));
 
-  private static final Sql REPAIR =
-      Sql.numbered(
+  private static final SqlStatement REPAIR =
+      SqlStatement.numbered(
           """
           UPDATE mailbox SET pending_count = ?2, pending_bytes = ?3, quarantined_count = ?4,
               next_sequence = ?5, inconsistent_since = NULL,
@@ -50,7 +50,7 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
             WHERE id = ?1
           """);
 
-  private static final Sql SKIP = new Sql("UPDATE mailbox SET next_sequence = next_sequence + ?");
+  private static final SqlStatement SKIP = new SqlStatement("UPDATE mailbox SET next_sequence = next_sequence + ?");
 
   @Inject private MailboxStore store;
   @Inject private SenderStore senders;
@@ -83,7 +83,7 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
   }
 
   @Override
-  protected MailboxTotals totals(Row row) throws SQLException {
+  protected MailboxTotals totals(ResultRow row) throws SQLException {
     return new MailboxTotals(row.number(), row.number(), row.number(), row.number());
   }
 }

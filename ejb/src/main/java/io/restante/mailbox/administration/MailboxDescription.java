@@ -2,24 +2,24 @@ package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.gauge.GaugedKind;
-import io.restante.gauge.Measure;
+import io.restante.gauge.GaugeDefinition;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
-import io.restante.mailbox.service.SeenReceivers;
+import io.restante.mailbox.service.ReceiverActivity;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
-import io.restante.overview.Total;
+import io.restante.overview.OverviewBuilder;
+import io.restante.overview.DomainTotal;
 import io.restante.resource.ListedKind;
 import io.restante.sample.SampledKind;
-import io.restante.sample.Series;
+import io.restante.sample.ChartSeries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -46,7 +46,7 @@ public class MailboxDescription
       """;
 
   @Inject private MailboxStore mailboxes;
-  @Inject private SeenReceivers receivers;
+  @Inject private ReceiverActivity receivers;
 
   @Override
   public String collection() {
@@ -90,7 +90,7 @@ public class MailboxDescription
   }
 
   @Override
-  public ListedMailbox read(String domain, String name, Row row) throws SQLException {
+  public ListedMailbox read(String domain, String name, ResultRow row) throws SQLException {
     MailboxSettings settings =
         new MailboxSettings(
             Retention.valueOf(row.text()),
@@ -129,7 +129,7 @@ public class MailboxDescription
         SAMPLE_CODE,
         "mailbox",
         COUNTERS,
-        EnumSet.of(Series.SENT, Series.FINISHED, Series.EXPIRED, Series.STORED));
+        EnumSet.of(ChartSeries.SENT, ChartSeries.FINISHED, ChartSeries.EXPIRED, ChartSeries.STORED));
   }
 
   @Override
@@ -144,20 +144,20 @@ public class MailboxDescription
         "mailboxes",
         "mailbox r",
         List.of(
-            Measure.sum("pending_envelopes", "Pending envelopes", PENDING),
-            Measure.sum("pending_bytes", "Bytes of the pending envelopes", "r.pending_bytes"),
-            Measure.sum("quarantined_envelopes", "Envelopes in quarantine", QUARANTINED),
-            Measure.quota("Used share of the fullest quota", FULL_PERCENT)));
+            GaugeDefinition.sum("pending_envelopes", "Pending envelopes", PENDING),
+            GaugeDefinition.sum("pending_bytes", "Bytes of the pending envelopes", "r.pending_bytes"),
+            GaugeDefinition.sum("quarantined_envelopes", "Envelopes in quarantine", QUARANTINED),
+            GaugeDefinition.quota("Used share of the fullest quota", FULL_PERCENT)));
   }
 
   @Override
-  public void addTo(Survey survey) {
-    survey
+  public void addTo(OverviewBuilder overview) {
+    overview
         .rows(this)
-        .sum(Map.of(Total.PENDING_ENVELOPES, PENDING))
+        .sum(Map.of(DomainTotal.PENDING_ENVELOPES, PENDING))
         .check(
-            Condition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
-            Condition.since(AttentionReason.FAILING, "w.failing_since").withCode("w.last_error"),
-            Condition.nearlyFull(MailboxLimits.NEAR_PERCENT).withCode(MailboxLimits.NEAR_LIMIT));
+            AttentionCondition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
+            AttentionCondition.since(AttentionReason.FAILING, "w.failing_since").withCode("w.last_error"),
+            AttentionCondition.nearlyFull(MailboxLimits.NEAR_PERCENT).withCode(MailboxLimits.NEAR_LIMIT));
   }
 }

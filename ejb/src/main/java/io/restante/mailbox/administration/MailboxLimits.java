@@ -1,6 +1,6 @@
 package io.restante.mailbox.administration;
 
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 
 /** The SQL for how much of its limits the mailbox {@code r} uses. */
 final class MailboxLimits {
@@ -13,7 +13,7 @@ final class MailboxLimits {
    */
   private static final String OF_SHARE =
       "IF(100 * r.%1$s DIV r.max_%1$s_per_sender >= "
-          + Condition.NEARLY_FULL_PERCENT
+          + AttentionCondition.NEARLY_FULL_PERCENT
           + ", 100 * (SELECT COALESCE(MAX(x.%1$s), 0) FROM mailbox_sender x WHERE x.mailbox_id = r.id)"
           + " DIV r.max_%1$s_per_sender, 0)";
 
@@ -40,6 +40,6 @@ final class MailboxLimits {
   /** A quota comes first, because it affects all senders. */
   private static String ifNear(String ofQuota, String ofShare) {
     return "CASE WHEN %2$s >= %1$d THEN %3$s WHEN %4$s >= %1$d THEN %5$s END"
-        .formatted(Condition.NEARLY_FULL_PERCENT, FULL_PERCENT, ofQuota, SHARE_PERCENT, ofShare);
+        .formatted(AttentionCondition.NEARLY_FULL_PERCENT, FULL_PERCENT, ofQuota, SHARE_PERCENT, ofShare);
   }
 }

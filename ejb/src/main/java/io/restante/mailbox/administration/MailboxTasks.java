@@ -2,8 +2,8 @@ package io.restante.mailbox.administration;
 
 import io.restante.database.BoundedSweep;
 import io.restante.job.MaintenanceTask;
-import io.restante.mailbox.service.SeenReceivers;
-import io.restante.notification.ArrivalNumber;
+import io.restante.mailbox.service.ReceiverActivity;
+import io.restante.notification.ArrivalCounterColumn;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -13,8 +13,8 @@ class MailboxTasks {
   private static final int RECEIVER_BATCHES = 100;
 
   @Produces
-  ArrivalNumber arrivals() {
-    return new ArrivalNumber(ResourceKind.MAILBOX, "mailbox", "id", "next_sequence");
+  ArrivalCounterColumn arrivals() {
+    return new ArrivalCounterColumn(ResourceKind.MAILBOX, "mailbox", "id", "next_sequence");
   }
 
   @Produces
@@ -29,7 +29,7 @@ class MailboxTasks {
   }
 
   @Produces
-  MaintenanceTask saveReceivers(SeenReceivers receivers) {
+  MaintenanceTask saveReceivers(ReceiverActivity receivers) {
     return MaintenanceTask.at(
         "8/10",
         "store when receivers were seen",

@@ -15,7 +15,7 @@ import io.restante.mailbox.service.MailboxChange;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.QuarantinedEnvelope;
 import io.restante.mailbox.store.StoredEnvelope;
@@ -48,7 +48,7 @@ import java.util.function.Consumer;
 @Stateless
 public class QuarantineService {
   @Inject private MailboxStore store;
-  @Inject private PendingStore pending;
+  @Inject private PendingEnvelopeStore pending;
   @Inject private EnvelopeDecryption decryption;
   @Inject private QuarantineStore quarantine;
   @Inject private AccessControl access;
@@ -105,7 +105,7 @@ public class QuarantineService {
         mailboxes -> {
           EnvelopeHead envelope = quarantined(id, sequence, now);
           if (!decryption.isIntactInQuarantine(address, envelope)) {
-            throw EnvelopeDecryption.doNotOpen(List.of(sequence));
+            throw EnvelopeDecryption.storageDamaged(List.of(sequence));
           }
           quarantine.release(envelope);
           mailboxes.readmit(envelope);

@@ -15,7 +15,7 @@ import io.restante.mailbox.service.SenderIds;
 import io.restante.mailbox.service.SequenceRange;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.PendingEnvelopeStore;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -30,10 +30,10 @@ import java.util.Objects;
  */
 @Stateless
 public class SenderDiscard {
-  private static final int BATCH = 500;
+  private static final int BATCH_SIZE = 500;
 
   @Inject private MailboxStore mailboxes;
-  @Inject private PendingStore pending;
+  @Inject private PendingEnvelopeStore pending;
   @Inject private EnvelopeReader reader;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -69,9 +69,9 @@ public class SenderDiscard {
     access.require(caller, Capability.ADMIN, address);
     long id = mailboxes.requireId(address);
     List<EnvelopeHead> found = search(id, selection);
-    List<EnvelopeHead> batch = found.subList(0, Math.min(BATCH, found.size()));
+    List<EnvelopeHead> batch = found.subList(0, Math.min(BATCH_SIZE, found.size()));
     int discarded = transaction.runWithCaller(new DiscardFoundCommand(id, batch, reason));
-    Long nextAfter = found.size() > BATCH ? Long.valueOf(batch.get(BATCH - 1).sequence()) : null;
+    Long nextAfter = found.size() > BATCH_SIZE ? Long.valueOf(batch.get(BATCH_SIZE - 1).sequence()) : null;
     String detail =
         "sender %s, discarded %d among the sequences %d to %d, reason %s"
             .formatted(
@@ -94,12 +94,12 @@ public class SenderDiscard {
           "must be at most %d, so that later envelopes stay".formatted(range.end() - 1));
     }
     return pending.headsOfSender(
-        new PendingStore.Range(
+        new PendingEnvelopeStore.Range(
             mailboxId,
             Math.max(selection.after(), range.first() - 1),
             selection.through() + 1,
             selection.sender(),
-            BATCH + 1,
+            BATCH_SIZE + 1,
             0));
   }
 }

@@ -3,8 +3,8 @@ package io.restante.mailbox.administration;
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
 import io.restante.database.DatabaseErrors;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -12,8 +12,8 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.EnvelopeReader;
 import io.restante.mailbox.service.SenderIds;
 import io.restante.mailbox.service.SequenceRange;
-import io.restante.mailbox.store.Room;
-import io.restante.resource.Cursors;
+import io.restante.mailbox.store.MailboxSpace;
+import io.restante.resource.CursorCodec;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -35,8 +35,8 @@ import java.util.Objects;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class SenderList {
-  private static final int LIMIT_SECONDS = 25;
-  private static final int STATEMENT_TIMEOUT = 1969;
+  private static final int TIMEOUT_SECONDS = 25;
+  private static final int ER_STATEMENT_TIMEOUT = 1969;
 
   private static final String PAGE =
       """
@@ -61,7 +61,7 @@ public class SenderList {
   @Inject private EnvelopeInspection inspection;
   @Inject private EnvelopeReader reader;
   @Inject private AccessControl access;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Clock clock;
 
   /** The parameters of a page. Each text may be null. */
@@ -73,7 +73,7 @@ public class SenderList {
    * @param name null unless the caller is an administrator, and the sender a principal
    */
   public record Sender(
-      String id, String name, Room taken, Instant oldestAcceptedAt, long lastSequence) {}
+      String id, String name, MailboxSpace taken, Instant oldestAcceptedAt, long lastSequence) {}
 
   /**
    * A page of senders.
@@ -82,16 +82,16 @@ public class SenderList {
    */
   public record Page(List<Sender> senders, long total, String nextCursor) {}
 
-  private record Found(Sender sender, long size, long total) {
-    static Found read(Row row) throws SQLException {
+  private record SenderRow(Sender sender, long size, long total) {
+    static SenderRow read(ResultRow row) throws SQLException {
       Sender sender =
           new Sender(
               row.text(),
               row.text(),
-              new Room(row.number(), row.number()),
+              new MailboxSpace(row.number(), row.number()),
               row.instant(),
               row.number());
-      return new Found(sender, row.number(), row.number());
+      return new SenderRow(sender, row.number(), row.number());
     }
   }
 
@@ -112,9 +112,9 @@ public class SenderList {
         query.sender() == null
             ? "FORCE INDEX (PRIMARY)"
             : "FORCE INDEX (PRIMARY, envelope_identity)";
-    List<Found> found =
+    List<SenderRow> found =
         select(
-            Sql.numbered(PAGE.formatted(LIMIT_SECONDS, size, index)),
+            SqlStatement.numbered(PAGE.formatted(TIMEOUT_SECONDS, size, index)),
             id,
             range.first(),
             range.end(),
@@ -124,24 +124,24 @@ public class SenderList {
             after[1],
             query.limit() + 1,
             access.isAdministrator(caller));
-    Found last = found.size() > query.limit() ? found.get(query.limit() - 1) : null;
+    SenderRow last = found.size() > query.limit() ? found.get(query.limit() - 1) : null;
     return new Page(
-        found.stream().limit(query.limit()).map(Found::sender).toList(),
+        found.stream().limit(query.limit()).map(SenderRow::sender).toList(),
         found.isEmpty() ? 0 : found.get(0).total(),
         last == null ? null : cursors.encryptText(list, last.size() + " " + last.sender().id()));
   }
 
-  private List<Found> select(Sql page, Object... parameters) {
+  private List<SenderRow> select(SqlStatement page, Object... parameters) {
     try {
-      return page.list(entities, Found::read, parameters);
+      return page.list(entities, SenderRow::read, parameters);
     } catch (PersistenceException failure) {
-      if (DatabaseErrors.number(failure) != STATEMENT_TIMEOUT) {
+      if (DatabaseErrors.number(failure) != ER_STATEMENT_TIMEOUT) {
         throw failure;
       }
       throw new RestanteException(
           ErrorCode.UNAVAILABLE,
           "The database has not added up this mailbox within %d seconds. Try again later."
-              .formatted(LIMIT_SECONDS));
+              .formatted(TIMEOUT_SECONDS));
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.mailbox.service;
 
 import io.restante.command.UnitOfWork;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.MailboxAddress;
@@ -17,7 +17,7 @@ record AcknowledgeCommand(
     MailboxAddress mailbox,
     long mailboxId,
     List<EnvelopeIdentity> envelopes,
-    Optional<StoredReplay<List<AcknowledgeResult>>> replay)
+    Optional<ReplayOptions<List<AcknowledgeResult>>> replay)
     implements MailboxCommand<List<AcknowledgeResult>> {
   private static final int ITEM_BYTES = 256;
 

@@ -1,8 +1,8 @@
 package io.restante.mailbox.service;
 
 import io.restante.command.CommandBus;
-import io.restante.outbox.DueEvent;
-import io.restante.outbox.EventConsumer;
+import io.restante.outbox.DueOutboxEvent;
+import io.restante.outbox.OutboxConsumer;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
@@ -19,13 +19,13 @@ import jakarta.inject.Inject;
       @ActivationConfigProperty(propertyName = "useGlobalPools", propertyValue = "false"),
       @ActivationConfigProperty(propertyName = "threadPoolMaxSize", propertyValue = "16")
     })
-public class AcknowledgementConsumer extends EventConsumer {
+public class AcknowledgementConsumer extends OutboxConsumer {
   @Inject private CommandBus commands;
 
   @Override
-  protected void carryOut(DueEvent event) {
+  protected void carryOut(DueOutboxEvent event) {
     commands
-        .run(new DeliverAcknowledgementCommand(event.id(), Acknowledgement.from(event)))
+        .run(new DeliverAcknowledgementCommand(event.id(), AcknowledgementEvent.from(event)))
         .toCompletableFuture()
         .join();
   }

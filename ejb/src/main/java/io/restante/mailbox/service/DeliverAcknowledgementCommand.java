@@ -21,7 +21,7 @@ import java.util.List;
  *       submitted the envelope again, so it does not know the outcome.
  * </ul>
  */
-record DeliverAcknowledgementCommand(long eventId, Acknowledgement acknowledgement)
+record DeliverAcknowledgementCommand(long eventId, AcknowledgementEvent acknowledgement)
     implements Command<Boolean> {
   @Override
   public Collection<ResourceId> resources() {

@@ -2,7 +2,7 @@ package io.restante.mailbox.service;
 
 import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.DiscardReceipt;
 import io.restante.mailbox.DiscardStatus;
@@ -21,7 +21,7 @@ record DiscardCommand(
     long mailboxId,
     EnvelopeIdentity envelope,
     DiscardReason reason,
-    Optional<StoredReplay<DiscardReceipt>> replay)
+    Optional<ReplayOptions<DiscardReceipt>> replay)
     implements MailboxCommand<DiscardReceipt> {
   @Override
   public void announce(UnitOfWork work) {
@@ -45,7 +45,7 @@ record DiscardCommand(
     EnvelopeHead head =
         mailboxes.pending(identity).or(() -> quarantined).orElseThrow(NotFoundException::new);
     if (quarantined.isPresent() || mailboxes.isDamaged(head)) {
-      throw EnvelopeDecryption.doNotOpen(List.of(head.sequence()));
+      throw EnvelopeDecryption.storageDamaged(List.of(head.sequence()));
     }
     boolean queued =
         mailboxes.finalizeWith(head, Tombstone.discarded(head, reason, mailboxes.now()));

@@ -1,11 +1,11 @@
 package io.restante.mailbox.service;
 
 import io.restante.command.UnitOfWork;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.store.Mailbox;
-import io.restante.mailbox.store.PageBytes;
+import io.restante.mailbox.store.PageByteLimit;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
 import io.restante.pipeline.RequestSize;
@@ -17,7 +17,7 @@ record DrainCommand(
     MailboxAddress address,
     long mailboxId,
     int limit,
-    Optional<StoredReplay<List<PendingEnvelope>>> replay)
+    Optional<ReplayOptions<List<PendingEnvelope>>> replay)
     implements MailboxCommand<List<PendingEnvelope>> {
   private static final int BYTES = 256;
 
@@ -30,7 +30,7 @@ record DrainCommand(
   public List<PendingEnvelope> execute(UnitOfWork work) {
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
     Mailbox mailbox = mailboxes.mailbox(mailboxId);
-    List<StoredEnvelope> oldest = PageBytes.DRAIN.cut(mailboxes.oldest(mailbox, limit));
+    List<StoredEnvelope> oldest = PageByteLimit.DRAIN.cut(mailboxes.oldest(mailbox, limit));
     if (oldest.isEmpty()) {
       return List.of();
     }

@@ -3,14 +3,14 @@ package io.restante.mailbox.service;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
@@ -19,7 +19,7 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -37,33 +37,33 @@ public class EnvelopeCommands {
   static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private MailboxDirectory directory;
   @Inject private EnvelopeEncryption encryption;
   @Inject private MailboxStore store;
-  @Inject private SeenReceivers receivers;
+  @Inject private ReceiverActivity receivers;
   @Inject private MailboxConfig config;
 
   /** Returns a command that submits envelopes. */
   public ItemsCommand<SubmitReceipt> submit(
-      Caller caller, String requestId, List<Decision<Submission>> submissions) {
+      Caller caller, String requestId, List<RequestDecision<Submission>> submissions) {
     return submit(caller, requestId, submissions, Optional.empty());
   }
 
   SubmitCommand submit(
       Caller caller,
       String requestId,
-      List<Decision<Submission>> submissions,
-      Optional<StoredReplay<List<Decision<SubmitReceipt>>>> replay) {
+      List<RequestDecision<Submission>> submissions,
+      Optional<ReplayOptions<List<RequestDecision<SubmitReceipt>>>> replay) {
     requireItems(submissions);
     List<Submission> wellFormed =
-        submissions.stream().map(Decision::result).filter(Objects::nonNull).toList();
+        submissions.stream().map(RequestDecision::result).filter(Objects::nonNull).toList();
     if (wellFormed.stream().map(EnvelopeCommands::target).distinct().count() < wellFormed.size()) {
       throw new ValidationFailedException(
           "items", "must not have the same messageId twice for one mailbox");
     }
-    Map<MailboxAddress, Decision<MailboxEntry>> targets = new HashMap<>();
-    Map<MailboxAddress, Decision<Long>> ackTargets = new HashMap<>();
+    Map<MailboxAddress, RequestDecision<MailboxEntry>> targets = new HashMap<>();
+    Map<MailboxAddress, RequestDecision<Long>> ackTargets = new HashMap<>();
     return new SubmitCommand(
         caller.principalId(),
         requestId,
@@ -80,7 +80,7 @@ public class EnvelopeCommands {
    */
   public void requireAcceptable(Caller caller, Submission submission) {
     SubmitCommand.Item item =
-        item(caller, Decision.of(submission), new HashMap<>(), new HashMap<>());
+        item(caller, RequestDecision.of(submission), new HashMap<>(), new HashMap<>());
     if (item.refusal() != null) {
       throw item.refusal();
     }
@@ -118,18 +118,18 @@ public class EnvelopeCommands {
    */
   private SubmitCommand.Item item(
       Caller caller,
-      Decision<Submission> wanted,
-      Map<MailboxAddress, Decision<MailboxEntry>> targets,
-      Map<MailboxAddress, Decision<Long>> ackTargets) {
+      RequestDecision<Submission> wanted,
+      Map<MailboxAddress, RequestDecision<MailboxEntry>> targets,
+      Map<MailboxAddress, RequestDecision<Long>> ackTargets) {
     if (wanted.refusal() != null) {
       return SubmitCommand.Item.refused(wanted.refusal());
     }
     Submission submission = wanted.result();
-    Decision<MailboxEntry> target =
+    RequestDecision<MailboxEntry> target =
         targets
             .computeIfAbsent(
                 submission.mailbox(),
-                mailbox -> Decision.from(() -> requireSubmitter(caller, mailbox)))
+                mailbox -> RequestDecision.from(() -> requireSubmitter(caller, mailbox)))
             .then(
                 mailbox -> {
                   wide.require(null, submission.messageId());
@@ -138,12 +138,12 @@ public class EnvelopeCommands {
     if (target.refusal() != null) {
       return SubmitCommand.Item.refused(target.refusal());
     }
-    Decision<Long> acknowledgeTo =
+    RequestDecision<Long> acknowledgeTo =
         submission.acknowledgeTo() == null
-            ? Decision.of(null)
+            ? RequestDecision.of(null)
             : ackTargets.computeIfAbsent(
                 new MailboxAddress(submission.mailbox().domain(), submission.acknowledgeTo()),
-                mailbox -> Decision.from(() -> acknowledgeTo(caller, mailbox)));
+                mailbox -> RequestDecision.from(() -> acknowledgeTo(caller, mailbox)));
     if (acknowledgeTo.refusal() != null) {
       return SubmitCommand.Item.refused(acknowledgeTo.refusal());
     }

@@ -1,14 +1,14 @@
 package io.restante.mailbox.service;
 
 import io.restante.body.PageMemory;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.store.EnvelopeDecryption;
-import io.restante.mailbox.store.PageBytes;
-import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.PageByteLimit;
+import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.StoredEnvelope;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -36,16 +36,16 @@ import java.util.Set;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 public class EnvelopeReader {
-  private static final Sql RANGE =
-      new Sql(
+  private static final SqlStatement RANGE =
+      new SqlStatement(
           "SELECT IF(m.inconsistent_since IS NULL, m.first_sequence, 1), m.next_sequence"
               + " FROM mailbox m WHERE m.id = ?");
 
   @PersistenceContext private EntityManager entities;
   @Inject private EnvelopeDecryption decryption;
-  @Inject private PendingStore pending;
+  @Inject private PendingEnvelopeStore pending;
   @Inject private PageMemory memory;
-  @Inject private SeenReceivers receivers;
+  @Inject private ReceiverActivity receivers;
   @Inject private Clock clock;
 
   /** Returns a page of the pending envelopes. */
@@ -63,7 +63,7 @@ public class EnvelopeReader {
     List<StoredEnvelope> found = stored(mailboxId, query, range);
     receivers.note(mailboxId);
     List<StoredEnvelope> taken =
-        PageBytes.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
+        PageByteLimit.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
     if (taken.isEmpty()) {
       return new EnvelopePage(List.of(), query.after(), false);
     }
@@ -82,13 +82,13 @@ public class EnvelopeReader {
   public List<StoredEnvelope> stored(long mailboxId, PullQuery query, SequenceRange range) {
     int rows = query.limit() + 1;
     return pending.pending(
-        new PendingStore.Range(
+        new PendingEnvelopeStore.Range(
             mailboxId,
             Math.max(query.after(), range.first() - 1),
             range.end(),
             SenderIds.optional(query.sender()),
             rows,
-            PageMemory.FREE / rows),
+            PageMemory.UNMETERED_BYTES / rows),
         clock.instant());
   }
 

@@ -5,8 +5,8 @@ import io.restante.audit.AuditEntry;
 import io.restante.command.Command;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemOrder;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.DiscardReceipt;
@@ -17,8 +17,8 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
-import io.restante.notification.LongPolls;
-import io.restante.pipeline.Decision;
+import io.restante.notification.LongPollRunner;
+import io.restante.pipeline.RequestDecision;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,7 +40,7 @@ import org.jboss.logging.MDC;
 public class EnvelopeService {
   @Inject private CommandBus bus;
   @Inject private EnvelopeReader reader;
-  @Inject private LongPolls polls;
+  @Inject private LongPollRunner polls;
   @Inject private EnvelopeCommands commands;
 
   /**
@@ -49,11 +49,11 @@ public class EnvelopeService {
    * @param submissions the valid submissions, and the refusals of the others
    * @param replay how the answer is stored for retries
    */
-  public CompletionStage<Answer<List<Decision<SubmitReceipt>>>> submit(
+  public CompletionStage<WriteAnswer<List<RequestDecision<SubmitReceipt>>>> submit(
       Caller caller,
-      List<Decision<Submission>> submissions,
+      List<RequestDecision<Submission>> submissions,
       ItemOrder order,
-      Optional<Replay<List<Decision<SubmitReceipt>>>> replay) {
+      Optional<ReplayableRequest<List<RequestDecision<SubmitReceipt>>>> replay) {
     SubmitCommand command =
         commands
             .submit(
@@ -63,17 +63,17 @@ public class EnvelopeService {
                 replay.map(r -> r.on(resource(submissions), false)))
             .inOrder(order);
     if (command.resources().isEmpty()) {
-      return CompletableFuture.completedStage(Answer.fresh(command.refusals(), null));
+      return CompletableFuture.completedStage(WriteAnswer.fresh(command.refusals(), null));
     }
     return bus.run(command);
   }
 
   /** Commits envelopes. Returns one result for each identity, in their order. */
-  public CompletionStage<Answer<List<AcknowledgeResult>>> acknowledge(
+  public CompletionStage<WriteAnswer<List<AcknowledgeResult>>> acknowledge(
       Caller caller,
       MailboxAddress mailbox,
       List<EnvelopeIdentity> identities,
-      Optional<Replay<List<AcknowledgeResult>>> replay) {
+      Optional<ReplayableRequest<List<AcknowledgeResult>>> replay) {
     return onMailbox(
         caller,
         mailbox,
@@ -85,12 +85,12 @@ public class EnvelopeService {
                 replay.map(r -> r.on(mailbox.resource(), false))));
   }
 
-  public CompletionStage<Answer<DiscardReceipt>> discard(
+  public CompletionStage<WriteAnswer<DiscardReceipt>> discard(
       Caller caller,
       MailboxAddress mailbox,
       EnvelopeIdentity identity,
       DiscardReason reason,
-      Optional<Replay<DiscardReceipt>> replay) {
+      Optional<ReplayableRequest<DiscardReceipt>> replay) {
     return onMailbox(
         caller,
         mailbox,
@@ -103,11 +103,11 @@ public class EnvelopeService {
    * Returns the oldest envelopes and commits them. The stored answer is encrypted, because it has
    * their bodies.
    */
-  public CompletionStage<Answer<List<PendingEnvelope>>> drain(
+  public CompletionStage<WriteAnswer<List<PendingEnvelope>>> drain(
       Caller caller,
       MailboxAddress mailbox,
       int limit,
-      Optional<Replay<List<PendingEnvelope>>> replay) {
+      Optional<ReplayableRequest<List<PendingEnvelope>>> replay) {
     return onMailbox(
         caller,
         mailbox,
@@ -137,7 +137,7 @@ public class EnvelopeService {
   }
 
   /** A pull that is repeated until the page has envelopes. */
-  private final class Pull implements LongPolls.Poll<EnvelopePage> {
+  private final class Pull implements LongPollRunner.Poll<EnvelopePage> {
     private final Caller caller;
     private final PullQuery query;
 
@@ -152,19 +152,19 @@ public class EnvelopeService {
     }
 
     @Override
-    public LongPolls.Attempt<EnvelopePage> read(ResourceId mailbox) {
+    public LongPollRunner.Attempt<EnvelopePage> read(ResourceId mailbox) {
       SequenceRange range = reader.range(mailbox.id());
       EnvelopePage page = reader.page(mailbox.id(), query, range);
-      return new LongPolls.Attempt<>(page, !page.envelopes().isEmpty(), range.end());
+      return new LongPollRunner.Attempt<>(page, !page.envelopes().isEmpty(), range.end());
     }
   }
 
-  private <T> CompletionStage<Answer<T>> onMailbox(
+  private <T> CompletionStage<WriteAnswer<T>> onMailbox(
       Caller caller, MailboxAddress mailbox, LongFunction<Command<T>> command) {
     return bus.run(command.apply(commands.admitReceiver(caller, mailbox)));
   }
 
-  private static String resource(List<Decision<Submission>> submissions) {
+  private static String resource(List<RequestDecision<Submission>> submissions) {
     Submission single = submissions.size() == 1 ? submissions.get(0).result() : null;
     return single == null ? "mailboxes" : single.mailbox().resource();
   }

@@ -1,9 +1,9 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Mark;
-import io.restante.command.Participant;
+import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.command.UnitOfWorkParticipant;
 import io.restante.command.UnitOfWork;
-import io.restante.config.LimitedLog;
+import io.restante.config.RateLimitedLog;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -17,9 +17,9 @@ import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
-import io.restante.mailbox.store.PageBytes;
-import io.restante.mailbox.store.PendingStore;
-import io.restante.mailbox.store.Room;
+import io.restante.mailbox.store.PageByteLimit;
+import io.restante.mailbox.store.PendingEnvelopeStore;
+import io.restante.mailbox.store.MailboxSpace;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
 import io.restante.resource.ResourceKind;
@@ -46,18 +46,18 @@ import org.jboss.logging.Logger;
  * <p>Expired envelopes are removed before the first command, as far as the commands need their room
  * or their identities.
  */
-public final class LockedMailboxes implements Participant {
-  private static final int SWEEP = 500;
+public final class LockedMailboxes implements UnitOfWorkParticipant {
+  private static final int SWEEP_SIZE = 500;
   private static final int MAX_SWEEPS = 20;
 
-  private static final LimitedLog FULL = new LimitedLog(Logger.getLogger(LockedMailboxes.class));
+  private static final RateLimitedLog FULL_LOG = new RateLimitedLog(Logger.getLogger(LockedMailboxes.class));
 
   private final MailboxStores stores;
   private final UnitOfWork work;
   private final SenderCounters senders;
   private final Set<Identity> expected = new HashSet<>();
   private final Map<Identity, MailboxAddress> finalizing = new HashMap<>();
-  private final Map<Long, Room> neededRooms = new HashMap<>();
+  private final Map<Long, MailboxSpace> neededRooms = new HashMap<>();
   private final Map<Long, Mailbox> mailboxes = new HashMap<>();
   private final Map<Identity, EnvelopeHead> heads = new HashMap<>();
   private final Map<Identity, StoredEnvelope> unchecked = new HashMap<>();
@@ -85,7 +85,7 @@ public final class LockedMailboxes implements Participant {
 
   void expectNew(Identity identity, long bytes) {
     expected.add(identity);
-    neededRooms.merge(identity.mailboxId(), new Room(1, bytes), Room::plus);
+    neededRooms.merge(identity.mailboxId(), new MailboxSpace(1, bytes), MailboxSpace::plus);
   }
 
   /** Announces a new envelope that counts for the share of its sender. */
@@ -110,7 +110,7 @@ public final class LockedMailboxes implements Participant {
     stores.mailboxes().lock(ids, waiting).forEach(mailbox -> mailboxes.put(mailbox.id(), mailbox));
     return waiting
         ? Set.of()
-        : Participant.skipped(
+        : UnitOfWorkParticipant.skipped(
             ids,
             mailboxes.keySet().stream(),
             absent -> stores.mailboxes().entries(absent).stream().map(MailboxEntry::id).toList());
@@ -118,8 +118,8 @@ public final class LockedMailboxes implements Participant {
 
   @Override
   public void read() {
-    long share = PageBytes.PULL.limit() / Math.max(1, finalizing.size());
-    EnvelopeStore.Found found = stores.envelopes().find(expected, finalizing.keySet(), share);
+    long share = PageByteLimit.PULL.limit() / Math.max(1, finalizing.size());
+    EnvelopeStore.LookupResult found = stores.envelopes().find(expected, finalizing.keySet(), share);
     found.envelopes().forEach(this::add);
     found.tombstones().forEach(tombstone -> tombstones.put(tombstone.identity(), tombstone));
     if (mailboxes.values().stream().anyMatch(Mailbox::hasQuarantined)) {
@@ -147,7 +147,7 @@ public final class LockedMailboxes implements Participant {
   }
 
   /** Removes expired envelopes if a mailbox or a share has no room for the new ones. */
-  private void makeRoom(long mailboxId, Room needed) {
+  private void makeRoom(long mailboxId, MailboxSpace needed) {
     if (!isConsistent(mailboxId)) {
       return;
     }
@@ -156,7 +156,7 @@ public final class LockedMailboxes implements Participant {
     while (sweeps < MAX_SWEEPS
         && !(mailbox.hasRoomFor(needed.envelopes(), needed.bytes())
             && senders.haveRoomForAll(mailbox))
-        && sweepExpired(mailbox, SWEEP) > 0) {
+        && sweepExpired(mailbox, SWEEP_SIZE) > 0) {
       sweeps++;
     }
   }
@@ -228,10 +228,10 @@ public final class LockedMailboxes implements Participant {
     long bytes = draft.body().length();
     boolean isWithinShare =
         draft.kind() == EnvelopeKind.ACK
-            || senders.hasRoom(mailbox, draft.sender(), new Room(1, bytes));
+            || senders.hasRoom(mailbox, draft.sender(), new MailboxSpace(1, bytes));
     if (!isWithinShare || !mailbox.hasRoomFor(bytes)) {
       String name = domain.get();
-      FULL.warn(
+      FULL_LOG.warn(
           name,
           () ->
               "A mailbox in the domain %s refuses an envelope: MAILBOX_FULL. %s To find it, run: restantectl list mailboxes --domain %s"
@@ -297,7 +297,7 @@ public final class LockedMailboxes implements Participant {
     boolean wanted = tombstone.acknowledgeTo() != null && mailbox.sendsAcknowledgements();
     if (wanted) {
       work.add(
-          new Acknowledgement(
+          new AcknowledgementEvent(
                   tombstone.acknowledgeTo(),
                   mailbox.acknowledgerTo(tombstone.identity().sender()),
                   tombstone.identity().messageId())
@@ -337,13 +337,13 @@ public final class LockedMailboxes implements Participant {
     return stores
         .pending()
         .pending(
-            new PendingStore.Range(
+            new PendingEnvelopeStore.Range(
                 mailbox.id(),
                 mailbox.firstSequence() - 1,
                 mailbox.nextSequence(),
                 null,
                 limit,
-                PageBytes.DRAIN.limit() / limit),
+                PageByteLimit.DRAIN.limit() / limit),
             now());
   }
 
@@ -374,19 +374,19 @@ public final class LockedMailboxes implements Participant {
   }
 
   @Override
-  public void mark(Mark mark, Set<Long> ids) {
-    ids.stream().filter(this::exists).forEach(id -> mailboxes.get(id).mark(mark));
-    senders.mark(mark);
-    mark.keep(heads);
-    mark.keep(tombstones);
-    mark.keep(withNewEnvelopes);
-    mark.keep(changed);
-    mark.keep(accepted);
-    mark.keep(toDelete);
-    mark.keep(newTombstones);
-    mark.keep(forgotten);
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
+    ids.stream().filter(this::exists).forEach(id -> mailboxes.get(id).addToSavepoint(savepoint));
+    senders.addToSavepoint(savepoint);
+    savepoint.keep(heads);
+    savepoint.keep(tombstones);
+    savepoint.keep(withNewEnvelopes);
+    savepoint.keep(changed);
+    savepoint.keep(accepted);
+    savepoint.keep(toDelete);
+    savepoint.keep(newTombstones);
+    savepoint.keep(forgotten);
     RestanteException earlier = contradiction;
-    mark.restore(() -> contradiction = earlier);
+    savepoint.onRollback(() -> contradiction = earlier);
   }
 
   @Override

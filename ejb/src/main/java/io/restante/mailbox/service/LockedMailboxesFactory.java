@@ -6,11 +6,11 @@ import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.SenderStore;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.restante.resource.ResourceKind;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,19 +23,19 @@ class LockedMailboxesFactory implements ParticipantFactory {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.mailbox.LockedMailboxesFactory");
 
-  private static final Metric EXPIRED =
-      new Metric(
+  private static final MetricDefinition EXPIRED =
+      new MetricDefinition(
           "restante_mailbox_expired_envelopes_total",
           "Envelopes that expired before they were finalized");
 
   @Inject private MailboxStore mailboxes;
   @Inject private EnvelopeStore envelopes;
-  @Inject private PendingStore pending;
+  @Inject private PendingEnvelopeStore pending;
   @Inject private QuarantineStore quarantine;
   @Inject private EnvelopeDecryption decryption;
   @Inject private SenderStore senders;
   @Inject private MailboxConfig config;
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
   private MailboxStores stores;
 
   @PostConstruct

@@ -19,8 +19,8 @@ import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.SenderStore;
-import io.restante.prepared.Reservations;
-import io.restante.resource.Change;
+import io.restante.prepared.SendReservations;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceKind;
 import jakarta.ejb.Stateless;
@@ -41,12 +41,12 @@ import java.util.stream.Stream;
  */
 @Stateless
 public class MailboxService {
-  private static final int SWEEP = 500;
-  private static final int WITH_SHARES = 31;
+  private static final int SWEEP_SIZE = 500;
+  private static final int SHARES_MIGRATION = 31;
 
   @Inject private MailboxStore store;
   @Inject private SenderStore senders;
-  @Inject private SeenReceivers receivers;
+  @Inject private ReceiverActivity receivers;
   @Inject private MixedVersions versions;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
@@ -62,7 +62,7 @@ public class MailboxService {
    *
    * @param settings returns the new settings for the present ones, or for the defaults
    */
-  public Change<MailboxState> put(
+  public UpsertResult<MailboxState> put(
       Caller caller, MailboxAddress address, Function<MailboxSettings, MailboxSettings> settings) {
     access.require(caller, Capability.MAILBOX_MANAGE, address);
     Optional<Mailbox> present = lock(address);
@@ -71,7 +71,7 @@ public class MailboxService {
     config.requireAllowed(wanted);
     if (Stream.of(wanted.maxPendingCountPerSender(), wanted.maxPendingBytesPerSender())
         .anyMatch(share -> share != null && share > 0)) {
-      versions.require(WITH_SHARES, "The shares of senders");
+      versions.require(SHARES_MIGRATION, "The shares of senders");
     }
     if (present.isPresent()) {
       Mailbox mailbox = present.get();
@@ -84,7 +84,7 @@ public class MailboxService {
       }
       directory.forget(address);
       audit.record(entry(caller, "mailbox.change", address).withChanges(base, mailbox.settings()));
-      return Change.existing(mailbox.state(address, receivers.lastSeen(mailbox.id())));
+      return UpsertResult.existing(mailbox.state(address, receivers.lastSeen(mailbox.id())));
     }
     Identifiers.requireNewName("mailbox", address.mailbox());
     Mailbox mailbox =
@@ -93,7 +93,7 @@ public class MailboxService {
     store.add(mailbox);
     directory.forget(address);
     audit.record(entry(caller, "mailbox.create", address));
-    return Change.created(mailbox.state(address, null));
+    return UpsertResult.created(mailbox.state(address, null));
   }
 
   /** Returns the committed state of a mailbox. Reads outside the caller's transaction. */
@@ -120,7 +120,7 @@ public class MailboxService {
       mailbox.requireConsistent();
       sweepExpired(mailbox);
       if (!mailbox.reservations().isEmpty()) {
-        throw Reservations.conflict(ResourceKind.MAILBOX);
+        throw SendReservations.conflict(ResourceKind.MAILBOX);
       }
       if (!mailbox.isEmpty()) {
         throw new RestanteException(
@@ -156,11 +156,11 @@ public class MailboxService {
             mailboxes -> {
               int swept;
               do {
-                swept = mailboxes.sweepExpired(mailbox, SWEEP);
-              } while (swept == SWEEP);
+                swept = mailboxes.sweepExpired(mailbox, SWEEP_SIZE);
+              } while (swept == SWEEP_SIZE);
               do {
-                swept = mailboxes.sweepQuarantine(mailbox, SWEEP);
-              } while (swept == SWEEP);
+                swept = mailboxes.sweepQuarantine(mailbox, SWEEP_SIZE);
+              } while (swept == SWEEP_SIZE);
               return null;
             }));
   }

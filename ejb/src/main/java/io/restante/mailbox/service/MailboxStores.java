@@ -5,7 +5,7 @@ import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.mailbox.store.PendingStore;
+import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.SenderStore;
 
@@ -13,7 +13,7 @@ import io.restante.mailbox.store.SenderStore;
 record MailboxStores(
     MailboxStore mailboxes,
     EnvelopeStore envelopes,
-    PendingStore pending,
+    PendingEnvelopeStore pending,
     QuarantineStore quarantine,
     EnvelopeDecryption decryption,
     SenderStore senders,

@@ -4,9 +4,9 @@ import io.restante.access.Caller;
 import io.restante.audit.AuditEntry;
 import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.DiscardReason;
@@ -19,7 +19,7 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -35,7 +35,7 @@ import org.jboss.logging.MDC;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
 public class MailboxesBean implements Mailboxes {
   @Inject private EnvelopeCommands commands;
   @Inject private CommandTransaction transaction;
@@ -48,9 +48,9 @@ public class MailboxesBean implements Mailboxes {
         commands.submit(
             caller,
             (String) MDC.get(AuditEntry.REQUEST_ID),
-            List.of(Decision.of(submission)),
+            List.of(RequestDecision.of(submission)),
             Optional.empty());
-    Decision<SubmitReceipt> decision = run(command).get(0);
+    RequestDecision<SubmitReceipt> decision = run(command).get(0);
     if (decision.refusal() != null) {
       throw decision.refusal();
     }

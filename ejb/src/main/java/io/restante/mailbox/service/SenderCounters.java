@@ -1,14 +1,14 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
-import io.restante.mailbox.store.Room;
+import io.restante.mailbox.store.MailboxSpace;
 import io.restante.mailbox.store.SenderStore;
 import io.restante.mailbox.store.SenderStore.SenderKey;
-import io.restante.resource.Amount;
+import io.restante.resource.MessageVolume;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,10 +23,10 @@ final class SenderCounters {
   private final SenderStore store;
 
   /** The room that the announced envelopes need, by mailbox and sender. */
-  private final Map<Long, Map<SenderKey, Room>> needed = new HashMap<>();
+  private final Map<Long, Map<SenderKey, MailboxSpace>> needed = new HashMap<>();
 
-  private final Map<SenderKey, Room> stored = new HashMap<>();
-  private final Map<SenderKey, Room> changes = new HashMap<>();
+  private final Map<SenderKey, MailboxSpace> stored = new HashMap<>();
+  private final Map<SenderKey, MailboxSpace> changes = new HashMap<>();
 
   SenderCounters(SenderStore store) {
     this.store = store;
@@ -36,7 +36,7 @@ final class SenderCounters {
     needed
         .computeIfAbsent(envelope.mailboxId(), id -> new HashMap<>())
         .merge(
-            new SenderKey(envelope.mailboxId(), envelope.sender()), new Room(1, bytes), Room::plus);
+            new SenderKey(envelope.mailboxId(), envelope.sender()), new MailboxSpace(1, bytes), MailboxSpace::plus);
   }
 
   /** Reads the counters of the announced senders. */
@@ -54,27 +54,27 @@ final class SenderCounters {
   }
 
   /** Returns true if an announced sender may take more room. */
-  boolean hasRoom(Mailbox mailbox, String sender, Room more) {
+  boolean hasRoom(Mailbox mailbox, String sender, MailboxSpace more) {
     if (!mailbox.hasShare()) {
       return true;
     }
-    Amount reserved = mailbox.reservations().ofKey(sender);
+    MessageVolume reserved = mailbox.reservations().ofKey(sender);
     return mailbox.isWithinShare(
         taken(new SenderKey(mailbox.id(), sender))
-            .plus(new Room(reserved.messages(), reserved.bytes()))
+            .plus(new MailboxSpace(reserved.messages(), reserved.bytes()))
             .plus(more));
   }
 
   void add(Mailbox mailbox, EnvelopeHead envelope) {
-    change(mailbox, envelope, new Room(1, envelope.bodyBytes()));
+    change(mailbox, envelope, new MailboxSpace(1, envelope.bodyBytes()));
   }
 
   void subtract(Mailbox mailbox, EnvelopeHead envelope) {
-    change(mailbox, envelope, new Room(-1, -envelope.bodyBytes()));
+    change(mailbox, envelope, new MailboxSpace(-1, -envelope.bodyBytes()));
   }
 
-  void mark(Mark mark) {
-    mark.keep(changes);
+  void addToSavepoint(UnitOfWorkSavepoint savepoint) {
+    savepoint.keep(changes);
   }
 
   /**
@@ -88,9 +88,9 @@ final class SenderCounters {
       return;
     }
     load(changes.keySet().stream());
-    Map<SenderKey, Room> next =
+    Map<SenderKey, MailboxSpace> next =
         changes.keySet().stream().collect(Collectors.toMap(key -> key, this::taken));
-    if (!next.values().stream().allMatch(Room::isPossible)) {
+    if (!next.values().stream().allMatch(MailboxSpace::isPossible)) {
       throw Mailbox.recoveryRequired();
     }
     store.save(next);
@@ -98,18 +98,18 @@ final class SenderCounters {
     changes.clear();
   }
 
-  private void change(Mailbox mailbox, EnvelopeHead envelope, Room change) {
+  private void change(Mailbox mailbox, EnvelopeHead envelope, MailboxSpace change) {
     if (mailbox.hasShare() && envelope.kind() == EnvelopeKind.MESSAGE) {
-      changes.merge(new SenderKey(mailbox.id(), envelope.sender()), change, Room::plus);
+      changes.merge(new SenderKey(mailbox.id(), envelope.sender()), change, MailboxSpace::plus);
     }
   }
 
-  private Map<SenderKey, Room> neededIn(Mailbox mailbox) {
+  private Map<SenderKey, MailboxSpace> neededIn(Mailbox mailbox) {
     return needed.getOrDefault(mailbox.id(), Map.of());
   }
 
-  private Room taken(SenderKey sender) {
-    return stored.get(sender).plus(changes.getOrDefault(sender, Room.NONE));
+  private MailboxSpace taken(SenderKey sender) {
+    return stored.get(sender).plus(changes.getOrDefault(sender, MailboxSpace.NONE));
   }
 
   private void load(Stream<SenderKey> senders) {

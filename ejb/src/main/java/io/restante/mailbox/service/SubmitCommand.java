@@ -6,7 +6,7 @@ import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.store.EnvelopeDraft;
@@ -15,7 +15,7 @@ import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.StoredBody;
 import io.restante.mailbox.store.Tombstone;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -30,7 +30,7 @@ record SubmitCommand(
     String requestId,
     List<Item> items,
     ItemOrder order,
-    Optional<StoredReplay<List<Decision<SubmitReceipt>>>> replay)
+    Optional<ReplayOptions<List<RequestDecision<SubmitReceipt>>>> replay)
     implements ItemsCommand<SubmitReceipt> {
   private static final int OVERHEAD = 512;
 
@@ -87,29 +87,29 @@ record SubmitCommand(
   }
 
   @Override
-  public List<Decision<SubmitReceipt>> refusals() {
-    return order.decide(items, item -> Decision.refused(item.refusal()));
+  public List<RequestDecision<SubmitReceipt>> refusals() {
+    return order.decide(items, item -> RequestDecision.refused(item.refusal()));
   }
 
   @Override
-  public List<Decision<SubmitReceipt>> execute(UnitOfWork work) {
+  public List<RequestDecision<SubmitReceipt>> execute(UnitOfWork work) {
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
-    List<Decision<SubmitReceipt>> outcome =
-        order.decide(items, item -> Decision.from(() -> decide(mailboxes, item)));
+    List<RequestDecision<SubmitReceipt>> outcome =
+        order.decide(items, item -> RequestDecision.from(() -> decide(mailboxes, item)));
     auditConflicts(outcome, work);
     return outcome;
   }
 
   @Override
-  public boolean isDecided(List<Decision<SubmitReceipt>> outcome) {
-    return outcome.stream().allMatch(Decision::isFinal);
+  public boolean isDecided(List<RequestDecision<SubmitReceipt>> outcome) {
+    return outcome.stream().allMatch(RequestDecision::isFinal);
   }
 
   /**
    * Audits each submit that uses a known messageId for another body. That is a mistake, or an
    * attack.
    */
-  private void auditConflicts(List<Decision<SubmitReceipt>> outcome, UnitOfWork work) {
+  private void auditConflicts(List<RequestDecision<SubmitReceipt>> outcome, UnitOfWork work) {
     IntStream.range(0, items.size())
         .filter(i -> isConflict(outcome.get(i).refusal()))
         .mapToObj(i -> items.get(i).submission().mailbox())

@@ -1,9 +1,9 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.mailbox.MailboxAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -71,8 +71,8 @@ class EncryptedEnvelopes {
     }
 
     private int store(RowKey row, byte[] body) {
-      long key = Keys.encryptionKey(body).orElseThrow();
-      new Sql(STORE.formatted(table.sqlName()))
+      long key = KeyRing.encryptionKey(body).orElseThrow();
+      new SqlStatement(STORE.formatted(table.sqlName()))
           .execute(entities, body, key, row.id(), row.sequence());
       return body.length;
     }

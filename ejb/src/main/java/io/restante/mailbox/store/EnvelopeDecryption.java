@@ -60,7 +60,7 @@ public class EnvelopeDecryption {
               });
     }
     if (!damaged.isEmpty()) {
-      throw doNotOpen(damaged);
+      throw storageDamaged(damaged);
     }
     return found;
   }
@@ -109,7 +109,7 @@ public class EnvelopeDecryption {
   }
 
   /** Returns the error for damaged envelopes. Its message ends with their sequences. */
-  public static RestanteException doNotOpen(Collection<Long> sequences) {
+  public static RestanteException storageDamaged(Collection<Long> sequences) {
     return new RestanteException(
         ErrorCode.STORAGE_DAMAGED,
         "Damaged envelopes cannot be read. Report them to your administrator: sequence "

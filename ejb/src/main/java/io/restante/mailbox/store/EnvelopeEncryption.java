@@ -1,7 +1,7 @@
 package io.restante.mailbox.store;
 
 import io.restante.keys.KeyedDigest;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.keys.MissingKeyException;
 import io.restante.keys.Sha256;
 import io.restante.mailbox.MailboxAddress;
@@ -16,13 +16,13 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class EnvelopeEncryption {
-  private Keys keys;
+  private KeyRing keys;
 
   /** For the container. */
   protected EnvelopeEncryption() {}
 
   @Inject
-  EnvelopeEncryption(Keys keys) {
+  EnvelopeEncryption(KeyRing keys) {
     this.keys = keys;
   }
 
@@ -39,7 +39,7 @@ public class EnvelopeEncryption {
     }
     byte[] bytes =
         keys.encrypt(body, purpose(submission.mailbox(), sender, submission.messageId()));
-    return new StoredBody(bytes, Keys.encryptionKey(bytes).orElseThrow(), digest, body.length);
+    return new StoredBody(bytes, KeyRing.encryptionKey(bytes).orElseThrow(), digest, body.length);
   }
 
   /**
@@ -89,6 +89,6 @@ public class EnvelopeEncryption {
 
   /** Returns the text for which the body of an envelope is encrypted. */
   public static String purpose(MailboxAddress mailbox, String sender, String messageId) {
-    return Keys.purpose("envelope ", mailbox.domain(), mailbox.mailbox(), sender, messageId);
+    return KeyRing.purpose("envelope ", mailbox.domain(), mailbox.mailbox(), sender, messageId);
   }
 }

@@ -1,8 +1,8 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.FirstEntries;
+import io.restante.database.OldestEntryFinder;
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,7 +18,7 @@ import java.util.Set;
 /**
  * Tables {@code envelope} (clustered by mailbox and sequence, unique by identity, indexed by
  * expiry) and {@code tombstone} (clustered by identity, indexed by finalization). {@link
- * PendingStore} reads the envelopes in their order.
+ * PendingEnvelopeStore} reads the envelopes in their order.
  *
  * <p>Transactions read and write them after they have locked the mailbox ({@link MailboxStore}).
  * Pruning deletes tombstones without this lock. Both are persisted and read as entities, and
@@ -54,11 +54,11 @@ public class EnvelopeStore {
       " STRAIGHT_JOIN %s e FORCE INDEX (PRIMARY)"
           + " ON e.mailbox_id = k.mailbox_id AND e.sequence = k.sequence";
 
-  private static final Sql DELETE =
-      new Sql("DELETE e FROM " + KEYS + OF_KEYS.formatted(EnvelopeTable.PENDING.sqlName()));
+  private static final SqlStatement DELETE =
+      new SqlStatement("DELETE e FROM " + KEYS + OF_KEYS.formatted(EnvelopeTable.PENDING.sqlName()));
 
-  private static final Sql SHORTEN =
-      new Sql(
+  private static final SqlStatement SHORTEN =
+      new SqlStatement(
           "UPDATE "
               + KEYS
               + OF_KEYS.formatted(EnvelopeTable.PENDING.sqlName())
@@ -73,17 +73,17 @@ public class EnvelopeStore {
                   AND t.sender = k.sender AND t.message_id = k.message_id
               """;
   private static final String FIND_TOMBSTONES =
-      "SELECT " + Sql.columns("t", Tombstone.ROWS.columns()) + TOMBSTONES;
-  private static final Sql DELETE_TOMBSTONES = new Sql("DELETE t" + TOMBSTONES);
+      "SELECT " + SqlStatement.columns("t", Tombstone.ROWS.columns()) + TOMBSTONES;
+  private static final SqlStatement DELETE_TOMBSTONES = new SqlStatement("DELETE t" + TOMBSTONES);
 
   private static final TimeIndex TOMBSTONES_BY_AGE =
       TimeIndex.of("tombstone", "tombstone_finalized_at", "finalized_at");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
 
   /** The pending envelopes of some identities, also expired ones, and their tombstones. */
-  public record Found(List<StoredEnvelope> envelopes, List<Tombstone> tombstones) {}
+  public record LookupResult(List<StoredEnvelope> envelopes, List<Tombstone> tombstones) {}
 
   /**
    * Returns the envelopes and tombstones with these identities. Only a repeated request has a
@@ -92,9 +92,9 @@ public class EnvelopeStore {
    * @param withBodies the envelopes whose bodies are read, too
    * @param largest larger bodies are not read
    */
-  public Found find(Collection<Identity> identities, Set<Identity> withBodies, long largest) {
+  public LookupResult find(Collection<Identity> identities, Set<Identity> withBodies, long largest) {
     if (identities.isEmpty()) {
-      return new Found(List.of(), List.of());
+      return new LookupResult(List.of(), List.of());
     }
     String keys =
         JsonList.of(
@@ -106,7 +106,7 @@ public class EnvelopeStore {
                     .writeEnd());
     List<StoredEnvelope> rows = StoredEnvelope.ROWS.list(entities, FIND, largest, keys);
     List<StoredEnvelope> envelopes = rows.stream().filter(Objects::nonNull).toList();
-    return new Found(
+    return new LookupResult(
         envelopes,
         envelopes.size() == rows.size()
             ? List.of()
@@ -163,13 +163,13 @@ public class EnvelopeStore {
 
   /** Deletes tombstones of envelopes that were finalized up to a time. Returns how many. */
   public int deleteTombstones(Instant finalizedUntil, int limit) {
-    return firstEntries.delete(TOMBSTONES_BY_AGE, finalizedUntil, limit);
+    return oldestEntries.delete(TOMBSTONES_BY_AGE, finalizedUntil, limit);
   }
 
   /** Deletes the envelopes and tombstones of a mailbox that is being deleted. */
   void deleteAll(long mailboxId) {
     for (String table : List.of("envelope", "tombstone")) {
-      new Sql("DELETE FROM " + table + " WHERE mailbox_id = ?").execute(entities, mailboxId);
+      new SqlStatement("DELETE FROM " + table + " WHERE mailbox_id = ?").execute(entities, mailboxId);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.restante.mailbox.store;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -14,8 +14,8 @@ import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
 import io.restante.outbox.EventType;
 import io.restante.outbox.OutboxIntent;
-import io.restante.prepared.Reservations;
-import io.restante.resource.Amount;
+import io.restante.prepared.SendReservations;
+import io.restante.resource.MessageVolume;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -134,11 +134,11 @@ public class Mailbox {
   @Column(name = "inconsistent_since", updatable = false)
   private Instant inconsistentSince;
 
-  /** See {@link Reservations}. The transactions of prepared commits write it. */
+  /** See {@link SendReservations}. The transactions of prepared commits write it. */
   @Column(insertable = false, updatable = false)
   private String prepared;
 
-  @Transient private Reservations reservations;
+  @Transient private SendReservations reservations;
 
   protected Mailbox() {}
 
@@ -175,9 +175,9 @@ public class Mailbox {
     return pendingCount == 0 && quarantinedCount == 0 && prepared == null;
   }
 
-  public Reservations reservations() {
+  public SendReservations reservations() {
     if (reservations == null) {
-      reservations = new Reservations(prepared);
+      reservations = new SendReservations(prepared);
     }
     return reservations;
   }
@@ -257,7 +257,7 @@ public class Mailbox {
           "The body is larger than the whole mailbox: its maxPendingBytes is %d."
               .formatted(maxPendingBytes));
     }
-    if (!isWithinShare(new Room(1, bytes))) {
+    if (!isWithinShare(new MailboxSpace(1, bytes))) {
       throw new RestanteException(
           ErrorCode.ENVELOPE_TOO_LARGE,
           "The body is larger than your whole share: maxPendingBytesPerSender is %d."
@@ -271,7 +271,7 @@ public class Mailbox {
   }
 
   /** Returns true if one sender may take this room. */
-  public boolean isWithinShare(Room taken) {
+  public boolean isWithinShare(MailboxSpace taken) {
     return (maxPendingCountPerSender == null || taken.envelopes() <= maxPendingCountPerSender)
         && (maxPendingBytesPerSender == null || taken.bytes() <= maxPendingBytesPerSender);
   }
@@ -282,7 +282,7 @@ public class Mailbox {
   }
 
   public boolean hasRoomFor(long envelopes, long bytes) {
-    Amount reserved = reservations().all();
+    MessageVolume reserved = reservations().all();
     return envelopes <= maxPendingCount - pendingCount - reserved.messages()
         && bytes <= maxPendingBytes - pendingBytes - reserved.bytes();
   }
@@ -311,7 +311,7 @@ public class Mailbox {
   public void release(EnvelopeHead envelope) {
     long count = pendingCount - 1;
     long bytes = pendingBytes - envelope.bodyBytes();
-    if (!new Room(count, bytes).isPossible()) {
+    if (!new MailboxSpace(count, bytes).isPossible()) {
       throw recoveryRequired();
     }
     pendingCount = count;
@@ -361,7 +361,7 @@ public class Mailbox {
   }
 
   /** Keeps the counters and the next sequence, so that a command can be undone. */
-  public void mark(Mark mark) {
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint) {
     long sequence = nextSequence;
     long first = firstSequence;
     boolean outdated = firstSequenceOutdated;
@@ -369,7 +369,7 @@ public class Mailbox {
     long count = pendingCount;
     long bytes = pendingBytes;
     long expired = expiredCount;
-    mark.restore(
+    savepoint.onRollback(
         () -> {
           nextSequence = sequence;
           firstSequence = first;

@@ -1,7 +1,7 @@
 package io.restante.mailbox.store;
 
 import io.restante.config.ConfigurationException;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Submission;
@@ -37,7 +37,7 @@ public record MailboxConfig(
   private static final String VERSIONS = "restante.mailbox.protocol-versions";
   private static final String TOMBSTONES = "restante.mailbox.tombstone.max-age";
 
-  static MailboxConfig read(Settings settings) {
+  static MailboxConfig read(SettingsReader settings) {
     return new MailboxConfig(
         settings.duration(
             "restante.mailbox.ttl.minimum",
@@ -122,7 +122,7 @@ public record MailboxConfig(
   @ApplicationScoped
   static class Reader {
     @Produces
-    MailboxConfig read(Settings settings) {
+    MailboxConfig read(SettingsReader settings) {
       return MailboxConfig.read(settings);
     }
   }

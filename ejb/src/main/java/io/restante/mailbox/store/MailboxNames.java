@@ -1,12 +1,12 @@
 package io.restante.mailbox.store;
 
-import io.restante.outbox.SubjectNames;
+import io.restante.outbox.OutboxSubjectNames;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /** The names of mailboxes, for outbox events. */
 @ApplicationScoped
-public class MailboxNames implements SubjectNames {
+public class MailboxNames implements OutboxSubjectNames {
   /** The {@code subject_type} of events about mailboxes. */
   public static final String SUBJECT_TYPE = "mailbox";
 

@@ -1,7 +1,7 @@
 package io.restante.mailbox.store;
 
 import io.restante.database.BulkUpdate;
-import io.restante.database.Entities;
+import io.restante.database.EntityLookup;
 import io.restante.database.JsonList;
 import io.restante.database.RowLock;
 import io.restante.error.NotFoundException;
@@ -119,7 +119,7 @@ public class MailboxStore {
    * Returns a mailbox if it exists, read without a lock. Not for decisions, because it may change.
    */
   public Optional<Mailbox> read(long id) {
-    return Optional.ofNullable(Entities.find(entities, Mailbox.class, id));
+    return Optional.ofNullable(EntityLookup.find(entities, Mailbox.class, id));
   }
 
   /** Locks a mailbox to change its settings. Returns nothing if it does not exist. */
@@ -129,7 +129,7 @@ public class MailboxStore {
 
   /** Locks a mailbox to change its settings. Returns nothing if it does not exist. */
   public Optional<Mailbox> lockToChange(long id) {
-    return Optional.ofNullable(Entities.lock(entities, Mailbox.class, id));
+    return Optional.ofNullable(EntityLookup.lock(entities, Mailbox.class, id));
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.restante.mailbox.store;
 
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
-import io.restante.encryption.KeyUses;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
+import io.restante.encryption.KeyUseStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -26,35 +26,35 @@ public class QuarantineStore {
   private static final String MOVED = String.join(", ", StoredEnvelope.ROWS.columns());
   private static final String OF_SEQUENCE = " WHERE mailbox_id = ? AND sequence = ?";
 
-  private static final Sql ADD =
-      new Sql(
+  private static final SqlStatement ADD =
+      new SqlStatement(
           "INSERT INTO quarantined_envelope (%1$s, quarantined_at) SELECT %1$s, ? FROM envelope"
                   .formatted(MOVED)
               + OF_SEQUENCE);
 
-  private static final Sql RELEASE =
-      new Sql(
+  private static final SqlStatement RELEASE =
+      new SqlStatement(
           "INSERT INTO envelope (%1$s) SELECT %1$s FROM quarantined_envelope".formatted(MOVED)
               + OF_SEQUENCE);
 
-  private static final Sql REMOVE = new Sql("DELETE FROM quarantined_envelope" + OF_SEQUENCE);
+  private static final SqlStatement REMOVE = new SqlStatement("DELETE FROM quarantined_envelope" + OF_SEQUENCE);
 
-  private static final Sql REMOVE_IDENTITY =
-      new Sql(
+  private static final SqlStatement REMOVE_IDENTITY =
+      new SqlStatement(
           "DELETE FROM quarantined_envelope WHERE mailbox_id = ? AND sender = ?"
               + " AND message_id = ?");
 
-  private static final Sql REMOVE_EXPIRED =
-      new Sql("DELETE FROM quarantined_envelope WHERE mailbox_id = ? AND expires_at <= ? LIMIT ?");
+  private static final SqlStatement REMOVE_EXPIRED =
+      new SqlStatement("DELETE FROM quarantined_envelope WHERE mailbox_id = ? AND expires_at <= ? LIMIT ?");
 
-  private static final Sql REMOVE_ALL =
-      new Sql("DELETE FROM quarantined_envelope WHERE mailbox_id = ?");
+  private static final SqlStatement REMOVE_ALL =
+      new SqlStatement("DELETE FROM quarantined_envelope WHERE mailbox_id = ?");
 
-  private static final Sql ADD_TO_COUNTER =
-      new Sql("UPDATE mailbox SET quarantined_count = quarantined_count + ? WHERE id = ?");
+  private static final SqlStatement ADD_TO_COUNTER =
+      new SqlStatement("UPDATE mailbox SET quarantined_count = quarantined_count + ? WHERE id = ?");
 
-  private static final Sql LIST =
-      new Sql(
+  private static final SqlStatement LIST =
+      new SqlStatement(
           "SELECT sequence, sender, message_id, accepted_at, expires_at, body_bytes,"
               + " encryption_key, quarantined_at FROM quarantined_envelope WHERE mailbox_id = ?"
               + " AND sequence > ? AND (expires_at IS NULL OR expires_at > ?)"
@@ -75,14 +75,14 @@ public class QuarantineStore {
                     AND e.message_id = k.message_id
               """;
 
-  private static final Sql MAILBOXES_WITH_EXPIRED =
-      new Sql(
+  private static final SqlStatement MAILBOXES_WITH_EXPIRED =
+      new SqlStatement(
           "SELECT DISTINCT mailbox_id FROM quarantined_envelope WHERE expires_at >= ?"
               + " AND expires_at <= ? AND mailbox_id NOT IN"
               + " (SELECT m.id FROM mailbox m WHERE m.inconsistent_since IS NOT NULL) LIMIT ?");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private KeyUses keyUses;
+  @Inject private KeyUseStore keyUses;
 
   /**
    * Copies a pending envelope to this table. The caller deletes the original and updates its
@@ -146,10 +146,10 @@ public class QuarantineStore {
    * @param first no envelope expires earlier
    */
   List<Long> mailboxesWithExpired(Instant first, Instant now, int limit) {
-    return MAILBOXES_WITH_EXPIRED.list(entities, Row::number, first, now, limit);
+    return MAILBOXES_WITH_EXPIRED.list(entities, ResultRow::number, first, now, limit);
   }
 
-  private static QuarantinedEnvelope quarantined(Row row) throws SQLException {
+  private static QuarantinedEnvelope quarantined(ResultRow row) throws SQLException {
     return new QuarantinedEnvelope(
         row.number(),
         row.text(),

@@ -1,8 +1,8 @@
 package io.restante.mailbox.store;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -21,21 +21,21 @@ import java.util.Map;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 public class ReceiverStore {
-  private static final Sql READ =
-      new Sql("SELECT seen_at FROM mailbox_receiver WHERE mailbox_id = ?");
-  private static final Sql DELETE = new Sql("DELETE FROM mailbox_receiver WHERE mailbox_id = ?");
+  private static final SqlStatement READ =
+      new SqlStatement("SELECT seen_at FROM mailbox_receiver WHERE mailbox_id = ?");
+  private static final SqlStatement DELETE = new SqlStatement("DELETE FROM mailbox_receiver WHERE mailbox_id = ?");
   private static final BulkInsert<Map.Entry<Long, Instant>> SAVE =
       new BulkInsert<>(
           "INSERT INTO mailbox_receiver (mailbox_id, seen_at) VALUES (?, ?)"
               + " ON DUPLICATE KEY UPDATE seen_at = GREATEST(seen_at, VALUES(seen_at))",
-          (seen, row) -> Sql.bound(row, seen.getKey(), seen.getValue()));
+          (seen, row) -> SqlStatement.bound(row, seen.getKey(), seen.getValue()));
 
   @PersistenceContext private EntityManager entities;
   @Inject private MailboxStore mailboxes;
 
   /** Returns null if no receiver was seen. */
   public Instant read(long mailboxId) {
-    return READ.list(entities, Row::instant, mailboxId).stream().findFirst().orElse(null);
+    return READ.list(entities, ResultRow::instant, mailboxId).stream().findFirst().orElse(null);
   }
 
   /** Stores the times of those mailboxes that still exist. */

@@ -2,8 +2,8 @@ package io.restante.mailbox.store;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.EntityManager;
@@ -52,15 +52,15 @@ public class SenderStore {
         STRAIGHT_JOIN mailbox_sender s FORCE INDEX (PRIMARY)
           ON s.mailbox_id = k.mailbox_id AND s.sender = k.sender
       """;
-  private static final Sql READ = new Sql("SELECT " + Sql.columns("s", COLUMNS) + OF_KEYS);
-  private static final Sql DELETE = new Sql("DELETE s" + OF_KEYS);
-  private static final BulkInsert<Map.Entry<SenderKey, Room>> SAVE =
+  private static final SqlStatement READ = new SqlStatement("SELECT " + SqlStatement.columns("s", COLUMNS) + OF_KEYS);
+  private static final SqlStatement DELETE = new SqlStatement("DELETE s" + OF_KEYS);
+  private static final BulkInsert<Map.Entry<SenderKey, MailboxSpace>> SAVE =
       BulkInsert.into("mailbox_sender", COLUMNS, SenderStore::bind)
           .orUpdate("pending_count", "pending_bytes");
 
-  private static final Sql DELETE_ALL = new Sql("DELETE FROM mailbox_sender WHERE mailbox_id = ?");
-  private static final Sql COUNT_ALL =
-      Sql.numbered(
+  private static final SqlStatement DELETE_ALL = new SqlStatement("DELETE FROM mailbox_sender WHERE mailbox_id = ?");
+  private static final SqlStatement COUNT_ALL =
+      SqlStatement.numbered(
           ("INSERT INTO mailbox_sender (%s) SELECT m.id, e.sender, COUNT(*), SUM(e.body_bytes)"
                   + " FROM %s GROUP BY m.id, e.sender")
               .formatted(String.join(", ", COLUMNS), COUNTED));
@@ -75,10 +75,10 @@ public class SenderStore {
   }
 
   /** Returns the counters of each of the senders. */
-  public Map<SenderKey, Room> read(Collection<SenderKey> senders) {
-    Map<SenderKey, Room> counters = new HashMap<>();
+  public Map<SenderKey, MailboxSpace> read(Collection<SenderKey> senders) {
+    Map<SenderKey, MailboxSpace> counters = new HashMap<>();
     if (!senders.isEmpty()) {
-      senders.forEach(sender -> counters.put(sender, Room.NONE));
+      senders.forEach(sender -> counters.put(sender, MailboxSpace.NONE));
       READ.list(entities, SenderStore::entry, JsonList.of(senders, SenderKey::writeTo))
           .forEach(row -> counters.put(row.getKey(), row.getValue()));
     }
@@ -86,7 +86,7 @@ public class SenderStore {
   }
 
   /** Stores counters. A sender without envelopes loses its row. */
-  public void save(Map<SenderKey, Room> counters) {
+  public void save(Map<SenderKey, MailboxSpace> counters) {
     List<SenderKey> empty =
         counters.keySet().stream().filter(key -> counters.get(key).envelopes() == 0).toList();
     if (!empty.isEmpty()) {
@@ -105,14 +105,14 @@ public class SenderStore {
     COUNT_ALL.execute(entities, mailboxId);
   }
 
-  private static Map.Entry<SenderKey, Room> entry(Row row) throws SQLException {
-    return Map.entry(new SenderKey(row.number(), row.text()), new Room(row.number(), row.number()));
+  private static Map.Entry<SenderKey, MailboxSpace> entry(ResultRow row) throws SQLException {
+    return Map.entry(new SenderKey(row.number(), row.text()), new MailboxSpace(row.number(), row.number()));
   }
 
-  private static void bind(Map.Entry<SenderKey, Room> counters, PreparedStatement row)
+  private static void bind(Map.Entry<SenderKey, MailboxSpace> counters, PreparedStatement row)
       throws SQLException {
     SenderKey key = counters.getKey();
-    Room room = counters.getValue();
-    Sql.bound(row, key.mailboxId(), key.sender(), room.envelopes(), room.bytes());
+    MailboxSpace room = counters.getValue();
+    SqlStatement.bound(row, key.mailboxId(), key.sender(), room.envelopes(), room.bytes());
   }
 }

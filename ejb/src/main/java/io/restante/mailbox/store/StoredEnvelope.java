@@ -1,6 +1,6 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.database.entity.EntityRows;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
@@ -101,7 +101,7 @@ public class StoredEnvelope {
   /** Returns the columns of {@code e}. The body is NULL unless a condition of SQL holds. */
   static String columnsWithBodyIf(String condition) {
     List<String> others = ROWS.columns().stream().filter(name -> !name.equals("body")).toList();
-    return Sql.columns("e", others) + ", IF(" + condition + ", e.body, NULL) AS body";
+    return SqlStatement.columns("e", others) + ", IF(" + condition + ", e.body, NULL) AS body";
   }
 
   /** Returns the heads of the envelopes that a query selects. */

@@ -1,6 +1,6 @@
 package io.restante.push.outcome;
 
-import io.restante.http.CheckedClient;
+import io.restante.http.CheckedAddressClient;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import java.time.Duration;
@@ -35,12 +35,12 @@ public record CallResult(Outcome outcome, String code, Duration retryAfter, Dura
   }
 
   /** Returns the result by the answer alone. {@link OutageRules} may postpone a nacked message. */
-  public static CallResult of(CheckedClient.Result call) {
+  public static CallResult of(CheckedAddressClient.Result call) {
     if (call.status() / 100 == 2) {
       return new CallResult(Outcome.ACKED, null, null, null);
     }
     String code = call.failure() == null ? "HTTP_" + call.status() : call.failure().name();
-    return switch (Cause.of(code)) {
+    return switch (CallFailureCause.of(code)) {
       case ENDPOINT -> released(code, call.retryAfter());
       case GATEWAY -> new CallResult(Outcome.NACKED, code, call.retryAfter(), null);
       case NO_ANSWER, STATUS ->

@@ -13,26 +13,26 @@ import java.util.Set;
  * must cost no attempts, and failing messages must not hold up the others. Only a message that
  * passes shows which of the two it is.
  *
- * <p>So during a {@linkplain Cause#isDoubtful doubtful} back-off, the push probes in rounds of
+ * <p>So during a {@linkplain CallFailureCause#isDoubtful doubtful} back-off, the push probes in rounds of
  * growing size. Each failed message is postponed without an attempt, so that the next call has
  * another one. ADR 54 has the reasons for the numbers.
  */
 public final class OutageRules {
   /** If the endpoint has just accepted a message, single failures begin no back-off. */
-  private static final Duration JUST_NOW = Duration.ofSeconds(2);
+  private static final Duration RECENT_SUCCESS_WINDOW = Duration.ofSeconds(2);
 
   /** The rounds have 1, 4, 16, 64, 256 and then 1,024 failures. */
   private static final int GROWING_ROUNDS = 5;
 
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
-  private static final Duration LONGEST_POSTPONEMENT = Duration.ofSeconds(30);
+  private static final Duration MAX_PROBE_DELAY = Duration.ofSeconds(10);
+  private static final Duration MAX_REDELIVERY_DELAY = Duration.ofSeconds(30);
 
   /** After this time, some failures count although no message has passed. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration GRACE_PERIOD = Duration.ofMinutes(2);
 
-  private static final Duration BETWEEN_COUNTED = Duration.ofMinutes(1);
+  private static final Duration COUNTED_FAILURE_INTERVAL = Duration.ofMinutes(1);
 
-  private final Evidence evidence = new Evidence();
+  private final CallHistory history = new CallHistory();
 
   /** The messages that have failed since the last success, outside a back-off. */
   private final Set<Long> inARow = new HashSet<>();
@@ -74,15 +74,15 @@ public final class OutageRules {
     }
     if (read.acceptedAt() != null && read.acceptedAt().isAfter(passedAt)) {
       passedAt = read.acceptedAt();
-      evidence.passedElsewhere();
+      history.passedElsewhere();
     }
     if (!read.isFailing()) {
-      endPatience();
+      resetGracePeriod();
     }
   }
 
   public synchronized Call begin(long message, BackOff backOff) {
-    return new Call(message, evidence.begin(), backOff);
+    return new Call(message, history.begin(), backOff);
   }
 
   public synchronized Verdict judge(Call call, CallResult result, Instant now) {
@@ -96,7 +96,7 @@ public final class OutageRules {
             call.backOff().isFailing()
                 ? failedProbe(call, result, now)
                 : failedCall(call, result, now);
-        evidence.failed(call.message(), call.number());
+        history.failed(call.message(), call.number());
         yield verdict;
       }
     };
@@ -107,13 +107,13 @@ public final class OutageRules {
    * then says nothing about the endpoint.
    */
   public Verdict judgeCountingGateways(Call call, CallResult result, Instant now) {
-    return result.outcome() == CallResult.Outcome.NACKED && Cause.of(result.code()) == Cause.GATEWAY
+    return result.outcome() == CallResult.Outcome.NACKED && CallFailureCause.of(result.code()) == CallFailureCause.GATEWAY
         ? new Verdict(result, SendReport.UNDECIDED)
         : judge(call, result, now);
   }
 
   private Verdict passed(Call call, Verdict verdict, Instant now) {
-    evidence.passed(call.message(), call.number());
+    history.passed(call.message(), call.number());
     inARow.clear();
     passedAt = now;
     return verdict;
@@ -123,31 +123,31 @@ public final class OutageRules {
     if (result.code() == null) {
       return new Verdict(result, SendReport.UNDECIDED);
     }
-    endPatience();
+    resetGracePeriod();
     SendReport report = SendReport.failed(result.code(), result.retryAfter());
-    return new Verdict(result, Cause.isDoubtful(call.backOff()) ? report.keeping(0) : report);
+    return new Verdict(result, CallFailureCause.isDoubtful(call.backOff()) ? report.keeping(0) : report);
   }
 
   /** Judges a failure outside a back-off. */
   private Verdict failedCall(Call call, CallResult result, Instant now) {
-    Cause cause = Cause.of(result.code());
+    CallFailureCause cause = CallFailureCause.of(result.code());
     boolean atFault =
-        cause == Cause.GATEWAY
-            ? evidence.otherPassedSinceLastFailure(call.message())
-            : evidence.otherPassedSinceFirstFailure(call.message());
+        cause == CallFailureCause.GATEWAY
+            ? history.otherPassedSinceLastFailure(call.message())
+            : history.otherPassedSinceFirstFailure(call.message());
     if (!atFault && call.backOff().revision() == revision) {
       inARow.add(call.message());
     }
-    int enough = now.isBefore(passedAt.plus(JUST_NOW)) ? Cause.STATUS.inARow : cause.inARow;
+    int enough = now.isBefore(passedAt.plus(RECENT_SUCCESS_WINDOW)) ? CallFailureCause.STATUS.inARow : cause.inARow;
     return new Verdict(
-        atFault || cause != Cause.GATEWAY ? result : postponed(result, Duration.ZERO),
+        atFault || cause != CallFailureCause.GATEWAY ? result : postponed(result, Duration.ZERO),
         report(call, result, !atFault && inARow.size() >= enough));
   }
 
   private Verdict failedProbe(Call call, CallResult result, Instant now) {
     BackOff backOff = call.backOff();
     boolean endsRound =
-        !Cause.isDoubtful(backOff)
+        !CallFailureCause.isDoubtful(backOff)
             || (backOff.revision() == revision
                 && ++failuresOfRound
                     >= 1 << (2 * Math.min(backOff.failures() - 1, GROWING_ROUNDS)));
@@ -160,7 +160,7 @@ public final class OutageRules {
 
   /** Returns true if no other message can show whether the endpoint works. */
   private boolean failsAloneForLong(Call call, CallResult result, Instant now) {
-    if (Cause.of(result.code()) == Cause.GATEWAY && !result.code().equals("HTTP_504")) {
+    if (CallFailureCause.of(result.code()) == CallFailureCause.GATEWAY && !result.code().equals("HTTP_504")) {
       alone = null;
       return false;
     }
@@ -168,38 +168,38 @@ public final class OutageRules {
       alone = call.message();
       aloneSince = now;
     }
-    return !now.isBefore(aloneSince.plus(PATIENCE));
+    return !now.isBefore(aloneSince.plus(GRACE_PERIOD));
   }
 
   /** Counts one failure in a minute, so that a source with only failing messages is emptied. */
   private boolean isNextCounted(CallResult result, Instant now) {
-    if (Cause.of(result.code()) == Cause.GATEWAY) {
+    if (CallFailureCause.of(result.code()) == CallFailureCause.GATEWAY) {
       nextCounted = null;
     } else if (nextCounted == null) {
-      nextCounted = now.plus(PATIENCE);
+      nextCounted = now.plus(GRACE_PERIOD);
     } else if (!now.isBefore(nextCounted)) {
-      nextCounted = now.plus(BETWEEN_COUNTED);
+      nextCounted = now.plus(COUNTED_FAILURE_INTERVAL);
       return true;
     }
     return false;
   }
 
-  private void endPatience() {
+  private void resetGracePeriod() {
     alone = null;
     nextCounted = null;
   }
 
   private static CallResult postponed(CallResult result, Duration ageOfBackOff) {
-    return result.postponedBy(BackOff.within(ageOfBackOff, LONGEST_POSTPONEMENT));
+    return result.postponedBy(BackOff.within(ageOfBackOff, MAX_REDELIVERY_DELAY));
   }
 
   private static SendReport report(Call call, CallResult result, boolean pauses) {
     if (!pauses && result.retryAfter() == null) {
       return SendReport.UNDECIDED;
     }
-    boolean continues = Cause.isDoubtful(call.backOff());
+    boolean continues = CallFailureCause.isDoubtful(call.backOff());
     int rounds = continues ? Math.min(call.backOff().failures(), GROWING_ROUNDS) : 0;
-    Duration pause = BackOff.within(Duration.ofSeconds(1L << rounds), LONGEST_PAUSE);
+    Duration pause = BackOff.within(Duration.ofSeconds(1L << rounds), MAX_PROBE_DELAY);
     SendReport report =
         SendReport.failed(result.code(), Objects.requireNonNullElse(result.retryAfter(), pause));
     return continues ? report : report.keeping(0);

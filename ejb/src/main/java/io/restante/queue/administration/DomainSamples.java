@@ -6,9 +6,9 @@ import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceKind;
-import io.restante.sample.LastSamples;
+import io.restante.sample.LastSampleStore;
 import io.restante.sample.SampledKind;
-import io.restante.sample.Series;
+import io.restante.sample.ChartSeries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
@@ -37,7 +37,7 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
           LEFT JOIN queue q ON q.domain_id = d.id%s
         GROUP BY d.id
       """
-          .formatted(CODE, LastSamples.join(QueueDescription.SAMPLE_CODE, "q.id"));
+          .formatted(CODE, LastSampleStore.join(QueueDescription.SAMPLE_CODE, "q.id"));
 
   @Inject private DomainService domains;
 
@@ -60,7 +60,7 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
 
   @Override
   public Source source() {
-    return new Source(CODE, "domain", COUNTERS, EnumSet.complementOf(EnumSet.of(Series.EXPIRED)));
+    return new Source(CODE, "domain", COUNTERS, EnumSet.complementOf(EnumSet.of(ChartSeries.EXPIRED)));
   }
 
   @Override

@@ -9,14 +9,14 @@ import io.restante.audit.AuditTrail;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.body.ProtectedContent;
-import io.restante.body.Redaction;
-import io.restante.command.AllItems;
+import io.restante.body.ContentRedactor;
+import io.restante.command.AllOrNothingCommand;
 import io.restante.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.failure.Failure;
-import io.restante.failure.FailureDetails;
+import io.restante.failure.FailureKey;
+import io.restante.failure.FailureDetailStore;
 import io.restante.identifier.Ids;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
@@ -25,22 +25,22 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.LeaseObstacle;
-import io.restante.queue.message.LeaseRate;
+import io.restante.queue.message.LeaseRateLimiter;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.redrive.ReturnCommands;
+import io.restante.queue.redrive.RedriveToSourceFactory;
 import io.restante.queue.service.MessageChange;
 import io.restante.queue.service.MessageChangeCommands;
-import io.restante.queue.service.QueueChange;
+import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageFilter;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
-import io.restante.queue.store.PlaceStore;
+import io.restante.queue.store.MessagePlaceStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.SentId;
-import io.restante.queue.subqueue.AllSubqueues;
+import io.restante.queue.store.ProducerMessageId;
+import io.restante.queue.subqueue.SubqueueBulkStore;
 import io.restante.resource.HolderStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -62,21 +62,21 @@ import java.util.function.ToLongFunction;
 @Stateless
 public class MessageAdministration {
   /** The number of messages that a batch of a purge reads. */
-  static final int BATCH = 500;
+  static final int PURGE_BATCH_SIZE = 500;
 
   @Inject private HolderStore holders;
   @Inject private QueueStore store;
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
   @Inject private IntakeStore intake;
-  @Inject private PlaceStore places;
-  @Inject private AllSubqueues subqueues;
-  @Inject private FailureDetails.OfQueues failures;
+  @Inject private MessagePlaceStore places;
+  @Inject private SubqueueBulkStore subqueues;
+  @Inject private FailureDetailStore.OfQueues failures;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
   @Inject private MessageEncryption encryption;
   @Inject private MessageChangeCommands commands;
-  @Inject private ReturnCommands returns;
+  @Inject private RedriveToSourceFactory returns;
   @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -95,7 +95,7 @@ public class MessageAdministration {
 
   /** Returns the largest subqueues of a queue. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public AllSubqueues.Largest subqueues(Caller caller, QueueAddress queue) {
+  public SubqueueBulkStore.LargestSubqueues subqueues(Caller caller, QueueAddress queue) {
     return subqueues.largest(require(caller, Capability.QUEUE_INSPECT, queue).id());
   }
 
@@ -116,7 +116,7 @@ public class MessageAdministration {
    *
    * @param explained whether each has the reason why it cannot be leased
    */
-  public record Listing(MessageFilter filter, boolean explained, int limit) {}
+  public record ListOptions(MessageFilter filter, boolean explained, int limit) {}
 
   /**
    * Returns messages in the order in which they were sent.
@@ -124,7 +124,7 @@ public class MessageAdministration {
    * @param after the position of the page before, or 0
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public MessagePage list(Caller caller, QueueAddress queue, Listing listing, long after) {
+  public MessagePage list(Caller caller, QueueAddress queue, ListOptions listing, long after) {
     QueueEntry entry = require(caller, Capability.QUEUE_INSPECT, queue);
     long id = entry.id();
     int limit = listing.limit();
@@ -135,7 +135,7 @@ public class MessageAdministration {
     if (listing.filter().selectsAll()) {
       return page(lists.page(id, after, limit + 1), details, after, limit, QueueMessage::sequence);
     }
-    MessageListStore.Found found = lists.search(id, listing.filter(), after, limit + 1);
+    MessageListStore.SearchResult found = lists.search(id, listing.filter(), after, limit + 1);
     return found.messages().size() > limit
         ? page(found.messages(), details, after, limit, QueueMessage::sequence)
         : new MessagePage(details.apply(found.messages()), found.end(), !found.complete());
@@ -169,7 +169,7 @@ public class MessageAdministration {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Content read(Caller caller, QueueAddress queue, String messageId) {
     QueueEntry entry = require(caller, Capability.QUEUE_READ, queue);
-    Found found = find(entry, messageId);
+    FoundMessage found = find(entry, messageId);
     QueueMessage message = found.message();
     EncryptedBody stored =
         found.inIntake() != null
@@ -190,7 +190,7 @@ public class MessageAdministration {
             .withDetail("message " + messageId + (hidden.isEmpty() ? "" : ", redacted")));
     return hidden.isEmpty()
         ? new Content(body, null)
-        : new Content(Redaction.apply(hidden, body), hidden);
+        : new Content(ContentRedactor.apply(hidden, body), hidden);
   }
 
   /**
@@ -201,7 +201,7 @@ public class MessageAdministration {
    *     park it
    */
   public MessageDetails change(Caller caller, MessageChange change) {
-    return transaction.runWithCaller(new AllItems<>(commands.change(caller, change))).get(0);
+    return transaction.runWithCaller(new AllOrNothingCommand<>(commands.change(caller, change))).get(0);
   }
 
   /** Redrives a message to another queue. Returns the message that stays, which is cancelled. */
@@ -225,10 +225,10 @@ public class MessageAdministration {
   public PurgeBatch purge(QueueAddress queue, Instant before, PurgeBatch last) {
     QueueEntry entry = store.find(queue).orElseThrow(NotFoundException::new);
     return transaction.runWithCaller(
-        new QueueChange<>(
+        new QueueChangeCommand<>(
             entry,
             locked -> {
-              List<QueueMessage> found = lists.unfinished(entry.id(), last.after(), BATCH);
+              List<QueueMessage> found = lists.unfinished(entry.id(), last.after(), PURGE_BATCH_SIZE);
               long purged =
                   found.stream().filter(message -> locked.actions().purge(message, before)).count();
               return last.next(found, before, purged + locked.admission().purgeIntake(before));
@@ -252,16 +252,16 @@ public class MessageAdministration {
    *
    * @param inIntake its body while it waits in the intake, and otherwise null
    */
-  private record Found(QueueMessage message, EncryptedBody inIntake) {}
+  private record FoundMessage(QueueMessage message, EncryptedBody inIntake) {}
 
   /** A batch may take the message in between the first two reads. */
-  private Found find(QueueEntry queue, String messageId) {
-    SentId id = new SentId(queue.id(), Ids.require("message", messageId));
-    Supplier<Optional<Found>> stored =
-        () -> messages.message(id).map(message -> new Found(message, null));
+  private FoundMessage find(QueueEntry queue, String messageId) {
+    ProducerMessageId id = new ProducerMessageId(queue.id(), Ids.require("message", messageId));
+    Supplier<Optional<FoundMessage>> stored =
+        () -> messages.message(id).map(message -> new FoundMessage(message, null));
     return stored
         .get()
-        .or(() -> intake.find(id).map(row -> new Found(row.shown(), row.body())))
+        .or(() -> intake.find(id).map(row -> new FoundMessage(row.shown(), row.body())))
         .or(stored)
         .orElseThrow(NotFoundException::new);
   }
@@ -315,7 +315,7 @@ public class MessageAdministration {
     }
     return policy.maxLeasesPerSecond() == null
         ? null
-        : new LeaseRate(policy, store.counters(queueId))
+        : new LeaseRateLimiter(policy, store.counters(queueId))
             .blockedUntil(clock.instant())
             .map(until -> LeaseObstacle.overLimit("maxLeasesPerSecond", until))
             .orElse(null);
@@ -337,7 +337,7 @@ public class MessageAdministration {
   /** Returns the details of messages. If the state of the queue is null, they have no obstacles. */
   private List<MessageDetails> details(
       Caller caller, QueueEntry queue, List<QueueMessage> found, QueueState state) {
-    Map<Failure, String> texts = failures(caller, queue, found);
+    Map<FailureKey, String> texts = failures(caller, queue, found);
     return found.stream()
         .map(
             message ->
@@ -351,7 +351,7 @@ public class MessageAdministration {
   /**
    * Returns the details of dead letters. They may quote payloads, so only their readers get them.
    */
-  private Map<Failure, String> failures(Caller caller, QueueEntry queue, List<QueueMessage> found) {
+  private Map<FailureKey, String> failures(Caller caller, QueueEntry queue, List<QueueMessage> found) {
     QueueAddress address = queue.address();
     boolean reads =
         access.allows(caller, Capability.QUEUE_CONSUME, address)

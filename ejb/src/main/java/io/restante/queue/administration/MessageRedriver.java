@@ -2,28 +2,28 @@ package io.restante.queue.administration;
 
 import io.restante.command.CommandTransaction;
 import io.restante.outbox.DeadLetterReference;
-import io.restante.outbox.Redriver;
+import io.restante.outbox.DeadLetterRedriver;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.service.DeadMessage;
-import io.restante.queue.service.QueueChange;
+import io.restante.queue.service.DeadMessageReference;
+import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.SentId;
+import io.restante.queue.store.ProducerMessageId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
 /** The redrive of dead letters whose reference an administrator of the broker has moved. */
 @ApplicationScoped
-class MessageRedriver implements Redriver {
+class MessageRedriver implements DeadLetterRedriver {
   @Inject private QueueStore store;
   @Inject private MessageStore messages;
   @Inject private CommandTransaction transaction;
 
   @Override
   public boolean handles(String kind) {
-    return kind.equals(DeadMessage.KIND);
+    return kind.equals(DeadMessageReference.KIND);
   }
 
   @Override
@@ -39,7 +39,7 @@ class MessageRedriver implements Redriver {
 
   private boolean redrive(QueueEntry entry, DeadLetterReference reference) {
     return transaction.runWithCaller(
-        new QueueChange<>(
+        new QueueChangeCommand<>(
             entry,
             queue ->
                 queue
@@ -53,7 +53,7 @@ class MessageRedriver implements Redriver {
   public boolean isCurrent(DeadLetterReference reference) {
     return reference.messageId() != null
         && messages
-            .message(new SentId(reference.id(), reference.messageId()))
+            .message(new ProducerMessageId(reference.id(), reference.messageId()))
             .filter(found -> isMeant(found, reference))
             .isPresent();
   }

@@ -19,7 +19,7 @@ public record PurgeBatch(long after, boolean hasMore, long purged, long leased, 
   static final PurgeBatch FIRST = new PurgeBatch(0, true, 0, 0, 0);
 
   /** The clocks of nodes differ, so a later message may have an earlier time. */
-  private static final Duration SKEW = Duration.ofSeconds(10);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
 
   /**
    * Returns the state after the next batch.
@@ -36,8 +36,8 @@ public record PurgeBatch(long after, boolean hasMore, long purged, long leased, 
             .toList();
     return new PurgeBatch(
         last == null ? after : last.sequence(),
-        found.size() == MessageAdministration.BATCH
-            && last.enqueuedAt().isBefore(before.plus(SKEW)),
+        found.size() == MessageAdministration.PURGE_BATCH_SIZE
+            && last.enqueuedAt().isBefore(before.plus(MAX_CLOCK_SKEW)),
         purged + purgedNow,
         leased + staying.stream().filter(state -> state == MessageState.LEASED).count(),
         parked + staying.stream().filter(MessageState::isParked).count());

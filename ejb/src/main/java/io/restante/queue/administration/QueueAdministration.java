@@ -7,33 +7,33 @@ import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.body.ProtectedContent;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
-import io.restante.prepared.Reservations;
+import io.restante.prepared.SendReservations;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
-import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
-import io.restante.queue.route.PolicyChange;
+import io.restante.queue.route.QueuePolicyChange;
 import io.restante.queue.route.QueueRoutes;
-import io.restante.queue.route.Routes;
+import io.restante.queue.route.DeadLetterRouting;
 import io.restante.queue.service.DueTransitions;
-import io.restante.queue.service.QueueChange;
+import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.subqueue.AllSubqueues;
-import io.restante.resource.Change;
+import io.restante.queue.subqueue.SubqueueBulkStore;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceKind;
 import jakarta.ejb.Stateless;
@@ -58,12 +58,12 @@ public class QueueAdministration {
   @Inject private MessageListStore messages;
   @Inject private CommandTransaction transaction;
   @Inject private QueueDirectory directory;
-  @Inject private GateStore gates;
+  @Inject private IntakeGateStore gates;
   @Inject private IntakeStore intake;
   @Inject private QueueBacklogs backlogs;
-  @Inject private AllSubqueues subqueues;
-  @Inject private WideInput wide;
-  @Inject private Routes routes;
+  @Inject private SubqueueBulkStore subqueues;
+  @Inject private MixedVersionGuard wide;
+  @Inject private DeadLetterRouting routes;
   @Inject private QueueRoutes queueRoutes;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
@@ -84,7 +84,7 @@ public class QueueAdministration {
    * @throws RestanteException CONFLICT if the order of messages would change, or if a message could
    *     never be leased
    */
-  public Change<QueueState> put(
+  public UpsertResult<QueueState> put(
       Caller caller,
       QueueAddress address,
       UnaryOperator<QueuePolicy> policy,
@@ -117,7 +117,7 @@ public class QueueAdministration {
       queueRoutes.requireForChange(
           caller,
           source(address, queue),
-          new PolicyChange(earlier, queue.policy()),
+          new QueuePolicyChange(earlier, queue.policy()),
           !after.includes(before));
       directory.forget(address);
       audit.record(
@@ -125,9 +125,9 @@ public class QueueAdministration {
               .withDetail(detail)
               .withChanges(earlier, queue.policy())
               .withChange("protected", before, after));
-      return Change.existing(queue.state(address, counters));
+      return UpsertResult.existing(queue.state(address, counters));
     }
-    return Change.created(create(caller, address, policy, after));
+    return UpsertResult.created(create(caller, address, policy, after));
   }
 
   /** Creates a queue, unless it exists. */
@@ -229,7 +229,7 @@ public class QueueAdministration {
     if (!force) {
       store.locked(entry.id()).requireConsistent();
       if (!store.locked(entry.id()).reservations().isEmpty()) {
-        throw Reservations.conflict(ResourceKind.QUEUE);
+        throw SendReservations.conflict(ResourceKind.QUEUE);
       }
       if (sweep(entry) || !store.locked(entry.id()).isEmpty()) {
         throw new RestanteException(
@@ -309,13 +309,13 @@ public class QueueAdministration {
 
   /** Sets the routes of a policy that has only those targets which the request names. */
   private void setRoutes(Caller caller, QueueAddress address, Queue queue, QueuePolicy named) {
-    Routes.Source source = source(address, queue);
+    DeadLetterRouting.Source source = source(address, queue);
     routes.set(caller, source, false, named.deadLetterQueue());
     routes.set(caller, source, true, named.expiryQueue());
   }
 
-  private static Routes.Source source(QueueAddress address, Queue queue) {
-    return new Routes.Source(
+  private static DeadLetterRouting.Source source(QueueAddress address, Queue queue) {
+    return new DeadLetterRouting.Source(
         ResourceKind.QUEUE.resource(queue.id()), address, address, queue.protection());
   }
 
@@ -334,13 +334,13 @@ public class QueueAdministration {
    */
   private boolean sweep(QueueEntry entry) {
     return transaction.runWithCaller(
-        new QueueChange<>(
+        new QueueChangeCommand<>(
             entry,
             locked -> {
               int swept;
               do {
-                swept = locked.timers().sweep(DueTransitions.SWEEP);
-              } while (swept == DueTransitions.SWEEP);
+                swept = locked.timers().sweep(DueTransitions.SWEEP_LIMIT);
+              } while (swept == DueTransitions.SWEEP_LIMIT);
               return locked.admission().hasRestInIntake();
             }));
   }

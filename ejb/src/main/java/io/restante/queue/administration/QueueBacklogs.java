@@ -6,7 +6,7 @@ import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.SearchStarts;
+import io.restante.queue.message.QueueScanOffsets;
 import io.restante.queue.store.MessageFilter;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
@@ -28,7 +28,7 @@ import java.util.Objects;
  */
 @Stateless
 public class QueueBacklogs {
-  private static final int QUEUES_IN_A_RUN = 100;
+  private static final int MAX_QUEUES_PER_RUN = 100;
 
   /** The last migration of the first release that keeps the numbers. */
   private static final int MIGRATION = 24;
@@ -46,7 +46,7 @@ public class QueueBacklogs {
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> uncounted() {
-    return versions.allHave(MIGRATION) ? backlogs.uncounted(QUEUES_IN_A_RUN) : List.of();
+    return versions.allHave(MIGRATION) ? backlogs.uncounted(MAX_QUEUES_PER_RUN) : List.of();
   }
 
   /** Locks a queue, and counts it unless another node has. After a crash, the next run does it. */
@@ -68,7 +68,7 @@ public class QueueBacklogs {
       return null;
     }
     QueueCounterRow counters = queues.counters(queueId);
-    SearchStarts starts = counters.starts();
+    QueueScanOffsets starts = counters.starts();
     List<QueueMessage> first = new ArrayList<>();
     if (starts.firstReady() != null) {
       messages

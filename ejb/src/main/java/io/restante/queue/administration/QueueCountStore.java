@@ -1,17 +1,17 @@
 package io.restante.queue.administration;
 
 import io.restante.consistency.CountStore;
-import io.restante.database.Row;
-import io.restante.database.Sql;
-import io.restante.prepared.Pin;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
+import io.restante.prepared.LeasePin;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueCounters;
-import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.message.MessageStatus;
-import io.restante.queue.replace.ReplaceableStore;
+import io.restante.queue.replace.LastValueStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.subqueue.AllSubqueues;
+import io.restante.queue.subqueue.SubqueueBulkStore;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,15 +37,15 @@ class QueueCountStore extends CountStore<QueueTotals> {
   private static final String DUE =
       "CASE x.state WHEN 0 THEN LEAST(x.state_time, COALESCE(x.expires_at, x.state_time))"
           + " WHEN 1 THEN x.expires_at WHEN 2 THEN NULLIF(x.state_time, "
-          + Pin.END_IN_SQL
+          + LeasePin.END_IN_SQL
           + ") END";
 
   /** No finish and no abort would end such a pin. */
   private static final String ORPHAN_PIN =
       "x.state = 2 AND x.state_time = "
-          + Pin.END_IN_SQL
+          + LeasePin.END_IN_SQL
           + " AND "
-          + Pin.isOrphan(ResourceKind.QUEUE, "x.sequence");
+          + LeasePin.isOrphan(ResourceKind.QUEUE, "x.sequence");
 
   /** Selects the first message of each ordering key. */
   private static final String HEADS =
@@ -91,11 +91,11 @@ class QueueCountStore extends CountStore<QueueTotals> {
               BLOCKING,
               DUE,
               HEADS,
-              AllSubqueues.FAULTS + " + " + GateStore.FAULTS + " + " + ReplaceableStore.FAULTS,
+              SubqueueBulkStore.FAULTS + " + " + IntakeGateStore.FAULTS + " + " + LastValueStore.FAULTS,
               ORPHAN_PIN);
 
-  private static final Sql COUNT =
-      Sql.numbered(
+  private static final SqlStatement COUNT =
+      SqlStatement.numbered(
           """
           SELECT d.name AS domain, q.name, c.inconsistent_since, c.stored_messages, c.stored_bytes,
             c.in_flight_messages, c.in_flight_bytes, c.dead_letter_messages, c.dead_letter_bytes,
@@ -177,8 +177,8 @@ class QueueCountStore extends CountStore<QueueTotals> {
           """
               .formatted(DUE));
 
-  private static final Sql REPAIR =
-      Sql.numbered(
+  private static final SqlStatement REPAIR =
+      SqlStatement.numbered(
           """
           UPDATE queue_counter SET stored_messages = ?2, stored_bytes = ?3,
               in_flight_messages = ?4, in_flight_bytes = ?5,
@@ -193,21 +193,21 @@ class QueueCountStore extends CountStore<QueueTotals> {
             WHERE queue_id = ?1
           """);
 
-  private static final Sql RENEW_STAMP =
-      new Sql("UPDATE queue_counter SET " + QueueStore.NEW_STAMP + " WHERE queue_id = ?");
+  private static final SqlStatement RENEW_STAMP =
+      new SqlStatement("UPDATE queue_counter SET " + QueueStore.NEW_STAMP + " WHERE queue_id = ?");
 
-  private static final Sql SKIP =
-      Sql.numbered(
+  private static final SqlStatement SKIP =
+      SqlStatement.numbered(
           "UPDATE queue_counter SET next_sequence = next_sequence + ?1, next_fence = next_fence + ?1, "
               + QueueStore.NEW_STAMP);
 
-  private static final Sql NEW_INCARNATIONS = new Sql("UPDATE queue SET incarnation = UUID()");
+  private static final SqlStatement NEW_INCARNATIONS = new SqlStatement("UPDATE queue SET incarnation = UUID()");
 
   @Inject private QueueStore store;
-  @Inject private AllSubqueues subqueues;
+  @Inject private SubqueueBulkStore subqueues;
   @Inject private BacklogStore backlogs;
-  @Inject private GateStore gates;
-  @Inject private ReplaceableStore replaceable;
+  @Inject private IntakeGateStore gates;
+  @Inject private LastValueStore replaceable;
 
   @Override
   protected Tables tables() {
@@ -233,7 +233,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
   /** Rebuilds the rows by which messages are found, deletes left bodies, and sets the counters. */
   @Override
   public void repair(long id, QueueTotals totals) {
-    REBUILD.forEach(sql -> Sql.numbered(sql).execute(entities, id));
+    REBUILD.forEach(sql -> SqlStatement.numbered(sql).execute(entities, id));
     QueueCounters counters = totals.counters();
     REPAIR.execute(
         entities,
@@ -262,7 +262,7 @@ class QueueCountStore extends CountStore<QueueTotals> {
   }
 
   @Override
-  protected QueueTotals totals(Row row) throws SQLException {
+  protected QueueTotals totals(ResultRow row) throws SQLException {
     QueueCounters counters =
         new QueueCounters(
             row.number(), row.number(), row.number(), row.number(), row.number(), row.number());

@@ -2,26 +2,26 @@ package io.restante.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.gauge.GaugedKind;
-import io.restante.gauge.Measure;
+import io.restante.gauge.GaugeDefinition;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.NewDeadLetters;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
-import io.restante.overview.Total;
+import io.restante.overview.OverviewBuilder;
+import io.restante.overview.DomainTotal;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueStore;
 import io.restante.resource.ListedKind;
-import io.restante.sample.LastSamples;
+import io.restante.sample.LastSampleStore;
 import io.restante.sample.SampledKind;
-import io.restante.sample.Series;
+import io.restante.sample.ChartSeries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -41,14 +41,14 @@ public class QueueDescription
   /** The queue, its counters, its last sample and its forward. */
   static final String TABLES =
       "queue r FORCE INDEX (queue_name) LEFT JOIN queue_counter c ON c.queue_id = r.id"
-          + LastSamples.join(SAMPLE_CODE, "r.id")
+          + LastSampleStore.join(SAMPLE_CODE, "r.id")
           + " LEFT JOIN queue_forward f ON f.queue_id = r.id";
 
   static final String DEAD = "c.dead_letter_messages";
 
   private static final String STORED = "c.stored_messages";
   private static final String IN_FLIGHT = "c.in_flight_messages";
-  private static final String OLDEST = "IF(" + ReadyAge.HAS_READY + ", s.oldest_seconds, NULL)";
+  private static final String OLDEST = "IF(" + BacklogAgeSql.HAS_READY + ", s.oldest_seconds, NULL)";
   private static final String SENT = "COALESCE(s.sent DIV s.minutes, 0)";
   private static final String FINISHED = "COALESCE(s.finished DIV s.minutes, 0)";
 
@@ -66,19 +66,19 @@ public class QueueDescription
   private static final String READY_SINCE =
       "(SELECT o.last_at FROM sample_round o WHERE o.slot = 1) - INTERVAL s.oldest_seconds SECOND";
 
-  private static final Condition NOT_RECEIVED =
-      Condition.of(
+  private static final AttentionCondition NOT_RECEIVED =
+      AttentionCondition.of(
               AttentionReason.NOT_RECEIVED,
               "(s.oldest_seconds >= 300 AND NOT r.paused AND c.next_fence - 1 = s.total_leased"
                   + " AND (s.leased_at IS NULL OR s.leased_at <= clock.now - INTERVAL 5 MINUTE) AND "
-                  + ReadyAge.HAS_READY
+                  + BacklogAgeSql.HAS_READY
                   + ")")
           .withCount("IF(c.counted_stamp <=> c.stamp, c.ready_messages, " + WAITING + ")")
           .withSince("GREATEST(%1$s, COALESCE(s.leased_at, %1$s))".formatted(READY_SINCE));
 
   /** If an earlier build has paused a queue, the time is unknown. */
-  private static final Condition PAUSED =
-      Condition.of(
+  private static final AttentionCondition PAUSED =
+      AttentionCondition.of(
               AttentionReason.PAUSED,
               "(r.paused AND "
                   + WAITING
@@ -96,7 +96,7 @@ public class QueueDescription
         c.expired_messages AS expired
         FROM queue_counter c FORCE INDEX (PRIMARY)
       """
-          .formatted(ReadyAge.SECONDS);
+          .formatted(BacklogAgeSql.SECONDS);
 
   @Inject private QueueStore queues;
   @Inject private NewDeadLetters deadLetters;
@@ -120,8 +120,8 @@ public class QueueDescription
   public String columns() {
     return String.join(
         ", ",
-        Sql.columns("r", Queue.COLUMNS),
-        Sql.columns("c", QueueCounterRow.COLUMNS),
+        SqlStatement.columns("r", Queue.COLUMNS),
+        SqlStatement.columns("c", QueueCounterRow.COLUMNS),
         OLDEST,
         SENT,
         FINISHED,
@@ -156,7 +156,7 @@ public class QueueDescription
   }
 
   @Override
-  public ListedQueue read(String domain, String name, Row row) throws SQLException {
+  public ListedQueue read(String domain, String name, ResultRow row) throws SQLException {
     Queue queue = new Queue(row);
     QueueState state = queue.state(new QueueAddress(domain, name), new QueueCounterRow(row));
     return new ListedQueue(
@@ -175,7 +175,7 @@ public class QueueDescription
 
   @Override
   public Source source() {
-    return new Source(SAMPLE_CODE, "queue", COUNTERS, EnumSet.allOf(Series.class), true);
+    return new Source(SAMPLE_CODE, "queue", COUNTERS, EnumSet.allOf(ChartSeries.class), true);
   }
 
   @Override
@@ -192,41 +192,41 @@ public class QueueDescription
         "c.queue_id",
         Map.of("name", "r.name"),
         List.of(
-            Measure.sum(
+            GaugeDefinition.sum(
                 "stored_messages",
                 "Unfinished messages, with those in flight and dead letters",
                 STORED),
-            Measure.sum("in_flight_messages", "Leased messages", IN_FLIGHT),
-            Measure.sum("dead_letter_messages", "Dead letters", DEAD),
-            Measure.sum(
+            GaugeDefinition.sum("in_flight_messages", "Leased messages", IN_FLIGHT),
+            GaugeDefinition.sum("dead_letter_messages", "Dead letters", DEAD),
+            GaugeDefinition.sum(
                 "expired_messages", "Messages that have expired so far", "c.expired_messages"),
-            Measure.largest(
+            GaugeDefinition.largest(
                 "oldest_ready_seconds",
                 "Time for which the oldest ready message has waited, or 0",
-                "COALESCE(" + ReadyAge.SECONDS + ", 0)"),
-            Measure.quota("Used share of the fullest quota", FULL_PERCENT),
-            Measure.sum("paused", "1 if the queue is paused", paused()),
-            Measure.sum(
+                "COALESCE(" + BacklogAgeSql.SECONDS + ", 0)"),
+            GaugeDefinition.quota("Used share of the fullest quota", FULL_PERCENT),
+            GaugeDefinition.sum("paused", "1 if the queue is paused", paused()),
+            GaugeDefinition.sum(
                 "forward_failing",
                 "1 if the forward of the queue backs off",
                 "IF(f.queue_id IS NULL, NULL, f.failing_since IS NOT NULL)")));
   }
 
   @Override
-  public void addTo(Survey survey) {
+  public void addTo(OverviewBuilder overview) {
     deadLetters.check(
-        survey,
-        survey
+        overview,
+        overview
             .rows(this)
             .sum(
                 Map.of(
-                    Total.STORED_MESSAGES, STORED,
-                    Total.IN_FLIGHT_MESSAGES, IN_FLIGHT,
-                    Total.DEAD_LETTER_MESSAGES, DEAD)),
+                    DomainTotal.STORED_MESSAGES, STORED,
+                    DomainTotal.IN_FLIGHT_MESSAGES, IN_FLIGHT,
+                    DomainTotal.DEAD_LETTER_MESSAGES, DEAD)),
         new NewDeadLetters.Counters(SAMPLE_CODE, "c.parked_messages", DEAD),
         NOT_RECEIVED,
-        Condition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
-        Condition.nearlyFull(FULL_PERCENT),
+        AttentionCondition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
+        AttentionCondition.nearlyFull(FULL_PERCENT),
         PAUSED);
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.queue.administration;
 
-import io.restante.outbox.SubjectNames;
-import io.restante.queue.service.DeadMessage;
+import io.restante.outbox.OutboxSubjectNames;
+import io.restante.queue.service.DeadMessageReference;
 import io.restante.queue.store.QueueStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -9,12 +9,12 @@ import java.util.List;
 
 /** The names of queues, for outbox events. */
 @ApplicationScoped
-class QueueNames implements SubjectNames {
+class QueueNames implements OutboxSubjectNames {
   @Inject private QueueStore store;
 
   @Override
   public String subjectType() {
-    return DeadMessage.KIND;
+    return DeadMessageReference.KIND;
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.time.Instant;
 @ApplicationScoped
 public class QueuePurge {
   /** The most batches of one request that cancel messages. The caller repeats it for the rest. */
-  private static final int BATCHES = 100;
+  private static final int MAX_BATCHES = 100;
 
   @Inject private MessageAdministration messages;
   @Inject private TransactionRetry retry;
@@ -27,20 +27,20 @@ public class QueuePurge {
    * @param before only messages that were sent up to this time were purged. It is not later than
    *     the beginning of the purge
    */
-  public record Done(Instant before, PurgeBatch last) {}
+  public record Result(Instant before, PurgeBatch last) {}
 
   /** Cancels ready and scheduled messages that were sent up to a time. Safe to repeat. */
-  public Done run(Caller caller, QueueAddress queue, Instant before) {
+  public Result run(Caller caller, QueueAddress queue, Instant before) {
     messages.requirePurger(caller, queue);
     Instant now = clock.instant();
     Instant cut = before.isAfter(now) ? now : before;
     PurgeBatch batch = PurgeBatch.FIRST;
     int cancelling = 0;
-    while (batch.hasMore() && cancelling < BATCHES) {
+    while (batch.hasMore() && cancelling < MAX_BATCHES) {
       PurgeBatch last = batch;
       batch = retry.call(() -> messages.purge(queue, cut, last));
       cancelling += batch.purged() > last.purged() ? 1 : 0;
     }
-    return new Done(cut, batch);
+    return new Result(cut, batch);
   }
 }

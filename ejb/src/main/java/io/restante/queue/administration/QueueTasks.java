@@ -1,18 +1,18 @@
 package io.restante.queue.administration;
 
 import io.restante.job.MaintenanceTask;
-import io.restante.notification.ArrivalNumber;
+import io.restante.notification.ArrivalCounterColumn;
 import io.restante.queue.redrive.RedriveRunner;
 import io.restante.resource.ResourceKind;
-import io.restante.resource.Temporary;
+import io.restante.resource.TemporaryResource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
 @ApplicationScoped
 class QueueTasks {
   @Produces
-  ArrivalNumber arrivals() {
-    return new ArrivalNumber(ResourceKind.QUEUE, "queue_counter", "queue_id", "arrivals");
+  ArrivalCounterColumn arrivals() {
+    return new ArrivalCounterColumn(ResourceKind.QUEUE, "queue_counter", "queue_id", "arrivals");
   }
 
   @Produces
@@ -41,7 +41,7 @@ class QueueTasks {
 
   @Produces
   MaintenanceTask deleteAbandonedQueues(TemporaryQueues queues) {
-    return Temporary.task("delete abandoned temporary queues", queues::deleteAbandoned);
+    return TemporaryResource.task("delete abandoned temporary queues", queues::deleteAbandoned);
   }
 
   @Produces

@@ -2,7 +2,7 @@ package io.restante.queue.administration;
 
 import io.restante.command.CommandBus;
 import io.restante.database.BoundedSweep;
-import io.restante.list.Parts;
+import io.restante.list.ListChunks;
 import io.restante.queue.service.QueueReader;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,13 +23,13 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class QueueTimer {
   private static final Logger LOG = Logger.getLogger(QueueTimer.class);
-  private static final int QUEUES = 1_000;
-  private static final int BATCHES = 20;
+  private static final int QUEUE_PAGE_SIZE = 1_000;
+  private static final int MAX_BATCHES = 20;
 
-  /** This number of commands with the limit {@link #FEW} fills a batch of the default size. */
-  private static final int TOGETHER = 32;
+  /** This number of commands with the limit {@link #SMALL_SWEEP_LIMIT} fills a batch of the default size. */
+  private static final int QUEUES_PER_BATCH = 32;
 
-  private static final int FEW = 8;
+  private static final int SMALL_SWEEP_LIMIT = 8;
 
   @Inject private QueueReader reader;
   @Inject private CommandBus commands;
@@ -39,19 +39,19 @@ public class QueueTimer {
     long after = 0;
     List<Long> due;
     do {
-      due = reader.withDue(after, QUEUES);
-      Parts.of(reader.entries(due), TOGETHER).forEach(this::sweepTogether);
+      due = reader.withDue(after, QUEUE_PAGE_SIZE);
+      ListChunks.of(reader.entries(due), QUEUES_PER_BATCH).forEach(this::sweepTogether);
       after = due.isEmpty() ? after : due.get(due.size() - 1);
-    } while (due.size() == QUEUES);
+    } while (due.size() == QUEUE_PAGE_SIZE);
   }
 
   private void sweepTogether(List<QueueEntry> queues) {
     List<CompletableFuture<Integer>> first =
-        queues.stream().map(queue -> sweep(queue, FEW)).toList();
+        queues.stream().map(queue -> sweep(queue, SMALL_SWEEP_LIMIT)).toList();
     for (int i = 0; i < queues.size(); i++) {
       QueueEntry queue = queues.get(i);
       if (mayHaveMore(first.get(i).join())) {
-        BoundedSweep.run(limit -> sweep(queue, limit).join(), BATCHES);
+        BoundedSweep.run(limit -> sweep(queue, limit).join(), MAX_BATCHES);
       }
     }
   }
@@ -62,7 +62,7 @@ public class QueueTimer {
    * larger batch reaches the messages behind them.
    */
   private static boolean mayHaveMore(int swept) {
-    return swept >= FEW - 1;
+    return swept >= SMALL_SWEEP_LIMIT - 1;
   }
 
   private CompletableFuture<Integer> sweep(QueueEntry queue, int limit) {

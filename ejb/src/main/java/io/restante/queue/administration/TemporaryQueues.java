@@ -3,13 +3,13 @@ package io.restante.queue.administration;
 import io.restante.access.Caller;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.resource.Temporary;
+import io.restante.resource.TemporaryResource;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -26,21 +26,21 @@ import java.util.UUID;
  */
 @Stateless
 public class TemporaryQueues {
-  private static final long MESSAGES = 1_000;
-  private static final long BYTES = 16L << 20;
+  private static final long MAX_MESSAGES = 1_000;
+  private static final long MAX_BYTES = 16L << 20;
 
   @PersistenceContext private EntityManager entities;
   @Inject private QueueAdministration administration;
   @Inject private QueueStore store;
   @Inject private QueueDirectory directory;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
   /** Creates a queue in the domain {@code main}. The caller needs the grant to create it. */
   public QueueEntry create(Caller caller) {
     wide.requireAmqp("Temporary queues");
-    QueueAddress address = QueueAddress.of(Temporary.PREFIX + UUID.randomUUID());
+    QueueAddress address = QueueAddress.of(TemporaryResource.PREFIX + UUID.randomUUID());
     administration.put(caller, address, TemporaryQueues::policy, null);
     QueueEntry queue = store.find(address).orElseThrow();
     extend(queue);
@@ -48,12 +48,12 @@ public class TemporaryQueues {
   }
 
   public void extend(QueueEntry queue) {
-    Temporary.QUEUE.extend(entities, queue.id(), clock.instant());
+    TemporaryResource.QUEUE.extend(entities, queue.id(), clock.instant());
   }
 
   public boolean isTemporary(QueueEntry queue) {
-    return queue.address().queue().startsWith(Temporary.PREFIX)
-        && Temporary.QUEUE.includes(entities, queue.id());
+    return queue.address().queue().startsWith(TemporaryResource.PREFIX)
+        && TemporaryResource.QUEUE.includes(entities, queue.id());
   }
 
   /**
@@ -77,16 +77,16 @@ public class TemporaryQueues {
 
   /** Deletes one queue whose time is over. Returns false if there is none. */
   public boolean deleteAbandoned() {
-    return Temporary.QUEUE.deleteAbandoned(
+    return TemporaryResource.QUEUE.deleteAbandoned(
         entities, clock.instant(), ids -> store.entries(ids).forEach(queue -> delete(queue, null)));
   }
 
   private static QueuePolicy policy(QueuePolicy usual) {
     return usual.toBuilder()
-        .maxStoredMessages(MESSAGES)
-        .maxStoredBytes(BYTES)
-        .maxInFlightMessages(MESSAGES)
-        .maxInFlightBytes(BYTES)
+        .maxStoredMessages(MAX_MESSAGES)
+        .maxStoredBytes(MAX_BYTES)
+        .maxInFlightMessages(MAX_MESSAGES)
+        .maxInFlightBytes(MAX_BYTES)
         .build();
   }
 }

@@ -3,14 +3,14 @@ package io.restante.queue.bean;
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
 import io.restante.body.JsonText;
-import io.restante.command.AllItems;
+import io.restante.command.AllOrNothingCommand;
 import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.installation.RefusedWhileRestored;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -23,9 +23,9 @@ import io.restante.queue.Queues;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.administration.QueueAdministration;
-import io.restante.queue.commit.QueuesAtCommit;
-import io.restante.queue.intake.AtCommit;
-import io.restante.queue.selection.SelectedReceives;
+import io.restante.queue.commit.QueueWriteBuffer;
+import io.restante.queue.intake.DeferredQueueWrite;
+import io.restante.queue.selection.SelectorReceiveService;
 import io.restante.queue.service.QueueCommands;
 import io.restante.queue.service.ReceiveCommand;
 import jakarta.annotation.Resource;
@@ -45,20 +45,20 @@ import java.util.function.Supplier;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
 public class QueuesBean implements Queues {
   @Inject private QueueCommands commands;
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
   @Inject private QueueAdministration administration;
-  @Inject private QueuesAtCommit atCommit;
-  @Inject private SelectedReceives selected;
+  @Inject private QueueWriteBuffer atCommit;
+  @Inject private SelectorReceiveService selected;
   @Resource private SessionContext context;
 
   @Override
   public EnqueueReceipt enqueue(Caller caller, OutgoingMessage message) {
     JsonText.requirePayload(message.payload(), message.amqp());
-    return only(run(commands.enqueue(caller, List.of(Decision.of(message)))));
+    return only(run(commands.enqueue(caller, List.of(RequestDecision.of(message)))));
   }
 
   @Override
@@ -120,10 +120,10 @@ public class QueuesBean implements Queues {
   }
 
   /** A transaction that is marked for rollback takes no more work, and needs none. */
-  private void add(Supplier<AtCommit> checked) {
-    AtCommit write = retry.call(checked);
+  private void add(Supplier<DeferredQueueWrite> checked) {
+    DeferredQueueWrite write = retry.call(checked);
     if (!context.getRollbackOnly()) {
-      atCommit.add(write, new AllItems<>(write.command()));
+      atCommit.add(write, new AllOrNothingCommand<>(write.command()));
     }
   }
 
@@ -131,7 +131,7 @@ public class QueuesBean implements Queues {
     return retry.call(() -> transaction.runWithCaller(command));
   }
 
-  private static <T> T only(List<Decision<T>> decisions) {
+  private static <T> T only(List<RequestDecision<T>> decisions) {
     return decisions.get(0).require();
   }
 }

@@ -22,10 +22,10 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class IntakeTimer {
   private static final Logger LOG = Logger.getLogger(IntakeTimer.class);
-  private static final int QUEUES = 200;
+  private static final int QUEUE_PAGE_SIZE = 200;
   private static final int RUNS_BETWEEN_SEARCHES = 10;
 
-  @Inject private UsedQueues used;
+  @Inject private IntakeCoordinator used;
   @Inject private IntakeTransactions transactions;
   @Inject private QueueReader reader;
   @Inject private CommandBus bus;
@@ -34,7 +34,7 @@ class IntakeTimer {
 
   /** Also creates the bean of the writes, so that its counters exist from the start. */
   @Produces
-  MaintenanceTask task(QueuesAtCommit writes) {
+  MaintenanceTask task(QueueWriteBuffer writes) {
     writes.prepare();
     return MaintenanceTask.at("*", "take in messages of applications", this::run);
   }
@@ -49,15 +49,15 @@ class IntakeTimer {
     long after = 0;
     List<Long> ids;
     do {
-      ids = transactions.queuesWithRows(after, QUEUES);
+      ids = transactions.queuesWithRows(after, QUEUE_PAGE_SIZE);
       reader.entries(ids).stream().map(this::takeIn).toList().forEach(CompletableFuture::join);
       after = ids.isEmpty() ? after : ids.get(ids.size() - 1);
-    } while (ids.size() == QUEUES);
-    used.all().stream().filter(UsedQueue::endsEpoch).forEach(this::endEpoch);
+    } while (ids.size() == QUEUE_PAGE_SIZE);
+    used.all().stream().filter(IntakeTracker::endsEpoch).forEach(this::endEpoch);
   }
 
   private CompletableFuture<?> takeIn(QueueEntry queue) {
-    return bus.run(new FollowUpCommand(queue, List.of(), false))
+    return bus.run(new PostCommitCommand(queue, List.of(), false))
         .exceptionally(
             failure -> {
               LOG.debugf("The next run takes in the rows of %s: %s", queue.address(), failure);
@@ -67,7 +67,7 @@ class IntakeTimer {
   }
 
   /** A long epoch only makes searches slower, and only during a backup. */
-  private void endEpoch(UsedQueue queue) {
+  private void endEpoch(IntakeTracker queue) {
     unlessBusy(queue.entry().address(), () -> transactions.endEpoch(queue.entry()));
   }
 

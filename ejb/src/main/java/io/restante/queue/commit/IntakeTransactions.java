@@ -1,9 +1,9 @@
 package io.restante.queue.commit;
 
 import io.restante.command.CommandTransaction;
-import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
-import io.restante.queue.service.QueueChange;
+import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.store.QueueEntry;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -15,7 +15,7 @@ import java.util.List;
 @Stateless
 public class IntakeTransactions {
   @Inject private IntakeStore intake;
-  @Inject private GateStore gates;
+  @Inject private IntakeGateStore gates;
   @Inject private CommandTransaction transaction;
 
   /** Returns queues whose intake has rows, by ascending id. Takes no lock. */
@@ -32,7 +32,7 @@ public class IntakeTransactions {
   public void endEpoch(QueueEntry queue) {
     if (gates.lockSoon(queue.id())
         && !transaction.runWithCaller(
-            new QueueChange<>(queue, locked -> locked.admission().hasRestInIntake()))) {
+            new QueueChangeCommand<>(queue, locked -> locked.admission().hasRestInIntake()))) {
       gates.nextEpoch(queue.id());
     }
   }

@@ -1,7 +1,7 @@
 package io.restante.queue.diagnosis;
 
 import io.restante.access.Caller;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.QueueAdministration;
 import jakarta.ejb.Stateless;
@@ -16,8 +16,8 @@ import java.util.List;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class FailingSenders {
-  private static final Sql FIND =
-      new Sql(
+  private static final SqlStatement FIND =
+      new SqlStatement(
           """
           SELECT 'push', last_error, failing_since, next_at FROM push
             WHERE queue_id = ? AND failing_since IS NOT NULL

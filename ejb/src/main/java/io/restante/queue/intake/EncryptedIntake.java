@@ -29,7 +29,7 @@ class EncryptedIntake implements EncryptedTable {
   @Override
   public int encryptAgain(RowKey key) {
     int bytes = 0;
-    for (IntakeStore.Stored stored : store.withNumber(key.id(), key.sequence())) {
+    for (IntakeStore.StoredRow stored : store.withNumber(key.id(), key.sequence())) {
       Optional<EncryptedBody> again =
           encryption.encryptAgain(key.id(), stored.row().messageId(), stored.row().body());
       if (again.isPresent()) {

@@ -4,7 +4,7 @@ import io.restante.body.EncryptedBody;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
-import io.restante.resource.Amount;
+import io.restante.resource.MessageVolume;
 import java.time.Instant;
 
 /**
@@ -19,8 +19,8 @@ public record IntakeRow(
     return terms.messageId();
   }
 
-  public Amount amount() {
-    return new Amount(1, terms.bytes());
+  public MessageVolume amount() {
+    return new MessageVolume(1, terms.bytes());
   }
 
   /** Returns the message for readers. It has no sequence yet. */

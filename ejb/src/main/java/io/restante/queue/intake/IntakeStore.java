@@ -3,15 +3,15 @@ package io.restante.queue.intake;
 import io.restante.body.EncryptedBody;
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.keys.KeyedDigest;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
-import io.restante.queue.store.SentId;
-import io.restante.resource.Amount;
+import io.restante.queue.store.ProducerMessageId;
+import io.restante.resource.MessageVolume;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Table {@code queue_intake}. Senders insert under the shared lock of the {@linkplain GateStore
+ * Table {@code queue_intake}. Senders insert under the shared lock of the {@linkplain IntakeGateStore
  * gate}. A transaction that has locked the counters of the queue deletes the rows that it has read,
  * by their keys. So it never waits for a sender.
  *
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class IntakeStore {
   private static final List<String> KEY = List.of("queue_id", "epoch", "number", "message_id");
-  private static final List<String> FACTS =
+  private static final List<String> METADATA_COLUMNS =
       List.of(
           "sent_at",
           "content_hash",
@@ -44,10 +44,10 @@ public class IntakeStore {
           "fairness_key",
           "encryption_key");
   private static final List<String> COLUMNS =
-      Stream.of(KEY, FACTS, List.of("body")).flatMap(List::stream).toList();
+      Stream.of(KEY, METADATA_COLUMNS, List.of("body")).flatMap(List::stream).toList();
 
-  private static final Sql PASS_GATE =
-      new Sql(
+  private static final SqlStatement PASS_GATE =
+      new SqlStatement(
           "SELECT epoch FROM queue_gate WHERE queue_id = ? AND version = ? LOCK IN SHARE MODE SKIP LOCKED");
 
   /** The epoch of a row that has not passed the gate. Its transaction deletes it at once. */
@@ -57,8 +57,8 @@ public class IntakeStore {
    * Passes the gate in the same statement. {@code INSERT … SELECT} would insert nothing at a closed
    * gate, but MariaDB 11.4.5 flushes its log at the end of each such statement.
    */
-  private static final Sql INSERT_ONE =
-      new Sql(
+  private static final SqlStatement INSERT_ONE =
+      new SqlStatement(
           "INSERT INTO queue_intake (%s) VALUES (?, COALESCE((%s), %d)%s) RETURNING epoch"
               .formatted(
                   String.join(", ", COLUMNS),
@@ -66,12 +66,12 @@ public class IntakeStore {
                   NO_EPOCH,
                   ", ?".repeat(COLUMNS.size() - 2)));
 
-  private static final BulkInsert<Stored> INSERT =
+  private static final BulkInsert<StoredRow> INSERT =
       BulkInsert.into(
           "queue_intake",
           COLUMNS,
           (stored, parameters) ->
-              Sql.bound(
+              SqlStatement.bound(
                   parameters,
                   Stream.concat(
                           Stream.of(stored.row().queueId(), stored.epoch()), values(stored.row()))
@@ -87,22 +87,22 @@ public class IntakeStore {
       SELECT %s, %s, IF(i.body_bytes <= ?1, i.body, NULL) FROM queue_intake i FORCE INDEX (PRIMARY)
         WHERE i.queue_id = ?2 AND i.epoch = (SELECT epoch FROM queue_gate WHERE queue_id = ?2)
       """
-          .formatted(Sql.columns("i", KEY), Sql.columns("i", FACTS));
+          .formatted(SqlStatement.columns("i", KEY), SqlStatement.columns("i", METADATA_COLUMNS));
 
-  private static final Sql PAGE =
-      Sql.numbered(SELECT + " ORDER BY i.number, i.message_id LIMIT ?3");
-  private static final Sql BY_ID = Sql.numbered(SELECT + " AND i.message_id = ?3 LIMIT 1");
-  private static final Sql BY_NUMBER = Sql.numbered(SELECT + " AND i.number = ?3");
+  private static final SqlStatement PAGE =
+      SqlStatement.numbered(SELECT + " ORDER BY i.number, i.message_id LIMIT ?3");
+  private static final SqlStatement BY_ID = SqlStatement.numbered(SELECT + " AND i.message_id = ?3 LIMIT 1");
+  private static final SqlStatement BY_NUMBER = SqlStatement.numbered(SELECT + " AND i.number = ?3");
 
-  private static final Sql GATE =
-      new Sql(
+  private static final SqlStatement GATE =
+      new SqlStatement(
           "SELECT g.version, COUNT(i.number), COALESCE(SUM(i.body_bytes), 0),"
               + " COALESCE(MAX(i.body_bytes), 0) FROM queue_gate g LEFT JOIN"
               + ON_EPOCH
               + " WHERE g.queue_id = ? GROUP BY g.version");
 
-  private static final Sql BACKLOG =
-      Sql.numbered(
+  private static final SqlStatement BACKLOG =
+      SqlStatement.numbered(
           """
           SELECT %s, w.messages - w.scheduled, w.scheduled, w.oldest FROM queue_counter c,
             (SELECT COUNT(*) AS messages, COUNT(IF(i.not_before > ?2, 1, NULL)) AS scheduled,
@@ -110,16 +110,16 @@ public class IntakeStore {
                 AS oldest %s WHERE g.queue_id = ?1) w
             WHERE c.queue_id = ?1 AND w.messages > 0
           """
-              .formatted(Sql.columns("c", QueueCounterRow.COLUMNS), ROWS));
+              .formatted(SqlStatement.columns("c", QueueCounterRow.COLUMNS), ROWS));
 
-  private static final Sql QUEUES_WITH_ROWS =
-      new Sql(
+  private static final SqlStatement QUEUES_WITH_ROWS =
+      new SqlStatement(
           "SELECT DISTINCT g.queue_id"
               + ROWS
               + " WHERE g.queue_id > ? ORDER BY g.queue_id LIMIT ?");
 
-  private static final Sql DELETE =
-      new Sql(
+  private static final SqlStatement DELETE =
+      new SqlStatement(
           """
           DELETE i FROM JSON_TABLE(?, '$[*]' COLUMNS (
             queue_id BIGINT PATH '$[0]', epoch BIGINT PATH '$[1]', number BIGINT PATH '$[2]',
@@ -128,22 +128,22 @@ public class IntakeStore {
               AND i.epoch = k.epoch AND i.number = k.number AND i.message_id = k.message_id
           """);
 
-  private static final Sql STORE_BODY =
-      new Sql(
+  private static final SqlStatement STORE_BODY =
+      new SqlStatement(
           "UPDATE queue_intake SET body = ?, encryption_key = ?"
               + " WHERE queue_id = ? AND epoch = ? AND number = ? AND message_id = ?");
 
   @PersistenceContext private EntityManager entities;
 
   /** A row with the rest of its key. */
-  record Stored(long epoch, IntakeRow row) {}
+  record StoredRow(long epoch, IntakeRow row) {}
 
   /**
    * A gate, and the messages in its intake.
    *
    * @param largest the size of the largest message, or 0
    */
-  public record Gate(long version, Amount waiting, int largest) {}
+  public record Gate(long version, MessageVolume waiting, int largest) {}
 
   /**
    * Inserts messages of one queue. Inserts nothing and returns false if the gate has another
@@ -154,18 +154,18 @@ public class IntakeStore {
     if (rows.size() == 1) {
       return insert(first, version);
     }
-    List<Long> epochs = PASS_GATE.list(entities, Row::number, first.queueId(), version);
+    List<Long> epochs = PASS_GATE.list(entities, ResultRow::number, first.queueId(), version);
     epochs.forEach(
-        epoch -> INSERT.run(entities, rows.stream().map(row -> new Stored(epoch, row)).toList()));
+        epoch -> INSERT.run(entities, rows.stream().map(row -> new StoredRow(epoch, row)).toList()));
     return !epochs.isEmpty();
   }
 
   private boolean insert(IntakeRow row, long version) {
     Object[] arguments =
         Stream.concat(Stream.of(row.queueId(), row.queueId(), version), values(row)).toArray();
-    boolean hasPassed = INSERT_ONE.list(entities, Row::number, arguments).get(0) != NO_EPOCH;
+    boolean hasPassed = INSERT_ONE.list(entities, ResultRow::number, arguments).get(0) != NO_EPOCH;
     if (!hasPassed) {
-      delete(List.of(new Stored(NO_EPOCH, row)));
+      delete(List.of(new StoredRow(NO_EPOCH, row)));
     }
     return hasPassed;
   }
@@ -175,18 +175,18 @@ public class IntakeStore {
     return GATE
         .list(
             entities,
-            row -> new Gate(row.number(), new Amount(row.number(), row.number()), row.integer()),
+            row -> new Gate(row.number(), new MessageVolume(row.number(), row.number()), row.integer()),
             queueId)
         .stream()
         .findFirst();
   }
 
   /** Returns a message with its body, read without a lock. */
-  public Optional<IntakeRow> find(SentId id) {
+  public Optional<IntakeRow> find(ProducerMessageId id) {
     return BY_ID
         .list(entities, IntakeStore::read, Integer.MAX_VALUE, id.queueId(), id.messageId())
         .stream()
-        .map(Stored::row)
+        .map(StoredRow::row)
         .findFirst();
   }
 
@@ -204,7 +204,7 @@ public class IntakeStore {
    * @param after the last id of the page before, or 0
    */
   public List<Long> queuesWithRows(long after, int limit) {
-    return QUEUES_WITH_ROWS.list(entities, Row::number, after, limit);
+    return QUEUES_WITH_ROWS.list(entities, ResultRow::number, after, limit);
   }
 
   /**
@@ -212,16 +212,16 @@ public class IntakeStore {
    *
    * @param largest larger bodies are not read
    */
-  List<Stored> page(long queueId, int limit, int largest) {
+  List<StoredRow> page(long queueId, int limit, int largest) {
     return PAGE.list(entities, IntakeStore::read, largest, queueId, limit);
   }
 
   /** Returns the rows with a number, and their bodies. Two nodes may have used the same one. */
-  List<Stored> withNumber(long queueId, long number) {
+  List<StoredRow> withNumber(long queueId, long number) {
     return BY_NUMBER.list(entities, IntakeStore::read, Integer.MAX_VALUE, queueId, number);
   }
 
-  void delete(List<Stored> rows) {
+  void delete(List<StoredRow> rows) {
     DELETE.execute(
         entities,
         JsonList.of(
@@ -235,7 +235,7 @@ public class IntakeStore {
                     .writeEnd()));
   }
 
-  void storeBody(Stored stored, EncryptedBody body) {
+  void storeBody(StoredRow stored, EncryptedBody body) {
     IntakeRow row = stored.row();
     STORE_BODY.execute(
         entities,
@@ -264,7 +264,7 @@ public class IntakeStore {
         row.body().bytes());
   }
 
-  private static Stored read(Row row) throws SQLException {
+  private static StoredRow read(ResultRow row) throws SQLException {
     long queueId = row.number();
     long epoch = row.number();
     long number = row.number();
@@ -283,11 +283,11 @@ public class IntakeStore {
             Subqueue.of(row.integerOrNull(), row.text()),
             null);
     EncryptedBody body = EncryptedBody.of(row);
-    return new Stored(
+    return new StoredRow(
         epoch, new IntakeRow(queueId, number, sentAt, terms, body.bytes() == null ? null : body));
   }
 
-  private static QueueBacklog backlog(Row row, Instant now) throws SQLException {
+  private static QueueBacklog backlog(ResultRow row, Instant now) throws SQLException {
     QueueBacklog counted = new QueueCounterRow(row).backlog();
     long ready = row.number();
     long scheduled = row.number();

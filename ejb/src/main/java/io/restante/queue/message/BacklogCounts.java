@@ -1,6 +1,6 @@
 package io.restante.queue.message;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueBacklog;
 import jakarta.persistence.Column;
@@ -27,7 +27,7 @@ public class BacklogCounts {
   protected BacklogCounts() {}
 
   /** Reads the next columns of a row, in the order of {@link QueueCounterRow#COLUMNS}. */
-  BacklogCounts(Row row) throws SQLException {
+  BacklogCounts(ResultRow row) throws SQLException {
     ready = row.number();
     scheduled = row.number();
     countedStamp = row.numberOrNull();

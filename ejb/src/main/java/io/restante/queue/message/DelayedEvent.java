@@ -2,7 +2,7 @@ package io.restante.queue.message;
 
 import io.restante.access.Caller;
 import io.restante.body.AmqpMessage;
-import io.restante.body.OwnMarks;
+import io.restante.body.InternalAnnotations;
 import io.restante.content.AmqpForm;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.JmsNames;
@@ -22,7 +22,7 @@ import org.apache.qpid.proton.amqp.UnsignedInteger;
  */
 public record DelayedEvent(String topic, String eventId, Caller sender) {
 
-  private static final Symbol ANNOTATION = OwnMarks.DELAYED_EVENT;
+  private static final Symbol ANNOTATION = InternalAnnotations.DELAYED_EVENT;
 
   /** Returns the queue in which the events of a domain wait. */
   public static QueueAddress queueOf(String domain) {

@@ -34,7 +34,7 @@ public record MessageTerms(
     MessageOrigin origin,
     boolean keyIfNeeded,
     Subqueue subqueue,
-    Replacement replacement) {
+    ReplacementTerms replacement) {
   /** The database cannot store a later time. */
   private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
 
@@ -111,7 +111,7 @@ public record MessageTerms(
         : this;
   }
 
-  /** Returns the terms with the {@linkplain Replacement#rank rank} of their replace key. */
+  /** Returns the terms with the {@linkplain ReplacementTerms#rank rank} of their replace key. */
   public MessageTerms ranked(long nextSequence) {
     return replacement == null ? this : withReplacement(replacement.ranked(nextSequence));
   }
@@ -126,9 +126,9 @@ public record MessageTerms(
     if (replacement == null && policy.defaultTtlSeconds() == null) {
       return this;
     }
-    Replacement chain = replacement == null ? null : replacement.after(replaced, sentAt);
+    ReplacementTerms chain = replacement == null ? null : replacement.after(replaced, sentAt);
     Instant due = Objects.requireNonNullElse(notBefore, sentAt);
-    if (Replacement.isActive(chain) && policy.maxReplaceDelaySeconds() != null) {
+    if (ReplacementTerms.isActive(chain) && policy.maxReplaceDelaySeconds() != null) {
       due =
           Collections.min(
               List.of(due, chain.chainSince().plusSeconds(policy.maxReplaceDelaySeconds())));
@@ -142,7 +142,7 @@ public record MessageTerms(
         messageId, digest, bytes, orderingKey, due, end, origin, keyIfNeeded, subqueue, chain);
   }
 
-  public MessageTerms withReplacement(Replacement other) {
+  public MessageTerms withReplacement(ReplacementTerms other) {
     return new MessageTerms(
         messageId,
         digest,

@@ -1,13 +1,13 @@
 package io.restante.queue.message;
 
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.queue.ReceiveRequest;
 
 /**
  * The bytes that one receive from a queue or a group may lease.
  *
  * @param memory the bytes of the page for which the caller has memory. Without enough of it, the
- *     page has no {@linkplain LargeMessages large} message
+ *     page has no {@linkplain LargeMessageMemory large} message
  */
 public record PageLimit(ReceiveRequest request, int memory) {
   /** The memory of a caller that does not ask for any, because it runs on its own thread. */
@@ -15,7 +15,7 @@ public record PageLimit(ReceiveRequest request, int memory) {
 
   /** Returns true if a message fits behind those that the page has. */
   public boolean fits(long used, int bytes) {
-    return isAllowed(used, bytes) && (!LargeMessages.isLarge(bytes) || used + bytes <= memory);
+    return isAllowed(used, bytes) && (!LargeMessageMemory.isLarge(bytes) || used + bytes <= memory);
   }
 
   /** Returns true if a first message that does not fit would fit with more memory. */

@@ -1,6 +1,6 @@
 package io.restante.queue.message;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
@@ -15,7 +15,7 @@ public record QueueConfig(Duration finishedMaxAge) {
   private static final Duration MIN = Duration.ofMinutes(1);
   private static final Duration MAX = Duration.ofDays(3650);
 
-  static QueueConfig read(Settings settings) {
+  static QueueConfig read(SettingsReader settings) {
     return new QueueConfig(
         settings.duration("restante.queue.finished.max-age", Duration.ofDays(30), MIN, MAX));
   }
@@ -23,7 +23,7 @@ public record QueueConfig(Duration finishedMaxAge) {
   @ApplicationScoped
   static class Reader {
     @Produces
-    QueueConfig read(Settings settings) {
+    QueueConfig read(SettingsReader settings) {
       return QueueConfig.read(settings);
     }
   }

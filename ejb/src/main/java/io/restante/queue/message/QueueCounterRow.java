@@ -1,15 +1,15 @@
 package io.restante.queue.message;
 
-import io.restante.command.Mark;
-import io.restante.database.Row;
+import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.database.ResultRow;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.prepared.Reservations;
+import io.restante.prepared.SendReservations;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
-import io.restante.resource.Amount;
+import io.restante.resource.MessageVolume;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
@@ -108,11 +108,11 @@ public class QueueCounterRow {
   @Column(name = "expired_messages", updatable = false)
   private long expiredMessages;
 
-  /** See {@link Turns}. It changes only after the last mark of a transaction. */
+  /** See {@link SubqueueTurns}. It changes only after the last mark of a transaction. */
   @Column(updatable = false)
   private String turns;
 
-  /** See {@link LeaseRate}. Only receives change it. */
+  /** See {@link LeaseRateLimiter}. Only receives change it. */
   @Column(name = "rate_until", updatable = false)
   private Long rateUntil;
 
@@ -120,15 +120,15 @@ public class QueueCounterRow {
   @Column(name = "has_gate", updatable = false)
   private boolean hasGate;
 
-  /** See {@link Reservations}. The transactions of prepared commits write it. */
+  /** See {@link SendReservations}. The transactions of prepared commits write it. */
   @Column(insertable = false, updatable = false)
   private String prepared;
 
-  @Transient private Reservations reservations;
+  @Transient private SendReservations reservations;
 
   @Embedded private BacklogCounts backlog = new BacklogCounts();
 
-  @Embedded private SearchStarts starts = new SearchStarts();
+  @Embedded private QueueScanOffsets starts = new QueueScanOffsets();
 
   /** Since when the counters are known to be inconsistent. The consistency check updates it. */
   @Column(name = "inconsistent_since", updatable = false)
@@ -141,7 +141,7 @@ public class QueueCounterRow {
   }
 
   /** Reads counters from the next columns of a row: {@link #COLUMNS}. */
-  public QueueCounterRow(Row row) throws SQLException {
+  public QueueCounterRow(ResultRow row) throws SQLException {
     queueId = row.number();
     stamp = row.number();
     storedMessages = row.number();
@@ -153,7 +153,7 @@ public class QueueCounterRow {
     nextSequence = row.number();
     nextFence = row.number();
     arrivals = row.number();
-    starts = new SearchStarts(row);
+    starts = new QueueScanOffsets(row);
     inconsistentSince = row.instant();
     backlog = new BacklogCounts(row);
     sentMessages = row.number();
@@ -187,10 +187,10 @@ public class QueueCounterRow {
   }
 
   /** Keeps everything that sent and settled messages change, so that a command can be undone. */
-  public void mark(Mark mark) {
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint) {
     QueueCounterRow kept = new QueueCounterRow(queueId);
     kept.copy(this);
-    mark.restore(() -> copy(kept));
+    savepoint.onRollback(() -> copy(kept));
   }
 
   private void copy(QueueCounterRow other) {
@@ -209,9 +209,9 @@ public class QueueCounterRow {
     backlog.copy(other.backlog);
   }
 
-  public Reservations reservations() {
+  public SendReservations reservations() {
     if (reservations == null) {
-      reservations = new Reservations(prepared);
+      reservations = new SendReservations(prepared);
     }
     return reservations;
   }
@@ -310,7 +310,7 @@ public class QueueCounterRow {
 
   /**
    * Returns the next number for a message, or for a place or a turn behind all others. If it is for
-   * a message that is leased in the order of arrival, call {@link SearchStarts#includeUnread}.
+   * a message that is leased in the order of arrival, call {@link QueueScanOffsets#includeUnread}.
    */
   public long takeSequence() {
     starts.skipUnread(nextSequence);
@@ -322,11 +322,11 @@ public class QueueCounterRow {
     return nextFence++;
   }
 
-  public Turns turns() {
-    return Turns.read(turns);
+  public SubqueueTurns turns() {
+    return SubqueueTurns.read(turns);
   }
 
-  public void turns(Turns summary) {
+  public void turns(SubqueueTurns summary) {
     turns = summary.json();
   }
 
@@ -346,11 +346,11 @@ public class QueueCounterRow {
     arrivals++;
   }
 
-  public SearchStarts starts() {
+  public QueueScanOffsets starts() {
     return starts;
   }
 
-  /** Returns true if there may be messages from {@link SearchStarts#nextUnread} on. */
+  /** Returns true if there may be messages from {@link QueueScanOffsets#nextUnread} on. */
   public boolean hasUnread() {
     return starts.nextUnread() < nextSequence;
   }
@@ -362,7 +362,7 @@ public class QueueCounterRow {
 
   /** Returns true if the queue has room for more messages with this sum of bytes. */
   public boolean hasRoom(long messages, long bytes, QueuePolicy policy) {
-    Amount reserved = reservations().all();
+    MessageVolume reserved = reservations().all();
     return messages <= policy.maxStoredMessages() - storedMessages - reserved.messages()
         && bytes <= policy.maxStoredBytes() - storedBytes - reserved.bytes();
   }

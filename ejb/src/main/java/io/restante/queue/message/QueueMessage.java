@@ -6,8 +6,8 @@ import io.restante.body.MessageBody;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.failure.Failure;
-import io.restante.prepared.Pin;
+import io.restante.failure.FailureKey;
+import io.restante.prepared.LeasePin;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.MessageState;
 import io.restante.queue.OnExpiry;
@@ -48,7 +48,7 @@ public record QueueMessage(
     byte[] finishedBy,
     Subqueue subqueue,
     Instant markedAt,
-    Replacement replacement) {
+    ReplacementTerms replacement) {
   /**
    * Leases end at full tenths of a second, so that one timer is enough for those that begin at
    * about the same time.
@@ -162,13 +162,13 @@ public record QueueMessage(
 
   /** Returns true if a prepared commit acknowledges the message. */
   public boolean isPinned() {
-    return state() == MessageState.LEASED && status.time().equals(Pin.END);
+    return state() == MessageState.LEASED && status.time().equals(LeasePin.END);
   }
 
-  /** Turns a valid lease into a {@link Pin}. */
+  /** Turns a valid lease into a {@link LeasePin}. */
   public QueueMessage pin(QueueCounterRow counters) {
     return with(
-        status.become(MessageState.LEASED, Pin.END).withLease(counters.takeFence(), Pin.END));
+        status.become(MessageState.LEASED, LeasePin.END).withLease(counters.takeFence(), LeasePin.END));
   }
 
   /** Returns a pinned message with a lease that can be settled now. This is no transition. */
@@ -187,7 +187,7 @@ public record QueueMessage(
   }
 
   public boolean isReplaceable() {
-    return Replacement.isActive(replacement) && isWaiting();
+    return ReplacementTerms.isActive(replacement) && isWaiting();
   }
 
   /** Returns true if the message is a last value that waits for its delivery time. */
@@ -199,7 +199,7 @@ public record QueueMessage(
   }
 
   /** Returns the message with another expiry and replace key. This is no transition. */
-  public QueueMessage withTerms(Instant expiry, Replacement other) {
+  public QueueMessage withTerms(Instant expiry, ReplacementTerms other) {
     return new QueueMessage(
         key,
         messageId,
@@ -358,8 +358,8 @@ public record QueueMessage(
   }
 
   /** Returns the last failure of the message, which must be parked. */
-  public Failure failure() {
-    return new Failure(key.queueId(), sequence(), fence());
+  public FailureKey failure() {
+    return new FailureKey(key.queueId(), sequence(), fence());
   }
 
   /** Ends a failed attempt, and parks the message even if it has attempts left. */

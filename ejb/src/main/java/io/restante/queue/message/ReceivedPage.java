@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The deliveries of a receive, and their messages in the same order. */
-public record ReceivedPage(DeliveryPage<Delivery> deliveries, List<Leased> leased) {
+public record ReceivedPage(DeliveryPage<Delivery> deliveries, List<LeasedMessage> leased) {
   public static final ReceivedPage EMPTY = new ReceivedPage(DeliveryPage.of(List.of()), List.of());
 
   public List<TimedDelivery> timed() {
     List<TimedDelivery> timed = new ArrayList<>();
-    for (Leased next : leased) {
+    for (LeasedMessage next : leased) {
       timed.add(
           new TimedDelivery(
               deliveries.deliveries().get(timed.size()),

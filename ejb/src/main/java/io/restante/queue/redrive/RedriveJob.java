@@ -27,15 +27,15 @@ import java.util.stream.Stream;
 @Table(name = "queue_redrive")
 class RedriveJob {
   /** The number of dead letters that a batch reads. */
-  static final int BATCH = 500;
+  static final int BATCH_SIZE = 500;
 
   /** How far a late job may catch up with its rate: the interval of the timer. */
-  private static final Duration CATCH_UP = Duration.ofSeconds(1);
+  private static final Duration CATCH_UP_INTERVAL = Duration.ofSeconds(1);
 
   /** The shortest and the longest pause of a job whose batch was refused. */
-  private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
+  private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
 
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
 
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
@@ -200,7 +200,7 @@ class RedriveJob {
    * @param next the dead letters behind {@link #doneParked}, or the pending ones behind {@link
    *     #donePending}
    */
-  void redrive(MessageListStore.Found next, Function<QueueMessage, Outcome> redrive, Instant now) {
+  void redrive(MessageListStore.SearchResult next, Function<QueueMessage, Outcome> redrive, Instant now) {
     boolean pending = isAtPending();
     RedriveFilter filter = filter();
     long allowed = allowed();
@@ -241,7 +241,7 @@ class RedriveJob {
 
   /** Returns how many messages the next batch may redrive. */
   long allowed() {
-    return Math.min(ratePerSecond == null ? BATCH : ratePerSecond, maxMessages - redriven);
+    return Math.min(ratePerSecond == null ? BATCH_SIZE : ratePerSecond, maxMessages - redriven);
   }
 
   private void skip(String why) {
@@ -270,7 +270,7 @@ class RedriveJob {
 
   /** Schedules the next batch from the previous due time, so that a late timer catches up. */
   void scheduleNext(long redrivenNow, Instant now) {
-    Instant earliest = now.minus(CATCH_UP);
+    Instant earliest = now.minus(CATCH_UP_INTERVAL);
     Instant due = nextAt.isBefore(earliest) ? earliest : nextAt;
     nextAt = due.plus(Duration.ofMillis(redrivenNow * 1_000 / ratePerSecond));
   }
@@ -287,10 +287,10 @@ class RedriveJob {
       refusedAt = now;
     }
     Duration wait = Duration.between(refusedAt, now);
-    if (wait.compareTo(SHORTEST_WAIT) < 0) {
-      wait = SHORTEST_WAIT;
-    } else if (wait.compareTo(LONGEST_WAIT) > 0) {
-      wait = LONGEST_WAIT;
+    if (wait.compareTo(MIN_RETRY_DELAY) < 0) {
+      wait = MIN_RETRY_DELAY;
+    } else if (wait.compareTo(MAX_RETRY_DELAY) > 0) {
+      wait = MAX_RETRY_DELAY;
     }
     nextAt = now.plus(wait);
     return begins;

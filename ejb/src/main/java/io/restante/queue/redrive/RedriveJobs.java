@@ -6,8 +6,8 @@ import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.body.WideInput;
-import io.restante.database.AfterCommit;
+import io.restante.body.MixedVersionGuard;
+import io.restante.database.AfterCommitAction;
 import io.restante.database.MixedVersions;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -33,7 +33,7 @@ import java.util.List;
 @Stateless
 public class RedriveJobs {
   private static final int MOVES_MIGRATION = 19;
-  private static final int LISTED = 100;
+  private static final int MAX_LISTED_JOBS = 100;
 
   @Inject private QueueStore queues;
   @Inject private RedriveStore store;
@@ -41,8 +41,8 @@ public class RedriveJobs {
   @Inject private AccessControl access;
   @Inject private MixedVersions versions;
   @Inject private MessageChangeCommands commands;
-  @Inject private ReturnCommands returns;
-  @Inject private WideInput wide;
+  @Inject private RedriveToSourceFactory returns;
+  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -99,7 +99,7 @@ public class RedriveJobs {
                     + options.max()
                     + (options.toSource() ? ", to their sources" : "")
                     + (options.to() == null ? "" : ", to " + options.to())));
-    transaction.registerInterposedSynchronization(new AfterCommit(runner::startSoon));
+    transaction.registerInterposedSynchronization(new AfterCommitAction(runner::startSoon));
     return job.progress();
   }
 
@@ -120,7 +120,7 @@ public class RedriveJobs {
   public List<RedriveProgress> list(Caller caller, QueueAddress queue) {
     requireReader(caller, queue);
     long queueId = queues.find(queue).orElseThrow(NotFoundException::new).id();
-    return store.newest(queueId, LISTED).stream().map(RedriveJob::progress).toList();
+    return store.newest(queueId, MAX_LISTED_JOBS).stream().map(RedriveJob::progress).toList();
   }
 
   /**

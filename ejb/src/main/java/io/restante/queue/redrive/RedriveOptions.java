@@ -21,7 +21,7 @@ public record RedriveOptions(
     boolean includePending,
     boolean toSource) {
   private static final long MAX_MESSAGES = 1_000_000;
-  private static final int FASTEST = 10_000;
+  private static final int MAX_RATE_PER_SECOND = 10_000;
 
   /**
    * @throws ValidationFailedException if a number is out of range
@@ -30,8 +30,8 @@ public record RedriveOptions(
     if (max < 1 || max > MAX_MESSAGES) {
       throw new ValidationFailedException("max", "must be 1 to " + MAX_MESSAGES);
     }
-    if (ratePerSecond != null && (ratePerSecond < 1 || ratePerSecond > FASTEST)) {
-      throw new ValidationFailedException("ratePerSecond", "must be 1 to " + FASTEST);
+    if (ratePerSecond != null && (ratePerSecond < 1 || ratePerSecond > MAX_RATE_PER_SECOND)) {
+      throw new ValidationFailedException("ratePerSecond", "must be 1 to " + MAX_RATE_PER_SECOND);
     }
     if (toSource && (to != null || filter.reason() != null || filter.orderingKey() != null)) {
       throw new ValidationFailedException(

@@ -1,6 +1,6 @@
 package io.restante.queue.redrive;
 
-import io.restante.config.Own;
+import io.restante.config.DedicatedExecutor;
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
@@ -26,7 +26,7 @@ public class RedriveRunner {
   @Inject private RedriveTransaction transaction;
   @Inject private TransactionRetry retry;
   @Inject private DispatchGate gate;
-  @Inject @Own private ManagedExecutorService executor;
+  @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
   /** Starts a run on another thread. If no thread is free, the timer starts the next run. */
   void startSoon() {

@@ -1,11 +1,11 @@
 package io.restante.queue.redrive;
 
-import io.restante.database.Entities;
-import io.restante.database.FirstEntries;
-import io.restante.database.Sql;
+import io.restante.database.EntityLookup;
+import io.restante.database.OldestEntryFinder;
+import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;
 import io.restante.error.NotFoundException;
-import io.restante.queue.route.Copies;
+import io.restante.queue.route.DeadLetterCopies;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -32,8 +32,8 @@ public class RedriveStore {
         AND (?5 IS NULL OR m.enqueued_at >= ?5) AND (?6 IS NULL OR m.enqueued_at < ?6)
       """;
 
-  private static final Sql COUNT_DEAD =
-      Sql.numbered(
+  private static final SqlStatement COUNT_DEAD =
+      SqlStatement.numbered(
           COUNT.formatted(
               """
           queue_place p FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)
@@ -42,23 +42,23 @@ public class RedriveStore {
           """));
 
   /** Pending messages have no places, so this reads all messages of the queue. */
-  private static final Sql COUNT_WITH_PENDING =
-      Sql.numbered(
+  private static final SqlStatement COUNT_WITH_PENDING =
+      SqlStatement.numbered(
           COUNT.formatted(
               "queue_message m FORCE INDEX (PRIMARY) WHERE m.queue_id = ?2 AND m.state IN (4, 7)"));
 
   /** Only unfinished messages have a body. */
-  private static final Sql COUNT_COPIES =
-      Sql.numbered(
+  private static final SqlStatement COUNT_COPIES =
+      SqlStatement.numbered(
           COUNT.formatted(
               "queue_body b FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
                   + " ON m.queue_id = b.queue_id AND m.sequence = b.sequence WHERE b.queue_id = ?2"
                   + " AND m.state <> 2 AND m.hops > 0 AND m.message_id REGEXP '"
-                  + Copies.ID_END
+                  + DeadLetterCopies.ID_END
                   + "'"));
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
 
   /**
    * A redrive job that is due, with its queue, its principal, and the name of its target or null.
@@ -110,13 +110,13 @@ public class RedriveStore {
 
   /** Reads a job without a lock. It is detached, so that a later lock reads the row again. */
   Optional<RedriveJob> peek(long id) {
-    Optional<RedriveJob> job = Optional.ofNullable(Entities.find(entities, RedriveJob.class, id));
+    Optional<RedriveJob> job = Optional.ofNullable(EntityLookup.find(entities, RedriveJob.class, id));
     job.ifPresent(entities::detach);
     return job;
   }
 
   Optional<RedriveJob> lock(long id) {
-    return Optional.ofNullable(Entities.lock(entities, RedriveJob.class, id));
+    return Optional.ofNullable(EntityLookup.lock(entities, RedriveJob.class, id));
   }
 
   /** Returns due redrive jobs, read without a lock. */
@@ -135,13 +135,13 @@ public class RedriveStore {
   /** Counts the dead letters that a job would select, without a lock. */
   Count count(long queueId, RedriveOptions options, Instant now) {
     RedriveFilter filter = options.filter();
-    Sql.Reader<Count> count =
+    SqlStatement.RowMapper<Count> count =
         row -> {
           long found = row.number();
           long expired = row.number();
           return new Count(found - expired, expired);
         };
-    Sql ofParked = options.includePending() ? COUNT_WITH_PENDING : COUNT_DEAD;
+    SqlStatement ofParked = options.includePending() ? COUNT_WITH_PENDING : COUNT_DEAD;
     return (options.toSource() ? COUNT_COPIES : ofParked)
         .list(
             entities,
@@ -173,6 +173,6 @@ public class RedriveStore {
 
   /** Deletes up to {@code limit} jobs that were finished up to a time. Returns how many. */
   public int prune(Instant until, int limit) {
-    return firstEntries.delete(FINISHED, until, limit);
+    return oldestEntries.delete(FINISHED, until, limit);
   }
 }

@@ -6,20 +6,20 @@ import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.command.CommandTransaction;
-import io.restante.database.AfterCommit;
+import io.restante.database.AfterCommitAction;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.redrive.RedriveJob.Outcome;
-import io.restante.queue.route.Copies;
+import io.restante.queue.route.DeadLetterCopies;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.MessageChangeCommands;
-import io.restante.queue.service.QueueChange;
+import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.store.MessageFilter;
 import io.restante.queue.store.MessageListStore;
-import io.restante.queue.store.PlaceStore;
+import io.restante.queue.store.MessagePlaceStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import jakarta.annotation.Resource;
@@ -50,17 +50,17 @@ public class RedriveTransaction {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG =
       Logger.getLogger("io.restante.queue.administration.RedriveTransaction");
-  private static final int JOBS = 100;
+  private static final int MAX_DUE_JOBS = 100;
 
   /** The messages that a batch with {@code toSource} reads. Each may lock another source. */
-  private static final int COPIES = 100;
+  private static final int TO_SOURCE_BATCH_SIZE = 100;
 
   @Inject private QueueStore queues;
-  @Inject private PlaceStore places;
+  @Inject private MessagePlaceStore places;
   @Inject private MessageListStore lists;
   @Inject private RedriveStore store;
   @Inject private MessageChangeCommands changes;
-  @Inject private ReturnCommands returns;
+  @Inject private RedriveToSourceFactory returns;
   @Inject private AccessControl access;
   @Inject private CommandTransaction commands;
   @Inject private AuditTrail audit;
@@ -72,7 +72,7 @@ public class RedriveTransaction {
   /** Returns due redrive jobs, read without a lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<RedriveStore.Due> due() {
-    return store.due(clock.instant(), JOBS);
+    return store.due(clock.instant(), MAX_DUE_JOBS);
   }
 
   /**
@@ -121,7 +121,7 @@ public class RedriveTransaction {
                       move.source().now(),
                       next -> {
                         move.prepare(next);
-                        return new MoveBatch(
+                        return new RedriveToQueueBatch(
                             read -> move.move(read, read.version(), null),
                             move.source().actions()::isOverdue,
                             () -> requireGrants(caller, entry, to));
@@ -129,7 +129,7 @@ public class RedriveTransaction {
     }
     // If the target was deleted, the job skips its messages.
     return commands.runWithCaller(
-        new QueueChange<>(
+        new QueueChangeCommand<>(
             entry,
             queue ->
                 step(
@@ -158,7 +158,7 @@ public class RedriveTransaction {
                         .limit(job.allowed()))
             .toList();
     return commands.runWithCaller(
-        new ReturnCommand<>(
+        new RedriveToSourceCommand<>(
             entry,
             returns.prepare(caller, entry, copies),
             locked -> step(entry, due, locked.queue().now(), next -> returnBatch(locked))));
@@ -167,9 +167,9 @@ public class RedriveTransaction {
   /**
    * A batch ends before a copy that it has not prepared. Another node may have advanced the job.
    */
-  private static Function<QueueMessage, Outcome> returnBatch(ReturnCommand.Locked locked) {
-    MoveBatch batch =
-        new MoveBatch(
+  private static Function<QueueMessage, Outcome> returnBatch(RedriveToSourceCommand.Locked locked) {
+    RedriveToQueueBatch batch =
+        new RedriveToQueueBatch(
             copy -> locked.move(copy, locked.queue().track(copy).version()),
             copy -> false,
             () -> {});
@@ -203,7 +203,7 @@ public class RedriveTransaction {
     if (job.resume()) {
       afterCommit(() -> LOG.infof("The redrive job %s continues.", job.redriveId()));
     }
-    MessageListStore.Found next = next(entry.id(), job);
+    MessageListStore.SearchResult next = next(entry.id(), job);
     job.redrive(next, redrive.prepare(next.messages()), now);
     if (job.isFinished()) {
       audit.record(
@@ -214,12 +214,12 @@ public class RedriveTransaction {
     return job.isDue(now);
   }
 
-  private MessageListStore.Found next(long queueId, RedriveJob job) {
+  private MessageListStore.SearchResult next(long queueId, RedriveJob job) {
     if (job.options().toSource()) {
-      MessageListStore.Found all =
-          lists.unfinishedUpTo(queueId, job.doneParked(), job.lastParked(), COPIES);
-      return new MessageListStore.Found(
-          all.messages().stream().filter(message -> Copies.moves(message) > 0).toList(),
+      MessageListStore.SearchResult all =
+          lists.unfinishedUpTo(queueId, job.doneParked(), job.lastParked(), TO_SOURCE_BATCH_SIZE);
+      return new MessageListStore.SearchResult(
+          all.messages().stream().filter(message -> DeadLetterCopies.moves(message) > 0).toList(),
           all.end(),
           all.complete());
     }
@@ -228,16 +228,16 @@ public class RedriveTransaction {
           queueId,
           MessageFilter.of(MessageState.PENDING_DEAD_LETTER),
           job.donePending(),
-          RedriveJob.BATCH);
+          RedriveJob.BATCH_SIZE);
     }
     List<QueueMessage> dead =
-        places.deadLetters(queueId, job.doneParked(), job.lastParked(), RedriveJob.BATCH);
-    return dead.size() < RedriveJob.BATCH
-        ? new MessageListStore.Found(dead, job.lastParked(), true)
-        : new MessageListStore.Found(dead, dead.get(dead.size() - 1).place(), false);
+        places.deadLetters(queueId, job.doneParked(), job.lastParked(), RedriveJob.BATCH_SIZE);
+    return dead.size() < RedriveJob.BATCH_SIZE
+        ? new MessageListStore.SearchResult(dead, job.lastParked(), true)
+        : new MessageListStore.SearchResult(dead, dead.get(dead.size() - 1).place(), false);
   }
 
   private void afterCommit(Runnable then) {
-    transaction.registerInterposedSynchronization(new AfterCommit(then));
+    transaction.registerInterposedSynchronization(new AfterCommitAction(then));
   }
 }

@@ -10,17 +10,17 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * Checks the grants for actions on a queue that may send more messages along its {@link Routes}: a
+ * Checks the grants for actions on a queue that may send more messages along its {@link DeadLetterRouting}: a
  * change of its policy, or a delay in which messages may expire.
  */
 @ApplicationScoped
 public class QueueRoutes {
-  @Inject private Routes routes;
+  @Inject private DeadLetterRouting routes;
   @Inject private QueueStore queues;
 
   /** Returns a queue as the source of its routes. */
-  public static Routes.Source source(QueueEntry queue) {
-    return new Routes.Source(
+  public static DeadLetterRouting.Source source(QueueEntry queue) {
+    return new DeadLetterRouting.Source(
         queue.resource(), queue.address(), queue.address(), queue.protection());
   }
 
@@ -30,9 +30,9 @@ public class QueueRoutes {
    * @param uncovers whether the change removes a protection, which may have stopped the routes
    */
   public void requireForChange(
-      Caller caller, Routes.Source queue, PolicyChange change, boolean uncovers) {
+      Caller caller, DeadLetterRouting.Source queue, QueuePolicyChange change, boolean uncovers) {
     String dead = change.after().deadLetterQueue();
-    String expired = PolicyChange.expiryTarget(change.after());
+    String expired = QueuePolicyChange.expiryTarget(change.after());
     boolean movesParked = uncovers || change.movesParked();
     if (movesParked || change.failsMore()) {
       routes.requireGrants(caller, queue, dead, "This change");
@@ -47,7 +47,7 @@ public class QueueRoutes {
 
   /** Requires the grants for an action that holds messages back, so that they may expire. */
   public void requireForDelay(Caller caller, QueueEntry queue, QueuePolicy policy, String action) {
-    routes.requireGrants(caller, source(queue), PolicyChange.expiryTarget(policy), action);
+    routes.requireGrants(caller, source(queue), QueuePolicyChange.expiryTarget(policy), action);
   }
 
   /** Does the same with the policy that the caller's transaction reads. */

@@ -2,7 +2,7 @@ package io.restante.queue.selection;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageListStore;
@@ -27,16 +27,16 @@ import java.util.Optional;
  */
 @Stateless
 public class CorrelationStore {
-  private static final Sql END =
-      new Sql("SELECT e.last_sequence, e.probe FROM queue_correlation_end e WHERE e.queue_id = ?");
+  private static final SqlStatement END =
+      new SqlStatement("SELECT e.last_sequence, e.probe FROM queue_correlation_end e WHERE e.queue_id = ?");
 
   /** Inserts nothing if the queue is deleted. */
-  private static final Sql BEGIN =
-      new Sql(
+  private static final SqlStatement BEGIN =
+      new SqlStatement(
           "INSERT IGNORE INTO queue_correlation_end (queue_id, last_sequence, probe) VALUES (?, 0, ?)");
 
-  private static final Sql MOVE_END =
-      new Sql(
+  private static final SqlStatement MOVE_END =
+      new SqlStatement(
           "UPDATE queue_correlation_end SET last_sequence = ?, probe = ?"
               + " WHERE queue_id = ? AND last_sequence = ? AND probe = ?");
 
@@ -56,8 +56,8 @@ public class CorrelationStore {
       "(SELECT sequence FROM queue_correlation FORCE INDEX (queue_correlation_hash) WHERE queue_id = ?1"
           + " AND hash = ?%d AND sequence > ?4 AND sequence <= ?5 ORDER BY sequence LIMIT ?6)";
 
-  private static final Sql FIND =
-      Sql.numbered(
+  private static final SqlStatement FIND =
+      SqlStatement.numbered(
           "SELECT "
               + MessageStore.COLUMNS
               + " FROM ("
@@ -67,15 +67,15 @@ public class CorrelationStore {
               + ") c STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
               + " ON m.queue_id = ?1 AND m.sequence = c.sequence");
 
-  private static final Sql WINDOW =
-      Sql.numbered(
+  private static final SqlStatement WINDOW =
+      SqlStatement.numbered(
           "SELECT c.queue_id, c.sequence, b.sequence IS NULL FROM queue_correlation c FORCE INDEX (PRIMARY)"
               + " LEFT JOIN queue_body b FORCE INDEX (PRIMARY) ON b.queue_id = c.queue_id AND b.sequence = c.sequence"
               + " WHERE c.queue_id > ?1 OR c.queue_id = ?1 AND c.sequence > ?2"
               + " ORDER BY c.queue_id, c.sequence LIMIT ?3");
 
-  private static final Sql DELETE =
-      new Sql(
+  private static final SqlStatement DELETE =
+      new SqlStatement(
           "DELETE c FROM "
               + MessageStore.KEYS
               + " STRAIGHT_JOIN queue_correlation c FORCE INDEX (PRIMARY)"
@@ -88,11 +88,11 @@ public class CorrelationStore {
    *
    * @param probe identifies the hashing key of the rows
    */
-  public record End(long sequence, byte[] probe) {}
+  public record IndexEnd(long sequence, byte[] probe) {}
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public Optional<End> end(long queueId) {
-    return END.list(entities, row -> new End(row.number(), row.bytes()), queueId).stream()
+  public Optional<IndexEnd> end(long queueId) {
+    return END.list(entities, row -> new IndexEnd(row.number(), row.bytes()), queueId).stream()
         .findFirst();
   }
 
@@ -102,11 +102,11 @@ public class CorrelationStore {
    * @param before null if the queue has no end yet
    */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public void extend(long queueId, End before, End after, Map<MessageKey, byte[]> hashes) {
+  public void extend(long queueId, IndexEnd before, IndexEnd after, Map<MessageKey, byte[]> hashes) {
     if (before == null) {
       BEGIN.execute(entities, queueId, after.probe());
     }
-    End from = before == null ? new End(0, after.probe()) : before;
+    IndexEnd from = before == null ? new IndexEnd(0, after.probe()) : before;
     if (MOVE_END.execute(
             entities, after.sequence(), after.probe(), queueId, from.sequence(), from.probe())
         == 1) {
@@ -116,7 +116,7 @@ public class CorrelationStore {
 
   /** Returns the first messages of a range that have one of two hashes. Some may be finished. */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public MessageListStore.Found find(
+  public MessageListStore.SearchResult find(
       MessageKey after, long last, List<byte[]> twoHashes, int limit) {
     List<QueueMessage> found =
         FIND.list(
@@ -128,7 +128,7 @@ public class CorrelationStore {
             after.sequence(),
             last,
             limit);
-    return MessageListStore.Found.of(
+    return MessageListStore.SearchResult.of(
         found.stream()
             .sorted(Comparator.comparingLong(QueueMessage::sequence))
             .limit(limit)

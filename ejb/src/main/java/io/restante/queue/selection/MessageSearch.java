@@ -10,7 +10,7 @@ import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.SentId;
+import io.restante.queue.store.ProducerMessageId;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -30,8 +30,8 @@ public class MessageSearch {
   @Inject private QueueStore queues;
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
-  @Inject private MessageHeads heads;
-  @Inject private Correlations correlations;
+  @Inject private MessageHeadReader heads;
+  @Inject private CorrelationIdIndex correlations;
 
   /**
    * Decides the next messages, at most 1,000 or 4 MiB. Returns the counters as they were before.
@@ -39,14 +39,14 @@ public class MessageSearch {
    * @param hidden the protected parts that the caller does not get
    * @throws NotFoundException if the queue was deleted
    */
-  public QueueCounterRow step(QueueEntry queue, Protection hidden, Selection selection) {
+  public QueueCounterRow step(QueueEntry queue, Protection hidden, SelectorSearchState selection) {
     long id = queue.id();
-    QueueStore.Locked look = queues.look(id).orElseThrow(NotFoundException::new);
-    Selection.Witness last =
-        lists.last(id).map(Selection.Witness::of).orElse(Selection.Witness.NONE);
+    QueueStore.Locked look = queues.readSnapshot(id).orElseThrow(NotFoundException::new);
+    SelectorSearchState.LastSeenMessage last =
+        lists.last(id).map(SelectorSearchState.LastSeenMessage::of).orElse(SelectorSearchState.LastSeenMessage.NONE);
     selection.begin(
         ByteBuffer.wrap(Sha256.of(look.queue().incarnation() + hidden.headers())).getLong(),
-        last.equals(selection.witness()) || isStored(id, selection.witness()),
+        last.equals(selection.lastSeen()) || isStored(id, selection.lastSeen()),
         last);
     QueueSelector selector = new QueueSelector(selection.selector(), hidden);
     if (selection.place() >= last.sequence()) {
@@ -57,19 +57,19 @@ public class MessageSearch {
     return look.counters();
   }
 
-  private boolean isStored(long queueId, Selection.Witness witness) {
-    return witness.equals(Selection.Witness.NONE)
+  private boolean isStored(long queueId, SelectorSearchState.LastSeenMessage witness) {
+    return witness.equals(SelectorSearchState.LastSeenMessage.NONE)
         || messages.messages(List.of(new MessageKey(queueId, witness.sequence()))).stream()
-            .map(Selection.Witness::of)
+            .map(SelectorSearchState.LastSeenMessage::of)
             .anyMatch(witness::equals);
   }
 
   /**
    * A message can be stored under another id, such as its {@code _AMQ_DUPL_ID}. A search finds it.
    */
-  private boolean findsById(long queueId, QueueSelector selector, Selection selection) {
+  private boolean findsById(long queueId, QueueSelector selector, SelectorSearchState selection) {
     List<QueueMessage> found =
-        selector.messageId().flatMap(id -> messages.message(new SentId(queueId, id))).stream()
+        selector.messageId().flatMap(id -> messages.message(new ProducerMessageId(queueId, id))).stream()
             .toList();
     if (found.isEmpty() || heads.first(found, 0).read().stream().noneMatch(selector::selects)) {
       return false;
@@ -79,27 +79,27 @@ public class MessageSearch {
     return true;
   }
 
-  private void search(MessageKey after, QueueSelector selector, Selection selection) {
-    long last = selection.witness().sequence();
+  private void search(MessageKey after, QueueSelector selector, SelectorSearchState selection) {
+    long last = selection.lastSeen().sequence();
     Optional<String> correlationId = selector.correlationId();
     if (correlationId.isEmpty()) {
       decide(
-          lists.unfinishedUpTo(after.queueId(), after.sequence(), last, MessageHeads.MESSAGES),
+          lists.unfinishedUpTo(after.queueId(), after.sequence(), last, MessageHeadReader.MAX_STEP_MESSAGES),
           selector,
           selection);
       return;
     }
     correlations
-        .next(after, last, correlationId.get(), MessageHeads.MESSAGES)
+        .next(after, last, correlationId.get(), MessageHeadReader.MAX_STEP_MESSAGES)
         .ifPresent(found -> decide(found, selector, selection));
   }
 
-  private void decide(MessageListStore.Found found, QueueSelector selector, Selection selection) {
-    MessageHeads.Step step =
+  private void decide(MessageListStore.SearchResult found, QueueSelector selector, SelectorSearchState selection) {
+    MessageHeadReader.Step step =
         heads.first(
             found.messages().stream().filter(message -> !message.state().isTerminal()).toList(),
             found.end());
-    for (MessageHeads.Read read : step.read()) {
+    for (MessageHeadReader.MessageWithHead read : step.read()) {
       if (selector.selects(read)) {
         if (selection.room() == 0) {
           selection.decidedThrough(read.message().sequence() - 1);

@@ -9,7 +9,7 @@ import io.restante.audit.AuditTrail;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.body.ProtectedContent;
-import io.restante.body.Redaction;
+import io.restante.body.ContentRedactor;
 import io.restante.command.CommandTransaction;
 import io.restante.error.NotFoundException;
 import io.restante.queue.MessageState;
@@ -20,7 +20,7 @@ import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.PageLimit;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.LockedQueue;
-import io.restante.queue.service.QueueChange;
+import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
@@ -44,7 +44,7 @@ import java.util.Optional;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class QueueBrowsers {
-  private static final int PAGE = ReceiveRequest.MAX_MESSAGES;
+  private static final int PAGE_SIZE = ReceiveRequest.MAX_MESSAGES;
 
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
@@ -53,7 +53,7 @@ public class QueueBrowsers {
   @Inject private CommandTransaction transaction;
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
-  @Inject private MessageHeads heads;
+  @Inject private MessageHeadReader heads;
   @Inject private MessageEncryption encryption;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -67,14 +67,14 @@ public class QueueBrowsers {
   public record Browser(QueueEntry queue, Selector selector, long last) {}
 
   /** A message as the caller may see it. */
-  public record Shown(QueueMessage message, MessageBody body, boolean isRedacted) {}
+  public record BrowsedMessage(QueueMessage message, MessageBody body, boolean isRedacted) {}
 
   /**
    * The next messages of a browser.
    *
    * @param position the next page begins after this sequence
    */
-  public record Page(List<Shown> messages, long position, int neededMemory) {}
+  public record Page(List<BrowsedMessage> messages, long position, int neededMemory) {}
 
   /** Opens a browser, and audits that. */
   public Browser open(Caller caller, QueueAddress address, Selector selector) {
@@ -82,7 +82,7 @@ public class QueueBrowsers {
     if (intake.backlog(queue.id(), clock.instant()).isPresent()) {
       // The messages that applications have committed have no sequence before a command takes them
       // in.
-      transaction.runWithCaller(new QueueChange<>(queue, LockedQueue::now));
+      transaction.runWithCaller(new QueueChangeCommand<>(queue, LockedQueue::now));
     }
     audit.recordAlone(AuditEntry.of(caller.principalId(), "queue.browse").on(address));
     return new Browser(
@@ -99,7 +99,7 @@ public class QueueBrowsers {
       throw new NotFoundException();
     }
     Protection hidden = protectedContent.hiddenFrom(caller, queue.address(), queue.protection());
-    MessageListStore.Found found = matches(browser, after, hidden);
+    MessageListStore.SearchResult found = matches(browser, after, hidden);
     List<QueueMessage> taken = new ArrayList<>();
     long bytes = 0;
     for (QueueMessage next : found.messages()) {
@@ -113,19 +113,19 @@ public class QueueBrowsers {
     return new Page(show(taken, hidden), found.end(), 0);
   }
 
-  private MessageListStore.Found matches(Browser browser, long after, Protection hidden) {
-    MessageListStore.Found found =
-        lists.unfinishedUpTo(browser.queue().id(), after, browser.last(), PAGE);
+  private MessageListStore.SearchResult matches(Browser browser, long after, Protection hidden) {
+    MessageListStore.SearchResult found =
+        lists.unfinishedUpTo(browser.queue().id(), after, browser.last(), PAGE_SIZE);
     Instant now = clock.instant();
     List<QueueMessage> ready =
         found.messages().stream().filter(message -> isReady(message, now)).toList();
     if (browser.selector() == null) {
-      return new MessageListStore.Found(ready, found.end(), false);
+      return new MessageListStore.SearchResult(ready, found.end(), false);
     }
-    MessageHeads.Step step = heads.first(ready, found.end());
+    MessageHeadReader.Step step = heads.first(ready, found.end());
     QueueSelector selector = new QueueSelector(browser.selector(), hidden);
-    return new MessageListStore.Found(
-        step.read().stream().filter(selector::selects).map(MessageHeads.Read::message).toList(),
+    return new MessageListStore.SearchResult(
+        step.read().stream().filter(selector::selects).map(MessageHeadReader.MessageWithHead::message).toList(),
         step.last(),
         false);
   }
@@ -137,15 +137,15 @@ public class QueueBrowsers {
             || (message.state() == MessageState.SCHEDULED && message.isDue(now)));
   }
 
-  private List<Shown> show(List<QueueMessage> taken, Protection hidden) {
+  private List<BrowsedMessage> show(List<QueueMessage> taken, Protection hidden) {
     Map<MessageKey, EncryptedBody> bodies =
         messages.bodies(taken.stream().map(QueueMessage::key).toList());
-    List<Shown> shown = new ArrayList<>();
+    List<BrowsedMessage> shown = new ArrayList<>();
     for (QueueMessage message : taken) {
       Optional.ofNullable(bodies.get(message.key()))
           .flatMap(body -> encryption.decrypt(message.key().queueId(), message.messageId(), body))
-          .map(body -> hidden.isEmpty() ? body : Redaction.apply(hidden, body))
-          .ifPresent(body -> shown.add(new Shown(message, body, !hidden.isEmpty())));
+          .map(body -> hidden.isEmpty() ? body : ContentRedactor.apply(hidden, body))
+          .ifPresent(body -> shown.add(new BrowsedMessage(message, body, !hidden.isEmpty())));
     }
     return shown;
   }

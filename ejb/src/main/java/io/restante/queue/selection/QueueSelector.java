@@ -21,7 +21,7 @@ record QueueSelector(Selector selector, Protection hidden) {
   static MessageFields fields(QueueMessage message, MessageHead head, Protection hidden) {
     return new MessageFields(
         head,
-        new MessageFields.OfRow(
+        new MessageFields.RowFields(
             message.messageId(),
             message.enqueuedAt(),
             message.expiresAt(),
@@ -33,12 +33,12 @@ record QueueSelector(Selector selector, Protection hidden) {
   }
 
   /** A message that cannot be decrypted is selected, so that its receive reports or parks it. */
-  boolean selects(MessageHeads.Read read) {
+  boolean selects(MessageHeadReader.MessageWithHead read) {
     return read.head() == null || selector.matches(fields(read.message(), read.head(), hidden));
   }
 
   boolean selects(QueueMessage message, MessageBody body) {
-    return selects(new MessageHeads.Read(message, MessageHead.of(body.headers(), body.amqp())));
+    return selects(new MessageHeadReader.MessageWithHead(message, MessageHead.of(body.headers(), body.amqp())));
   }
 
   /** Returns the id that the queue usually has for the only message that can match. */

@@ -7,7 +7,7 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class SelectionTasks {
   @Produces
-  MaintenanceTask pruneCorrelations(Correlations correlations) {
+  MaintenanceTask pruneCorrelations(CorrelationIdIndex correlations) {
     return MaintenanceTask.at(
         "5/10", "delete the correlation ids of finished messages", correlations::prune);
   }

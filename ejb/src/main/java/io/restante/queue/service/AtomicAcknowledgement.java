@@ -1,6 +1,6 @@
 package io.restante.queue.service;
 
-import io.restante.command.SingleItem;
+import io.restante.command.SingleItemCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.QueueMessage;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * The member of an atomic command that acknowledges a delivery. The message keeps the digest of the
  * command, so that a repetition needs no stored answer.
  */
-public final class AtomicAcknowledgement implements SingleItem<MessageState> {
+public final class AtomicAcknowledgement implements SingleItemCommand<MessageState> {
   private static final int DIGEST_BYTES = 16;
 
   private final QueueEntry queue;

@@ -3,7 +3,7 @@ package io.restante.queue.service;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.format1.Format1Leases;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
@@ -18,16 +18,16 @@ import java.nio.ByteBuffer;
  */
 @ApplicationScoped
 class DeliveryTokens {
-  private static final int BYTES = Long.BYTES + Long.BYTES;
+  private static final int CONTENT_BYTES = Long.BYTES + Long.BYTES;
 
-  private Keys keys;
+  private KeyRing keys;
   private Format1Leases format1;
 
   /** For the container. */
   protected DeliveryTokens() {}
 
   @Inject
-  DeliveryTokens(Keys keys, Format1Leases format1) {
+  DeliveryTokens(KeyRing keys, Format1Leases format1) {
     this.keys = keys;
     this.format1 = format1;
   }
@@ -37,7 +37,7 @@ class DeliveryTokens {
 
   String encrypt(QueueEntry queue, String principalId, QueueMessage leased) {
     byte[] bytes =
-        ByteBuffer.allocate(BYTES).putLong(leased.sequence()).putLong(leased.fence()).array();
+        ByteBuffer.allocate(CONTENT_BYTES).putLong(leased.sequence()).putLong(leased.fence()).array();
     return keys.encryptToText(bytes, purpose(queue, principalId));
   }
 

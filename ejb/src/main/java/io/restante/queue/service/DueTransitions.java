@@ -2,13 +2,13 @@ package io.restante.queue.service;
 
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
-import io.restante.queue.message.LeaseRate;
+import io.restante.queue.message.LeaseRateLimiter;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.SearchStarts;
-import io.restante.queue.replace.Replacements;
-import io.restante.queue.store.LeasedRows;
-import io.restante.queue.store.MessageChanges;
+import io.restante.queue.message.QueueScanOffsets;
+import io.restante.queue.replace.LastValueIndex;
+import io.restante.queue.store.LeasedMessageLocks;
+import io.restante.queue.store.MessageChangeSet;
 import io.restante.queue.store.TimerStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,23 +25,23 @@ public final class DueTransitions {
    * The most due timers that a send, a receive or a change of the queue handles at once. The
    * batches of the timer task are larger.
    */
-  public static final int SWEEP = 256;
+  public static final int SWEEP_LIMIT = 256;
 
   /** How long consumers wait before they look again at a due message that is busy. */
-  private static final Duration AFTER_BUSY = Duration.ofMillis(250);
+  private static final Duration BUSY_RETRY_DELAY = Duration.ofMillis(250);
 
   private final TransitionRecorder recorder;
-  private final LeaseRate rate;
+  private final LeaseRateLimiter rate;
   private final QueueCounterRow counters;
   private final QueuePolicy policy;
   private final QueueStores stores;
-  private final MessageChanges changes;
-  private final LeasedRows leased;
-  private final Replacements replacements;
+  private final MessageChangeSet changes;
+  private final LeasedMessageLocks leased;
+  private final LastValueIndex replacements;
   private final Instant now;
   private boolean hasBusyDue;
 
-  DueTransitions(TransitionRecorder recorder, LeaseRate rate, QueueTransactionContext shared) {
+  DueTransitions(TransitionRecorder recorder, LeaseRateLimiter rate, QueueTransactionContext shared) {
     this.recorder = recorder;
     this.rate = rate;
     this.counters = recorder.counters();
@@ -61,19 +61,19 @@ public final class DueTransitions {
    * @return how many timers or messages there were. If it is less than the limit, no more are due
    */
   public int sweep(int limit) {
-    SearchStarts starts = counters.starts();
+    QueueScanOffsets starts = counters.starts();
     if (!starts.isDue(now)) {
       return 0;
     }
     changes.write();
-    TimerStore.Due due = stores.timers().take(counters.queueId(), starts.firstTimer(), now, limit);
+    TimerStore.DueMessages due = stores.timers().take(counters.queueId(), starts.firstTimer(), now, limit);
     apply(due);
     // A caller that continued would meet the busy messages again and again.
     return due.complete() || hasBusyDue ? Math.min(due.messages().size(), limit - 1) : limit;
   }
 
   /** Applies the transitions of the timers that this transaction has taken. */
-  void apply(TimerStore.Due due) {
+  void apply(TimerStore.DueMessages due) {
     recorder.setModified();
     counters.starts().beginTimersAt(due.next());
     if (counters.hasGate()) {
@@ -117,8 +117,8 @@ public final class DueTransitions {
 
   /** Returns when the next transition may be due, or the rate allows a lease again. */
   Optional<Instant> nextDue() {
-    SearchStarts starts = counters.starts();
-    Instant soonest = hasBusyDue ? now.plus(AFTER_BUSY) : now;
+    QueueScanOffsets starts = counters.starts();
+    Instant soonest = hasBusyDue ? now.plus(BUSY_RETRY_DELAY) : now;
     return Stream.concat(
             Stream.ofNullable(starts.isDue(now) ? soonest : starts.firstTimer()),
             rate.blockedUntil(now).stream())

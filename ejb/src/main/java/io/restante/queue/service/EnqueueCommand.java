@@ -1,16 +1,16 @@
 package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.config.WarningOnce;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.keys.KeyedDigest;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
@@ -18,9 +18,9 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.Replacement;
+import io.restante.queue.message.ReplacementTerms;
 import io.restante.queue.store.QueueEntry;
-import io.restante.queue.store.SentId;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.HashSet;
@@ -40,12 +40,12 @@ record EnqueueCommand(
     List<Item> items,
     String defaultKey,
     ItemOrder order,
-    Optional<StoredReplay<List<Decision<EnqueueReceipt>>>> replay)
+    Optional<ReplayOptions<List<RequestDecision<EnqueueReceipt>>>> replay)
     implements ItemsCommand<EnqueueReceipt> {
   /** The ordering key of JMS messages without a {@code JMSXGroupID}. */
   static final String JMS_KEY = "default";
 
-  private static final int OVERHEAD = 512;
+  private static final int ITEM_OVERHEAD_BYTES = 512;
 
   /**
    * One message.
@@ -67,7 +67,7 @@ record EnqueueCommand(
       EncryptedBody body,
       OrderingKey orderingKey,
       String amqpKey,
-      Replacement lastValue,
+      ReplacementTerms lastValue,
       RestanteException refusal) {
     private boolean isUndecided() {
       return refusal == null;
@@ -79,12 +79,12 @@ record EnqueueCommand(
           && (orderingKey != null || (amqpKey != null && !amqpKey.equals(JMS_KEY)));
     }
 
-    SentId id() {
-      return new SentId(queue.id(), terms.messageId());
+    ProducerMessageId id() {
+      return new ProducerMessageId(queue.id(), terms.messageId());
     }
 
     private long memory() {
-      return isUndecided() ? OVERHEAD + body.bytes().length : OVERHEAD;
+      return isUndecided() ? ITEM_OVERHEAD_BYTES + body.bytes().length : ITEM_OVERHEAD_BYTES;
     }
   }
 
@@ -108,7 +108,7 @@ record EnqueueCommand(
   @Override
   public boolean isLarge() {
     return items.stream()
-        .anyMatch(item -> item.isUndecided() && LargeMessages.isLarge(item.terms().bytes()));
+        .anyMatch(item -> item.isUndecided() && LargeMessageMemory.isLarge(item.terms().bytes()));
   }
 
   @Override
@@ -125,28 +125,28 @@ record EnqueueCommand(
   }
 
   @Override
-  public List<Decision<EnqueueReceipt>> refusals() {
-    return order.decide(items, item -> Decision.refused(item.refusal()));
+  public List<RequestDecision<EnqueueReceipt>> refusals() {
+    return order.decide(items, item -> RequestDecision.refused(item.refusal()));
   }
 
   @Override
-  public List<Decision<EnqueueReceipt>> execute(UnitOfWork work) {
+  public List<RequestDecision<EnqueueReceipt>> execute(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     Set<OrderingKey> refused = new HashSet<>();
     return order.decide(items, item -> decide(queues, item, refused));
   }
 
   @Override
-  public boolean isDecided(List<Decision<EnqueueReceipt>> outcome) {
-    return outcome.stream().allMatch(Decision::isFinal);
+  public boolean isDecided(List<RequestDecision<EnqueueReceipt>> outcome) {
+    return outcome.stream().allMatch(RequestDecision::isFinal);
   }
 
-  private Decision<EnqueueReceipt> decide(
+  private RequestDecision<EnqueueReceipt> decide(
       LockedQueues queues, Item item, Set<OrderingKey> refused) {
-    Decision<EnqueueReceipt> decision = Decision.from(() -> enqueue(queues, item, refused));
+    RequestDecision<EnqueueReceipt> decision = RequestDecision.from(() -> enqueue(queues, item, refused));
     if (decision.refusal() != null && item.isUndecided() && queues.findDuplicates()) {
       // A repeated message is a duplicate, even if the queue would refuse a new one.
-      decision = Decision.from(() -> enqueue(queues, item, refused));
+      decision = RequestDecision.from(() -> enqueue(queues, item, refused));
     }
     if (decision.refusal() != null && item.orderingKey() != null) {
       refused.add(item.orderingKey());

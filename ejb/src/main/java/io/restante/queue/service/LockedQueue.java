@@ -3,14 +3,14 @@ package io.restante.queue.service;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.queue.QueuePolicy;
-import io.restante.queue.message.LeaseRate;
+import io.restante.queue.message.LeaseRateLimiter;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.MessageChanges;
+import io.restante.queue.store.MessageChangeSet;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.SentId;
+import io.restante.queue.store.ProducerMessageId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -31,10 +31,10 @@ public final class LockedQueue {
   private final QueueEntry entry;
   private final Queue queue;
   private final QueueStores stores;
-  private final MessageChanges changes;
+  private final MessageChangeSet changes;
   private final Instant now;
   private final TransitionRecorder recorder;
-  private final LeaseRate rate;
+  private final LeaseRateLimiter rate;
   private final QueueLeases leases;
   private final DueTransitions timers;
   private final OperatorActions actions;
@@ -43,7 +43,7 @@ public final class LockedQueue {
   LockedQueue(
       QueueEntry entry,
       QueueStore.Locked locked,
-      Optional<QueueMemory> remembered,
+      Optional<QueueCache> remembered,
       QueueTransactionContext shared) {
     this.entry = entry;
     this.queue = locked.queue();
@@ -51,7 +51,7 @@ public final class LockedQueue {
     this.changes = shared.changes();
     this.now = shared.now();
     this.recorder = new TransitionRecorder(entry, locked, remembered, shared);
-    this.rate = new LeaseRate(recorder.policy(), recorder.counters());
+    this.rate = new LeaseRateLimiter(recorder.policy(), recorder.counters());
     this.leases = new QueueLeases(recorder, rate, shared);
     this.timers = new DueTransitions(recorder, rate, shared);
     this.actions = new OperatorActions(recorder, shared);
@@ -86,11 +86,11 @@ public final class LockedQueue {
     return recorder.counters();
   }
 
-  QueueMemory memory() {
+  QueueCache memory() {
     return recorder.memory();
   }
 
-  LeaseRate rate() {
+  LeaseRateLimiter rate() {
     return rate;
   }
 
@@ -142,7 +142,7 @@ public final class LockedQueue {
 
   /** Applies due transitions, and finds the first messages of changed ordering keys. */
   void bringUpToDate() {
-    timers.sweep(DueTransitions.SWEEP);
+    timers.sweep(DueTransitions.SWEEP_LIMIT);
     recorder.updateHeads();
   }
 
@@ -157,7 +157,7 @@ public final class LockedQueue {
 
   public Optional<QueueMessage> find(String messageId) {
     changes.write();
-    return stores.messages().message(new SentId(entry.id(), messageId)).map(changes::track);
+    return stores.messages().message(new ProducerMessageId(entry.id(), messageId)).map(changes::track);
   }
 
   /** Returns a message that was read under the lock, with the changes of this transaction. */

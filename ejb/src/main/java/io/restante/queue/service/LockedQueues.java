@@ -2,35 +2,35 @@ package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
-import io.restante.command.Mark;
-import io.restante.command.Participant;
+import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.command.UnitOfWorkParticipant;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.failure.FailureChanges;
 import io.restante.idempotency.StoredReceive;
-import io.restante.idempotency.StoredReceives;
+import io.restante.idempotency.StoredReceiveBuffer;
 import io.restante.queue.ReceiveRequest;
-import io.restante.queue.intake.Intake;
+import io.restante.queue.intake.IntakeDrainer;
 import io.restante.queue.intake.IntakeRow;
 import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.MessageBusyException;
 import io.restante.queue.message.MessageKey;
-import io.restante.queue.message.MessageMark;
+import io.restante.queue.message.AcknowledgementMark;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.Replacement;
+import io.restante.queue.message.ReplacementTerms;
 import io.restante.queue.replace.ReplaceKey;
-import io.restante.queue.replace.Replacements;
-import io.restante.queue.store.LeasedRows;
-import io.restante.queue.store.MessageBodies;
-import io.restante.queue.store.MessageChanges;
+import io.restante.queue.replace.LastValueIndex;
+import io.restante.queue.store.LeasedMessageLocks;
+import io.restante.queue.store.MessageBodyBuffer;
+import io.restante.queue.store.MessageChangeSet;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.SentId;
-import io.restante.resource.Amount;
+import io.restante.queue.store.ProducerMessageId;
+import io.restante.resource.MessageVolume;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import java.util.ArrayList;
@@ -52,33 +52,33 @@ import java.util.function.Supplier;
  * The queues that a transaction has locked, and the messages that its commands need. Each command
  * changes them, so that later commands of the transaction see its changes.
  */
-public final class LockedQueues implements Participant {
+public final class LockedQueues implements UnitOfWorkParticipant {
   private final QueueStores stores;
   private final UnitOfWork work;
-  private final MessageChanges changes;
-  private final MessageBodies bodies;
+  private final MessageChangeSet changes;
+  private final MessageBodyBuffer bodies;
   private final FailureChanges failures;
-  private final LeasedRows leased;
-  private final Intake intake;
-  private final Replacements replacements;
+  private final LeasedMessageLocks leased;
+  private final IntakeDrainer intake;
+  private final LastValueIndex replacements;
   private final Map<Long, LockedQueue> queues = new TreeMap<>();
   private final Map<Long, QueueEntry> entries = new HashMap<>();
 
   /** The queues whose intake matters. That of a queue with only pins does not. */
   private final Set<Long> takingIn = new TreeSet<>();
 
-  private final Set<SentId> expectedIds = new HashSet<>();
+  private final Set<ProducerMessageId> expectedIds = new HashSet<>();
   private final Set<MessageKey> expectedMessages = new HashSet<>();
   private final Set<ReplaceKey> expectedKeys = new HashSet<>();
   private final Set<ReplaceKey> expectedLastValues = new HashSet<>();
   private final Set<MessageKey> expectedPins = new HashSet<>();
-  private final List<MessageMark> expectedMarks = new ArrayList<>();
-  private final Map<Long, Amount> neededRooms = new HashMap<>();
+  private final List<AcknowledgementMark> expectedMarks = new ArrayList<>();
+  private final Map<Long, MessageVolume> neededRooms = new HashMap<>();
   private final List<ExpectedReceive> expectedReceives = new ArrayList<>();
   private final List<Long> expectedSweeps = new ArrayList<>();
-  private final Map<LockedQueue, QueueReceives> receives = new HashMap<>();
-  private final StoredReceives storedReceives;
-  private final Map<SentId, MessageKey> sent = new HashMap<>();
+  private final Map<LockedQueue, QueueReceiveBatch> receives = new HashMap<>();
+  private final StoredReceiveBuffer storedReceives;
+  private final Map<ProducerMessageId, MessageKey> sent = new HashMap<>();
   private boolean knowsSent;
   private boolean needsSent;
   private List<QueueStore.Locked> locked = List.of();
@@ -90,14 +90,14 @@ public final class LockedQueues implements Participant {
   LockedQueues(QueueStores stores, UnitOfWork work) {
     this.stores = stores;
     this.work = work;
-    this.changes = new MessageChanges(stores.messages(), stores.places(), stores.timers());
+    this.changes = new MessageChangeSet(stores.messages(), stores.places(), stores.timers());
     this.failures = new FailureChanges(stores.failures());
-    this.storedReceives = new StoredReceives(stores.receives());
-    this.bodies = new MessageBodies(changes::bodies);
-    this.replacements = new Replacements(stores.replaceable(), changes);
-    this.leased = new LeasedRows(stores.messages(), changes);
+    this.storedReceives = new StoredReceiveBuffer(stores.receives());
+    this.bodies = new MessageBodyBuffer(changes::bodies);
+    this.replacements = new LastValueIndex(stores.replaceable(), changes);
+    this.leased = new LeasedMessageLocks(stores.messages(), changes);
     this.intake =
-        new Intake(
+        new IntakeDrainer(
             stores.intake(),
             stores.messages(),
             stores.encryption(),
@@ -117,25 +117,25 @@ public final class LockedQueues implements Participant {
   }
 
   /** Announces ids of new messages. */
-  void expectIds(Collection<SentId> ids) {
+  void expectIds(Collection<ProducerMessageId> ids) {
     expectedIds.addAll(ids);
   }
 
   /** Announces a stored message that a command finds by its id. */
-  void expectStored(SentId id) {
+  void expectStored(ProducerMessageId id) {
     expectedIds.add(id);
     needsSent = true;
   }
 
   /** Announces the replace key of a new message, unless it has none. */
-  void expectKey(long queueId, Replacement replacement) {
+  void expectKey(long queueId, ReplacementTerms replacement) {
     if (replacement != null) {
       expectedKeys.add(new ReplaceKey(queueId, replacement.key()));
     }
   }
 
   /** Announces a replace key that counts only in a queue with {@code lastValue}. */
-  void expectLastValue(long queueId, Replacement replacement) {
+  void expectLastValue(long queueId, ReplacementTerms replacement) {
     if (replacement != null) {
       expectedLastValues.add(new ReplaceKey(queueId, replacement.key()));
     }
@@ -143,7 +143,7 @@ public final class LockedQueues implements Participant {
 
   /** Announces the size of a new message. */
   void expectRoom(long queueId, long bytes) {
-    neededRooms.merge(queueId, new Amount(1, bytes), Amount::plus);
+    neededRooms.merge(queueId, new MessageVolume(1, bytes), MessageVolume::plus);
   }
 
   /** Announces messages that a command settles. */
@@ -161,7 +161,7 @@ public final class LockedQueues implements Participant {
   }
 
   /** Announces marks that are committed. Their messages are finished before the first command. */
-  public void expectMarks(Collection<MessageMark> marks) {
+  public void expectMarks(Collection<AcknowledgementMark> marks) {
     expectedMarks.addAll(marks);
   }
 
@@ -182,7 +182,7 @@ public final class LockedQueues implements Participant {
     locked = stores.queues().lock(ids, waiting);
     return waiting
         ? Set.of()
-        : Participant.skipped(
+        : UnitOfWorkParticipant.skipped(
             ids,
             locked.stream().map(queue -> queue.counters().queueId()),
             stores.queues()::existing);
@@ -231,13 +231,13 @@ public final class LockedQueues implements Participant {
     }
     Set<LockedQueue> swept = new LinkedHashSet<>(wanted.keySet());
     expectedSweeps.forEach(id -> consistent(id).ifPresent(swept::add));
-    JointReads reads = new JointReads(stores, changes, work.now());
+    MultiQueueReader reads = new MultiQueueReader(stores, changes, work.now());
     reads.sweep(swept);
     reads.readUnread(wanted);
   }
 
   /** Makes room for the new messages before the first command, which must not write. */
-  private void makeRoom(long queueId, Amount needed) {
+  private void makeRoom(long queueId, MessageVolume needed) {
     consistent(queueId).ifPresent(queue -> queue.admission().makeRoom(needed));
   }
 
@@ -263,7 +263,7 @@ public final class LockedQueues implements Participant {
           .filter(key -> withGate(key.queueId()).isPresent())
           .forEach(toLock::add);
     }
-    for (MessageMark mark : expectedMarks) {
+    for (AcknowledgementMark mark : expectedMarks) {
       rememberedLease(mark.message())
           .filter(message -> message.fence() == mark.fence())
           .ifPresentOrElse(
@@ -304,14 +304,14 @@ public final class LockedQueues implements Participant {
   }
 
   /** Returns what this node remembers of a locked queue. */
-  private Optional<QueueMemory> remembered(QueueCounterRow counters) {
+  private Optional<QueueCache> remembered(QueueCounterRow counters) {
     return work.isRemembering()
         ? stores
             .memories()
             .take(
                 ResourceKind.QUEUE.resource(counters.queueId()),
                 counters.stamp(),
-                QueueMemory.class)
+                QueueCache.class)
         : Optional.empty();
   }
 
@@ -345,14 +345,14 @@ public final class LockedQueues implements Participant {
   }
 
   /** Reads the messages with these ids. Returns true if there is one. */
-  boolean readSent(Collection<SentId> ids) {
+  boolean readSent(Collection<ProducerMessageId> ids) {
     List<QueueMessage> earlier = stores.messages().sent(ids);
     earlier.forEach(message -> addSent(changes.track(message)));
     return !earlier.isEmpty();
   }
 
   /** Returns the earlier message with an announced id, as far as this transaction knows it. */
-  Optional<QueueMessage> sent(SentId id) {
+  Optional<QueueMessage> sent(ProducerMessageId id) {
     return Optional.ofNullable(sent.get(id)).flatMap(changes::find);
   }
 
@@ -360,14 +360,14 @@ public final class LockedQueues implements Participant {
    * Returns an announced message. If another command of the transaction has sent it, it does not
    * exist yet.
    */
-  QueueMessage requireStored(SentId id) {
+  QueueMessage requireStored(ProducerMessageId id) {
     QueueMessage stored =
         sent(id).filter(message -> !changes.isNew(message)).orElseThrow(() -> notStored(id));
     requireFree(stored.key());
     return stored;
   }
 
-  private RestanteException notStored(SentId id) {
+  private RestanteException notStored(ProducerMessageId id) {
     return queues.get(id.queueId()).admission().hasRestInIntake() && intake.has(id)
         ? new RestanteException(
             ErrorCode.CONFLICT,
@@ -403,7 +403,7 @@ public final class LockedQueues implements Participant {
   /** Stores a message of a prepared commit, unless the queue has it. */
   void storePrepared(QueueEntry entry, MessageTerms terms, EncryptedBody body) {
     Map<String, byte[]> digests = new HashMap<>();
-    sent(new SentId(entry.id(), terms.messageId()))
+    sent(new ProducerMessageId(entry.id(), terms.messageId()))
         .ifPresent(earlier -> digests.put(earlier.messageId(), earlier.contentHash()));
     intake
         .storable(new IntakeRow(entry.id(), 0, work.now(), terms, body), digests)
@@ -411,7 +411,7 @@ public final class LockedQueues implements Participant {
   }
 
   void addSent(QueueMessage message) {
-    sent.put(new SentId(message.key().queueId(), message.messageId()), message.key());
+    sent.put(new ProducerMessageId(message.key().queueId(), message.messageId()), message.key());
   }
 
   /** Returns a message that was announced, with the changes of this transaction. */
@@ -430,17 +430,17 @@ public final class LockedQueues implements Participant {
   }
 
   /** Returns the receives of this transaction from a queue. */
-  QueueReceives receives(LockedQueue queue) {
+  QueueReceiveBatch receives(LockedQueue queue) {
     return receives.computeIfAbsent(
-        queue, first -> new QueueReceives(first, stores, changes, bodies));
+        queue, first -> new QueueReceiveBatch(first, stores, changes, bodies));
   }
 
   /** Returns a new receive with a selector. */
-  SelectedLeases selectedLeases(LockedQueue queue) {
-    return new SelectedLeases(queue, stores, changes, bodies);
+  SelectorReceive selectedLeases(LockedQueue queue) {
+    return new SelectorReceive(queue, stores, changes, bodies);
   }
 
-  StoredReceives storedReceives() {
+  StoredReceiveBuffer storedReceives() {
     return storedReceives;
   }
 
@@ -458,15 +458,15 @@ public final class LockedQueues implements Participant {
   }
 
   @Override
-  public void mark(Mark mark, Set<Long> ids) {
-    ids.stream().filter(queues::containsKey).forEach(id -> queues.get(id).recorder().mark(mark));
-    changes.mark(mark);
-    failures.mark(mark);
-    replacements.mark(mark);
-    mark.keep(sent);
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
+    ids.stream().filter(queues::containsKey).forEach(id -> queues.get(id).recorder().addToSavepoint(savepoint));
+    changes.addToSavepoint(savepoint);
+    failures.addToSavepoint(savepoint);
+    replacements.addToSavepoint(savepoint);
+    savepoint.keep(sent);
     boolean knewSent = knowsSent;
     ContradictionException earlier = contradiction;
-    mark.restore(
+    savepoint.onRollback(
         () -> {
           knowsSent = knewSent;
           contradiction = earlier;

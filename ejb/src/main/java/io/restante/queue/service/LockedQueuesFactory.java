@@ -1,18 +1,18 @@
 package io.restante.queue.service;
 
 import io.restante.command.ParticipantFactory;
-import io.restante.command.RememberedStates;
+import io.restante.command.ResourceStateCache;
 import io.restante.command.UnitOfWork;
-import io.restante.failure.FailureDetails;
+import io.restante.failure.FailureDetailStore;
 import io.restante.idempotency.StoredReceiveStore;
-import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueConfig;
-import io.restante.queue.replace.ReplaceableStore;
+import io.restante.queue.replace.LastValueStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
-import io.restante.queue.store.PlaceStore;
+import io.restante.queue.store.MessagePlaceStore;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.TimerStore;
 import io.restante.queue.subqueue.SubqueueStore;
@@ -29,17 +29,17 @@ class LockedQueuesFactory implements ParticipantFactory {
   @Inject private QueueDirectory directory;
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
-  @Inject private PlaceStore places;
+  @Inject private MessagePlaceStore places;
   @Inject private SubqueueStore subqueues;
   @Inject private TimerStore timers;
-  @Inject private ReplaceableStore replaceable;
-  @Inject private GateStore gates;
+  @Inject private LastValueStore replaceable;
+  @Inject private IntakeGateStore gates;
   @Inject private IntakeStore intake;
   @Inject private StoredReceiveStore.OfQueues receives;
   @Inject private MessageEncryption encryption;
-  @Inject private FailureDetails.OfQueues failures;
+  @Inject private FailureDetailStore.OfQueues failures;
   @Inject private QueueConfig config;
-  @Inject private RememberedStates memories;
+  @Inject private ResourceStateCache memories;
   private QueueStores stores;
 
   @PostConstruct

@@ -1,12 +1,12 @@
 package io.restante.queue.service;
 
 import io.restante.audit.AuditEntry;
-import io.restante.command.SingleItem;
+import io.restante.command.SingleItemCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
-import io.restante.queue.store.SentId;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.List;
  * A command that redrives, cancels or parks one message. Its audit record is part of the change.
  */
 record MessageChangeCommand(QueueEntry queue, MessageChange change, AuditEntry audit)
-    implements SingleItem<MessageDetails> {
+    implements SingleItemCommand<MessageDetails> {
   @Override
   public Collection<ResourceId> resources() {
     return List.of(queue.resource());
@@ -37,7 +37,7 @@ record MessageChangeCommand(QueueEntry queue, MessageChange change, AuditEntry a
     return changed.details(null);
   }
 
-  private SentId id() {
-    return new SentId(queue.id(), change.messageId());
+  private ProducerMessageId id() {
+    return new ProducerMessageId(queue.id(), change.messageId());
   }
 }

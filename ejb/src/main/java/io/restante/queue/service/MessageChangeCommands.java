@@ -10,7 +10,7 @@ import io.restante.command.ItemsCommand;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
@@ -69,9 +69,9 @@ public class MessageChangeCommands {
 
   /** Returns a command that locks two queues, for a move in the caller's transaction. */
   public <T> Command<T> move(
-      Caller caller, QueueEntry source, QueueEntry target, Function<Move, T> change) {
-    return new Move.Change<>(
-        source, target, copy -> sends.enqueue(caller, List.of(Decision.of(copy))), change);
+      Caller caller, QueueEntry source, QueueEntry target, Function<RedriveToQueue, T> change) {
+    return new RedriveToQueue.TwoQueueCommand<>(
+        source, target, copy -> sends.enqueue(caller, List.of(RequestDecision.of(copy))), change);
   }
 
   /**
@@ -93,7 +93,7 @@ public class MessageChangeCommands {
         access.require(caller, Capability.QUEUE_ENQUEUE, to);
         directory.require(to);
       } catch (RestanteException refusal) {
-        throw Move.refusedBy(to, refusal);
+        throw RedriveToQueue.refusedBy(to, refusal);
       }
     }
     return source;

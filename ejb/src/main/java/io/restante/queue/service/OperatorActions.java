@@ -5,7 +5,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.MessageChanges;
+import io.restante.queue.store.MessageChangeSet;
 import java.time.Instant;
 
 /**
@@ -16,7 +16,7 @@ public final class OperatorActions {
   private final TransitionRecorder recorder;
   private final QueueCounterRow counters;
   private final QueuePolicy policy;
-  private final MessageChanges changes;
+  private final MessageChangeSet changes;
   private final Instant now;
 
   OperatorActions(TransitionRecorder recorder, QueueTransactionContext shared) {

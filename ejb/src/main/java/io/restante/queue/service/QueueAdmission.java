@@ -2,14 +2,14 @@ package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
 import io.restante.queue.QueuePolicy;
-import io.restante.queue.intake.Intake;
+import io.restante.queue.intake.IntakeDrainer;
 import io.restante.queue.intake.IntakeRow;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.replace.Replacements;
-import io.restante.queue.store.MessageChanges;
-import io.restante.resource.Amount;
+import io.restante.queue.replace.LastValueIndex;
+import io.restante.queue.store.MessageChangeSet;
+import io.restante.resource.MessageVolume;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +30,9 @@ public final class QueueAdmission {
   private final QueueCounterRow counters;
   private final QueuePolicy policy;
   private final QueueStores stores;
-  private final MessageChanges changes;
-  private final Intake intake;
-  private final Replacements replacements;
+  private final MessageChangeSet changes;
+  private final IntakeDrainer intake;
+  private final LastValueIndex replacements;
   private final Instant now;
   private boolean hasRestInIntake;
 
@@ -69,12 +69,12 @@ public final class QueueAdmission {
   boolean hasRoom(MessageTerms terms) {
     List<QueueMessage> replaced = recorder.replacedBy(terms);
     return replaced.isEmpty()
-        ? hasRoom(new Amount(1, terms.bytes()))
+        ? hasRoom(new MessageVolume(1, terms.bytes()))
         : hasQuota(0, terms.bytes() - replaced.stream().mapToLong(QueueMessage::bytes).sum());
   }
 
   /** Returns true if the queue may grow. New messages must not overtake the rows of the intake. */
-  boolean hasRoom(Amount more) {
+  boolean hasRoom(MessageVolume more) {
     return !hasRestInIntake && hasQuota(more.messages(), more.bytes());
   }
 
@@ -88,11 +88,11 @@ public final class QueueAdmission {
    * Applies due transitions if the queue has no room for new messages. They remove expired
    * messages.
    */
-  void makeRoom(Amount needed) {
+  void makeRoom(MessageVolume needed) {
     int sweeps = 0;
     while (sweeps < MAX_SWEEPS
         && !counters.hasRoom(needed.messages(), needed.bytes(), policy)
-        && timers.sweep(DueTransitions.SWEEP) == DueTransitions.SWEEP) {
+        && timers.sweep(DueTransitions.SWEEP_LIMIT) == DueTransitions.SWEEP_LIMIT) {
       sweeps++;
     }
   }
@@ -115,7 +115,7 @@ public final class QueueAdmission {
   /** Takes in the rows of the intake for which the queue has room. Refuses none of them. */
   void takeIn() {
     long room = Math.max(0, policy.maxStoredMessages() - counters.counters().storedMessages());
-    takeIn((int) Math.min(Intake.PAGE - 1, room) + 1, this::hasRoomFor).stream()
+    takeIn((int) Math.min(IntakeDrainer.PAGE_SIZE - 1, room) + 1, this::hasRoomFor).stream()
         .map(changes::track)
         .filter(message -> message.isExpired(now))
         .forEach(timers::applyDueTransition);
@@ -149,7 +149,7 @@ public final class QueueAdmission {
   public long purgeIntake(Instant before) {
     long purged = 0;
     if (hasRestInIntake) {
-      for (QueueMessage message : takeIn(Intake.PAGE, row -> !row.sentAt().isAfter(before))) {
+      for (QueueMessage message : takeIn(IntakeDrainer.PAGE_SIZE, row -> !row.sentAt().isAfter(before))) {
         purged += actions.purge(message, before) ? 1 : 0;
       }
     }

@@ -7,10 +7,10 @@ import io.restante.access.service.AccessControl;
 import io.restante.body.AmqpMessage;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
-import io.restante.body.OwnMarks;
+import io.restante.body.InternalAnnotations;
 import io.restante.body.ProtectedContent;
-import io.restante.body.Redaction;
-import io.restante.body.WideInput;
+import io.restante.body.ContentRedactor;
+import io.restante.body.MixedVersionGuard;
 import io.restante.command.Command;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
@@ -18,10 +18,10 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.StoredReplay;
-import io.restante.list.Parts;
-import io.restante.notification.LastReceives;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.list.ListChunks;
+import io.restante.notification.LastReceiveTimes;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -32,12 +32,12 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
-import io.restante.queue.intake.AtCommit;
+import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.message.DelayedEvent;
-import io.restante.queue.message.Leased;
+import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.Replacement;
+import io.restante.queue.message.ReplacementTerms;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -65,18 +65,18 @@ public class QueueCommands {
 
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private QueueDirectory directory;
   @Inject private MessageEncryption encryption;
   @Inject private DeliveryTokens tokens;
   @Inject private QueueStore store;
   @Inject private TimerStore timers;
-  @Inject private LastReceives receives;
+  @Inject private LastReceiveTimes receives;
   @Inject private Clock clock;
 
   /** Returns a command that sends messages. */
   public ItemsCommand<EnqueueReceipt> enqueue(
-      Caller caller, List<Decision<OutgoingMessage>> messages) {
+      Caller caller, List<RequestDecision<OutgoingMessage>> messages) {
     return enqueue(caller, messages, Optional.empty());
   }
 
@@ -88,7 +88,7 @@ public class QueueCommands {
   public ItemsCommand<EnqueueReceipt> enqueue(
       Caller caller, OutgoingMessage message, String defaultKey) {
     return new EnqueueCommand(
-        List.of(item(caller, Decision.of(message), new HashMap<>())),
+        List.of(item(caller, RequestDecision.of(message), new HashMap<>())),
         defaultKey,
         ItemOrder.NONE,
         Optional.empty());
@@ -99,7 +99,7 @@ public class QueueCommands {
    * room.
    */
   public void requireAcceptable(Caller caller, OutgoingMessage message, String defaultKey) {
-    EnqueueCommand.Item item = item(caller, Decision.of(message), new HashMap<>());
+    EnqueueCommand.Item item = item(caller, RequestDecision.of(message), new HashMap<>());
     if (item.refusal() != null) {
       throw item.refusal();
     }
@@ -112,11 +112,11 @@ public class QueueCommands {
    *
    * @param hasChosenId false only if the id was generated for this send
    */
-  public AtCommit sendAtCommit(Caller caller, OutgoingMessage message, boolean hasChosenId) {
-    EnqueueCommand command = enqueue(caller, List.of(Decision.of(message)), Optional.empty());
+  public DeferredQueueWrite sendAtCommit(Caller caller, OutgoingMessage message, boolean hasChosenId) {
+    EnqueueCommand command = enqueue(caller, List.of(RequestDecision.of(message)), Optional.empty());
     command.requireNotRefused();
     EnqueueCommand.Item item = command.items().get(0);
-    return new AtCommit.Send(
+    return new DeferredQueueWrite.Send(
         item.queue(),
         command,
         policy -> command.termsFor(item, policy),
@@ -125,13 +125,13 @@ public class QueueCommands {
   }
 
   /** Checks an acknowledgement for the commit of the caller's transaction. */
-  public AtCommit acknowledgeAtCommit(
+  public DeferredQueueWrite acknowledgeAtCommit(
       Caller caller, QueueAddress address, DeliverySettlement delivery) {
     SettleCommand command =
-        settle(caller, address, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
+        settle(caller, address, Settlement.ACK, List.of(RequestDecision.of(delivery)), Optional.empty());
     command.requireNotRefused();
     DeliveryTokens.Content token = command.items().get(0).token();
-    return new AtCommit.Ack(command.queue(), command, token.message(), token.fence());
+    return new DeferredQueueWrite.Ack(command.queue(), command, token.message(), token.fence());
   }
 
   /**
@@ -143,7 +143,7 @@ public class QueueCommands {
   public AtomicAcknowledgement acknowledge(
       Caller caller, QueueAddress address, DeliverySettlement delivery, byte[] requestHash) {
     SettleCommand settle =
-        settle(caller, address, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
+        settle(caller, address, Settlement.ACK, List.of(RequestDecision.of(delivery)), Optional.empty());
     SettleCommand.Item item = settle.items().get(0);
     if (item.refusal() != null) {
       throw item.refusal();
@@ -153,10 +153,10 @@ public class QueueCommands {
 
   EnqueueCommand enqueue(
       Caller caller,
-      List<Decision<OutgoingMessage>> messages,
-      Optional<StoredReplay<List<Decision<EnqueueReceipt>>>> replay) {
+      List<RequestDecision<OutgoingMessage>> messages,
+      Optional<ReplayOptions<List<RequestDecision<EnqueueReceipt>>>> replay) {
     requireItems(messages);
-    Map<QueueAddress, Decision<QueueEntry>> targets = new HashMap<>();
+    Map<QueueAddress, RequestDecision<QueueEntry>> targets = new HashMap<>();
     return new EnqueueCommand(
         messages.stream().map(message -> item(caller, message, targets)).toList(),
         null,
@@ -179,15 +179,15 @@ public class QueueCommands {
   /** Returns a command that settles one delivery. */
   public ItemsCommand<MessageState> settle(
       Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {
-    return settle(caller, queue, settlement, List.of(Decision.of(delivery)), Optional.empty());
+    return settle(caller, queue, settlement, List.of(RequestDecision.of(delivery)), Optional.empty());
   }
 
   SettleCommand settle(
       Caller caller,
       QueueAddress address,
       Settlement settlement,
-      List<Decision<DeliverySettlement>> deliveries,
-      Optional<StoredReplay<List<Decision<MessageState>>>> replay) {
+      List<RequestDecision<DeliverySettlement>> deliveries,
+      Optional<ReplayOptions<List<RequestDecision<MessageState>>>> replay) {
     requireItems(deliveries);
     QueueEntry queue = requireConsumer(caller, address);
     List<SettleCommand.Item> items = items(caller, queue, deliveries);
@@ -217,7 +217,7 @@ public class QueueCommands {
     return store.entries(List.of(queueId)).stream()
         .flatMap(
             queue ->
-                Parts.of(items, MAX_ITEMS).stream()
+                ListChunks.of(items, MAX_ITEMS).stream()
                     .map(
                         part ->
                             new SettleCommand(
@@ -226,7 +226,7 @@ public class QueueCommands {
   }
 
   private List<SettleCommand.Item> items(
-      Caller caller, QueueEntry queue, List<Decision<DeliverySettlement>> deliveries) {
+      Caller caller, QueueEntry queue, List<RequestDecision<DeliverySettlement>> deliveries) {
     return deliveries.stream().map(delivery -> item(caller, queue, delivery)).toList();
   }
 
@@ -249,9 +249,9 @@ public class QueueCommands {
         received.maxLeaseSeconds());
   }
 
-  private Delivery delivery(QueueEntry queue, ReceiveCommand receive, Leased leased) {
+  private Delivery delivery(QueueEntry queue, ReceiveCommand receive, LeasedMessage leased) {
     Protection hidden = receive.hidden();
-    MessageBody body = hidden.isEmpty() ? leased.body() : Redaction.apply(hidden, leased.body());
+    MessageBody body = hidden.isEmpty() ? leased.body() : ContentRedactor.apply(hidden, leased.body());
     QueueMessage message = leased.message();
     return new Delivery(
         message.messageId(),
@@ -289,8 +289,8 @@ public class QueueCommands {
    */
   private EnqueueCommand.Item item(
       Caller caller,
-      Decision<OutgoingMessage> wanted,
-      Map<QueueAddress, Decision<QueueEntry>> targets) {
+      RequestDecision<OutgoingMessage> wanted,
+      Map<QueueAddress, RequestDecision<QueueEntry>> targets) {
     if (wanted.refusal() != null) {
       return refused(null, wanted.refusal());
     }
@@ -300,12 +300,12 @@ public class QueueCommands {
         message.orderingKey() == null
             ? null
             : new EnqueueCommand.OrderingKey(message.queue(), message.orderingKey());
-    Decision<QueueEntry> target =
+    RequestDecision<QueueEntry> target =
         isOwnDelayedEvent(caller, message)
-            ? Decision.from(() -> directory.require(message.queue()))
+            ? RequestDecision.from(() -> directory.require(message.queue()))
             : targets.computeIfAbsent(
-                message.queue(), queue -> Decision.from(() -> requireProducer(caller, queue)));
-    Decision<byte[]> stored =
+                message.queue(), queue -> RequestDecision.from(() -> requireProducer(caller, queue)));
+    RequestDecision<byte[]> stored =
         target.then(
             queue -> {
               wide.requireContent(content, message.messageId(), message.orderingKey());
@@ -328,7 +328,7 @@ public class QueueCommands {
         new MessageTerms(
             message.messageId(),
             encryption.digest(queue.id(), caller.principalId(), message, clear),
-            OwnMarks.sizeWithout(clear),
+            InternalAnnotations.sizeWithout(clear),
             message.orderingKey(),
             message.notBefore(),
             message.expiresAt(),
@@ -353,10 +353,10 @@ public class QueueCommands {
         null);
   }
 
-  private Replacement replacement(Caller caller, QueueEntry queue, String key) {
+  private ReplacementTerms replacement(Caller caller, QueueEntry queue, String key) {
     return key == null
         ? null
-        : new Replacement(
+        : new ReplacementTerms(
             key,
             caller.principalId(),
             access.allows(caller, Capability.QUEUE_CANCEL, queue.address()),
@@ -380,12 +380,12 @@ public class QueueCommands {
   }
 
   private SettleCommand.Item item(
-      Caller caller, QueueEntry queue, Decision<DeliverySettlement> wanted) {
+      Caller caller, QueueEntry queue, RequestDecision<DeliverySettlement> wanted) {
     if (wanted.refusal() != null) {
       return SettleCommand.Item.refused(wanted.refusal());
     }
-    Decision<DeliveryTokens.Content> token =
-        Decision.from(() -> tokens.decrypt(queue, caller.principalId(), wanted.result().token()));
+    RequestDecision<DeliveryTokens.Content> token =
+        RequestDecision.from(() -> tokens.decrypt(queue, caller.principalId(), wanted.result().token()));
     return token.refusal() == null
         ? new SettleCommand.Item(token.result(), wanted.result(), null)
         : SettleCommand.Item.refused(token.refusal());

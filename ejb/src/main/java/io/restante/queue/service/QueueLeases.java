@@ -5,7 +5,7 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.Settlement;
-import io.restante.queue.message.LeaseRate;
+import io.restante.queue.message.LeaseRateLimiter;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import java.time.Duration;
@@ -17,14 +17,14 @@ import java.time.Instant;
  */
 public final class QueueLeases {
   private final TransitionRecorder recorder;
-  private final LeaseRate rate;
+  private final LeaseRateLimiter rate;
   private final QueueCounterRow counters;
   private final QueuePolicy policy;
   private final QueueStores stores;
   private final FailureChanges failures;
   private final Instant now;
 
-  QueueLeases(TransitionRecorder recorder, LeaseRate rate, QueueTransactionContext shared) {
+  QueueLeases(TransitionRecorder recorder, LeaseRateLimiter rate, QueueTransactionContext shared) {
     this.recorder = recorder;
     this.rate = rate;
     this.counters = recorder.counters();

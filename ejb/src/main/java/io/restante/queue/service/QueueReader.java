@@ -4,7 +4,7 @@ import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.QueueConfig;
-import io.restante.queue.route.RouteStore;
+import io.restante.queue.route.DeadLetterRouteStore;
 import io.restante.queue.store.MessageRetention;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -28,7 +28,7 @@ public class QueueReader {
   @Inject private QueueStore store;
   @Inject private QueueConfig config;
   @Inject private Clock clock;
-  @Inject private RouteStore routes;
+  @Inject private DeadLetterRouteStore routes;
 
   public Optional<QueueEntry> find(QueueAddress address) {
     return store.find(address);

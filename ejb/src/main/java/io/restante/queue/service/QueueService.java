@@ -3,15 +3,15 @@ package io.restante.queue.service;
 import io.restante.access.Caller;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemOrder;
-import io.restante.command.Lull;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
-import io.restante.notification.Arrivals;
-import io.restante.notification.LargeReceives;
+import io.restante.command.ConsumerIdleState;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
+import io.restante.notification.ArrivalNotifier;
+import io.restante.notification.LargeReceiveRetry;
 import io.restante.notification.LongPoll;
-import io.restante.notification.LongPolls;
+import io.restante.notification.LongPollRunner;
 import io.restante.notification.WaitingClient;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
@@ -41,20 +41,20 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class QueueService {
   /** A settlement of a busy message is repeated for five seconds, as long as a wait for a lock. */
-  private static final int BUSY_REPETITIONS = 200;
+  private static final int MAX_BUSY_RETRIES = 200;
 
-  private static final Executor AFTER_BUSY =
+  private static final Executor BUSY_RETRY_EXECUTOR =
       CompletableFuture.delayedExecutor(25, TimeUnit.MILLISECONDS, Runnable::run);
 
   @Inject private QueueCommands commands;
   @Inject private QueueDirectory directory;
   @Inject private QueueReader reader;
   @Inject private CommandBus bus;
-  @Inject private Arrivals arrivals;
-  @Inject private LargeReceives large;
+  @Inject private ArrivalNotifier arrivals;
+  @Inject private LargeReceiveRetry large;
   @Inject private Clock clock;
 
-  @Inject private LongPolls polls;
+  @Inject private LongPollRunner polls;
 
   /**
    * Sends messages. Each has its own result.
@@ -62,17 +62,17 @@ public class QueueService {
    * @param messages the valid messages, and the refusals of the others
    * @param replay how the answer is stored for retries
    */
-  public CompletionStage<Answer<List<Decision<EnqueueReceipt>>>> enqueue(
+  public CompletionStage<WriteAnswer<List<RequestDecision<EnqueueReceipt>>>> enqueue(
       Caller caller,
-      List<Decision<OutgoingMessage>> messages,
+      List<RequestDecision<OutgoingMessage>> messages,
       ItemOrder order,
-      Optional<Replay<List<Decision<EnqueueReceipt>>>> replay) {
+      Optional<ReplayableRequest<List<RequestDecision<EnqueueReceipt>>>> replay) {
     EnqueueCommand command =
         commands
             .enqueue(caller, messages, replay.map(r -> r.on(resource(messages), false)))
             .inOrder(order);
     return command.resources().isEmpty()
-        ? CompletableFuture.completedStage(Answer.fresh(command.refusals(), null))
+        ? CompletableFuture.completedStage(WriteAnswer.fresh(command.refusals(), null))
         : bus.run(command);
   }
 
@@ -88,8 +88,8 @@ public class QueueService {
       ReceiveRequest request,
       Duration wait,
       WaitingClient client,
-      Lull lull) {
-    return poll(new Poll(caller, queue, request, polls.begin(wait, client), lull));
+      ConsumerIdleState idleState) {
+    return poll(new Poll(caller, queue, request, polls.begin(wait, client), idleState));
   }
 
   /** Returns the policy of a queue. The caller checks the grant. */
@@ -98,18 +98,18 @@ public class QueueService {
   }
 
   /** Settles deliveries. Each has its own result. */
-  public CompletionStage<Answer<List<Decision<MessageState>>>> settle(
+  public CompletionStage<WriteAnswer<List<RequestDecision<MessageState>>>> settle(
       Caller caller,
       QueueAddress queue,
       Settlement settlement,
-      List<Decision<DeliverySettlement>> deliveries,
-      Optional<Replay<List<Decision<MessageState>>>> replay,
-      Lull lull) {
+      List<RequestDecision<DeliverySettlement>> deliveries,
+      Optional<ReplayableRequest<List<RequestDecision<MessageState>>>> replay,
+      ConsumerIdleState idleState) {
     return settle(
         commands.settle(
             caller, queue, settlement, deliveries, replay.map(r -> r.on(queue.resource(), false))),
-        lull,
-        BUSY_REPETITIONS);
+        idleState,
+        MAX_BUSY_RETRIES);
   }
 
   /** Ends a failed attempt that does not count. The next one follows after the given delay. */
@@ -118,34 +118,34 @@ public class QueueService {
     return settle(
         commands
             .settle(
-                caller, queue, Settlement.RELEASE, List.of(Decision.of(delivery)), Optional.empty())
+                caller, queue, Settlement.RELEASE, List.of(RequestDecision.of(delivery)), Optional.empty())
             .postponing(),
-        Lull.NONE,
-        BUSY_REPETITIONS);
+        ConsumerIdleState.NONE,
+        MAX_BUSY_RETRIES);
   }
 
   /**
    * Runs a settlement. While an application's transaction has locked one of its messages, it waits
    * outside the pipeline. So it delays no other request of the queue.
    */
-  private CompletionStage<Answer<List<Decision<MessageState>>>> settle(
-      SettleCommand command, Lull lull, int repetitions) {
-    return bus.run(command, lull)
+  private CompletionStage<WriteAnswer<List<RequestDecision<MessageState>>>> settle(
+      SettleCommand command, ConsumerIdleState idleState, int repetitions) {
+    return bus.run(command, idleState)
         .exceptionallyCompose(
             failure ->
                 repetitions > 0 && failure.getCause() instanceof MessageBusyException
-                    ? CompletableFuture.supplyAsync(() -> repetitions - 1, AFTER_BUSY)
-                        .thenCompose(left -> settle(command, Lull.NONE, left))
+                    ? CompletableFuture.supplyAsync(() -> repetitions - 1, BUSY_RETRY_EXECUTOR)
+                        .thenCompose(left -> settle(command, ConsumerIdleState.NONE, left))
                     : CompletableFuture.failedStage(failure));
   }
 
   /** A receive, which is repeated until it gets messages or its time is over. */
   private record Poll(
-      Caller caller, QueueAddress queue, ReceiveRequest request, LongPoll time, Lull lull) {}
+      Caller caller, QueueAddress queue, ReceiveRequest request, LongPoll time, ConsumerIdleState lull) {}
 
   /** A receive, and what it has got. */
   public record Attempt(ReceiveCommand command, ReceiveCommand.Received received)
-      implements LargeReceives.Result {
+      implements LargeReceiveRetry.Result {
     @Override
     public int neededMemory() {
       return received.neededMemory(command.request());
@@ -163,14 +163,14 @@ public class QueueService {
    * @param again returns the same command after a new check of the grants
    */
   public CompletionStage<Attempt> attempt(
-      ReceiveCommand command, Supplier<ReceiveCommand> again, WaitingClient client, Lull lull) {
-    return run(forClient(command, client, 0), lull)
+      ReceiveCommand command, Supplier<ReceiveCommand> again, WaitingClient client, ConsumerIdleState idleState) {
+    return run(forClient(command, client, 0), idleState)
         .thenCompose(
             first ->
                 large.orAgain(
                     first,
                     client,
-                    memory -> run(forClient(again.get(), client, memory), Lull.NONE)));
+                    memory -> run(forClient(again.get(), client, memory), ConsumerIdleState.NONE)));
   }
 
   public ReceivedPage page(Attempt attempt) {
@@ -183,8 +183,8 @@ public class QueueService {
     return client.holder().map(command::heldBy).orElse(command).forClient(client::isThere, memory);
   }
 
-  private CompletionStage<Attempt> run(ReceiveCommand command, Lull lull) {
-    return bus.run(command, lull).thenApply(answer -> new Attempt(command, answer.outcome()));
+  private CompletionStage<Attempt> run(ReceiveCommand command, ConsumerIdleState idleState) {
+    return bus.run(command, idleState).thenApply(answer -> new Attempt(command, answer.outcome()));
   }
 
   private CompletionStage<ReceivedPage> poll(Poll poll) {
@@ -196,14 +196,14 @@ public class QueueService {
         () -> commands.receive(poll.caller(), poll.queue(), poll.request(), waits);
     ReceiveCommand command = checked.get();
     if (!waits) {
-      return attempt(command, checked, poll.time().client(), Lull.NONE)
+      return attempt(command, checked, poll.time().client(), ConsumerIdleState.NONE)
           .thenCompose(
               attempt ->
                   attempt.received().postponed()
                       ? repeatNow(poll)
                       : CompletableFuture.completedStage(page(attempt)));
     }
-    Arrivals.Waiter waiter = arrivals.listen(command.queue().resource());
+    ArrivalNotifier.Waiter waiter = arrivals.listen(command.queue().resource());
     return attempt(command, checked, poll.time().client(), poll.lull())
         .whenComplete(
             (attempt, failure) -> {
@@ -233,7 +233,7 @@ public class QueueService {
   }
 
   private CompletionStage<ReceivedPage> repeatAfterArrival(
-      Poll poll, Arrivals.Waiter waiter, ReceiveCommand.Received received) {
+      Poll poll, ArrivalNotifier.Waiter waiter, ReceiveCommand.Received received) {
     poll.time().client().waits(waiter::complete);
     Duration pause = LongPoll.pause(clock.instant(), received.nextDue(), poll.time().left());
     return poll.time()
@@ -243,7 +243,7 @@ public class QueueService {
             () -> ReceivedPage.EMPTY);
   }
 
-  private static String resource(List<Decision<OutgoingMessage>> messages) {
+  private static String resource(List<RequestDecision<OutgoingMessage>> messages) {
     OutgoingMessage single = messages.size() == 1 ? messages.get(0).result() : null;
     return single == null ? "queues" : single.queue().resource();
   }

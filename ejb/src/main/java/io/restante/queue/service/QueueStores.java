@@ -1,16 +1,16 @@
 package io.restante.queue.service;
 
-import io.restante.command.RememberedStates;
-import io.restante.failure.FailureDetails;
+import io.restante.command.ResourceStateCache;
+import io.restante.failure.FailureDetailStore;
 import io.restante.idempotency.StoredReceiveStore;
-import io.restante.queue.intake.GateStore;
+import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueConfig;
-import io.restante.queue.replace.ReplaceableStore;
+import io.restante.queue.replace.LastValueStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
-import io.restante.queue.store.PlaceStore;
+import io.restante.queue.store.MessagePlaceStore;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.TimerStore;
 import io.restante.queue.subqueue.SubqueueStore;
@@ -22,15 +22,15 @@ record QueueStores(
     QueueDirectory directory,
     MessageStore messages,
     MessageListStore lists,
-    PlaceStore places,
+    MessagePlaceStore places,
     SubqueueStore subqueues,
     TimerStore timers,
-    ReplaceableStore replaceable,
-    GateStore gates,
+    LastValueStore replaceable,
+    IntakeGateStore gates,
     IntakeStore intake,
     StoredReceiveStore receives,
     MessageEncryption encryption,
-    FailureDetails failures,
+    FailureDetailStore failures,
     QueueConfig config,
-    RememberedStates memories,
+    ResourceStateCache memories,
     RandomGenerator random) {}

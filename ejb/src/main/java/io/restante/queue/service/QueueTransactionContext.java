@@ -1,10 +1,10 @@
 package io.restante.queue.service;
 
 import io.restante.failure.FailureChanges;
-import io.restante.queue.intake.Intake;
-import io.restante.queue.replace.Replacements;
-import io.restante.queue.store.LeasedRows;
-import io.restante.queue.store.MessageChanges;
+import io.restante.queue.intake.IntakeDrainer;
+import io.restante.queue.replace.LastValueIndex;
+import io.restante.queue.store.LeasedMessageLocks;
+import io.restante.queue.store.MessageChangeSet;
 import java.time.Instant;
 
 /**
@@ -14,9 +14,9 @@ import java.time.Instant;
  */
 record QueueTransactionContext(
     QueueStores stores,
-    MessageChanges changes,
+    MessageChangeSet changes,
     FailureChanges failures,
-    LeasedRows leased,
-    Intake intake,
-    Replacements replacements,
+    LeasedMessageLocks leased,
+    IntakeDrainer intake,
+    LastValueIndex replacements,
     Instant now) {}

@@ -4,13 +4,13 @@ import io.restante.access.Caller;
 import io.restante.access.Protection;
 import io.restante.command.UnitOfWork;
 import io.restante.idempotency.StoredReceive;
-import io.restante.notification.Arrivals;
+import io.restante.notification.ArrivalNotifier;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
-import io.restante.queue.message.Candidates;
-import io.restante.queue.message.Leased;
+import io.restante.queue.message.SelectorCandidates;
+import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.message.PageLimit;
-import io.restante.queue.store.MessageBodies;
+import io.restante.queue.store.MessageBodyBuffer;
 import io.restante.queue.store.QueueEntry;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +37,7 @@ public record ReceiveCommand(
     Protection hidden,
     BooleanSupplier present,
     int memory,
-    Candidates candidates,
+    SelectorCandidates candidates,
     String holder)
     implements QueueCommand<ReceiveCommand.Received> {
 
@@ -92,7 +92,7 @@ public record ReceiveCommand(
         queue, principalId, request, waits, forwards, hidden, present, memory, candidates, other);
   }
 
-  public ReceiveCommand among(Candidates found) {
+  public ReceiveCommand among(SelectorCandidates found) {
     return new ReceiveCommand(
         queue, principalId, request, waits, forwards, hidden, present, memory, found, holder);
   }
@@ -103,19 +103,19 @@ public record ReceiveCommand(
    * @param queue the queue with the incarnation that it had under the lock, for the tokens
    * @param nextDue when the next transition is due, for a caller that waits; null if there is none,
    *     or if the receive got messages
-   * @param arrivals the number of arrivals of the queue, for {@link Arrivals}
+   * @param arrivals the number of arrivals of the queue, for {@link ArrivalNotifier}
    * @param maxLeaseSeconds the limit of the queue
    * @param tookLast whether it has leased messages, and no more wait
    */
   public record Received(
       QueueEntry queue,
-      QueueReceives.Page page,
+      QueueReceiveBatch.Page page,
       Instant nextDue,
       long arrivals,
       int maxLeaseSeconds,
       boolean tookLast) {
 
-    public List<Leased> leased() {
+    public List<LeasedMessage> leased() {
       return page.leased();
     }
 
@@ -149,7 +149,7 @@ public record ReceiveCommand(
   }
 
   /**
-   * Returns a size without bytes, because {@link MessageBodies} limits them for the whole
+   * Returns a size without bytes, because {@link MessageBodyBuffer} limits them for the whole
    * transaction.
    */
   @Override
@@ -188,19 +188,19 @@ public record ReceiveCommand(
     LockedQueue locked = queues.queue(queue);
     QueueEntry current = locked.current(queue);
     int limit = locked.policy().maxLeaseSeconds();
-    QueueReceives receives = queues.receives(locked);
+    QueueReceiveBatch receives = queues.receives(locked);
     receives.begin(request);
     if (!present.getAsBoolean()) {
       return new Received(
           current,
-          QueueReceives.Page.of(List.of()),
+          QueueReceiveBatch.Page.of(List.of()),
           null,
           locked.counters().arrivals(),
           limit,
           false);
     }
     Optional<StoredReceive> earlier = key().flatMap(queues.storedReceives()::find);
-    QueueReceives.Page page =
+    QueueReceiveBatch.Page page =
         earlier.isPresent()
             ? receives.repeat(earlier.get().leasesFor(request.fingerprint()))
             : queues.decide(() -> lease(queues, locked));
@@ -217,22 +217,22 @@ public record ReceiveCommand(
     return new Received(current, page, null, 0, limit, locked.counters().waitingMessages() == 0);
   }
 
-  private QueueReceives.Page lease(LockedQueues queues, LockedQueue locked) {
-    QueueReceives receives = queues.receives(locked);
-    QueueReceives.Filling page = receives.fill(limit(), holder, forwards);
+  private QueueReceiveBatch.Page lease(LockedQueues queues, LockedQueue locked) {
+    QueueReceiveBatch receives = queues.receives(locked);
+    QueueReceiveBatch.PageBuilder page = receives.fill(limit(), holder, forwards);
     return candidates == null
         ? receives.receive(page)
         : queues.selectedLeases(locked).receive(candidates, page);
   }
 
-  private static Instant next(LockedQueue locked, QueueReceives.Page page) {
+  private static Instant next(LockedQueue locked, QueueReceiveBatch.Page page) {
     return page.unfinished() ? locked.now() : locked.timers().nextDue().orElse(null);
   }
 
-  private StoredReceive stored(StoredReceive.Key key, QueueReceives.Page page, Instant now) {
+  private StoredReceive stored(StoredReceive.Key key, QueueReceiveBatch.Page page, Instant now) {
     List<StoredReceive.Lease> leases =
         page.leased().stream()
-            .map(Leased::message)
+            .map(LeasedMessage::message)
             .map(message -> new StoredReceive.Lease(message.sequence(), message.fence()))
             .toList();
     return StoredReceive.of(key, request.fingerprint(), leases, now);

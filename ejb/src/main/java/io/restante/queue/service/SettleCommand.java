@@ -3,8 +3,8 @@ package io.restante.queue.service;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReplay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -29,7 +29,7 @@ record SettleCommand(
     Settlement settlement,
     boolean postpones,
     List<Item> items,
-    Optional<StoredReplay<List<Decision<MessageState>>>> replay)
+    Optional<ReplayOptions<List<RequestDecision<MessageState>>>> replay)
     implements ItemsCommand<MessageState> {
   private static final int ITEM_BYTES = 256;
 
@@ -82,12 +82,12 @@ record SettleCommand(
   }
 
   @Override
-  public List<Decision<MessageState>> refusals() {
-    return items.stream().map(item -> Decision.<MessageState>refused(item.refusal())).toList();
+  public List<RequestDecision<MessageState>> refusals() {
+    return items.stream().map(item -> RequestDecision.<MessageState>refused(item.refusal())).toList();
   }
 
   @Override
-  public List<Decision<MessageState>> execute(UnitOfWork work) {
+  public List<RequestDecision<MessageState>> execute(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     LockedQueue locked = queues.queue(queue);
     // The command is refused as a whole, so that it can be repeated, and no answer is stored.
@@ -96,7 +96,7 @@ record SettleCommand(
       messages().forEach(queues::requireFree);
     }
     return items.stream()
-        .map(item -> Decision.from(() -> queues.decide(() -> decide(queues, locked, item))))
+        .map(item -> RequestDecision.from(() -> queues.decide(() -> decide(queues, locked, item))))
         .toList();
   }
 

@@ -1,7 +1,7 @@
 package io.restante.queue.service;
 
 import io.restante.body.EncryptedBody;
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.failure.FailureChanges;
 import io.restante.outbox.OutboxIntent;
 import io.restante.queue.MessageState;
@@ -9,13 +9,13 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.replace.Replacements;
-import io.restante.queue.store.MessageChanges;
+import io.restante.queue.replace.LastValueIndex;
+import io.restante.queue.store.MessageChangeSet;
 import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.MessageRetention;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.subqueue.Subqueues;
+import io.restante.queue.subqueue.SubqueueScheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.Optional;
 /**
  * Records the new and changed messages of a locked queue, and keeps all derived state consistent
  * with them: the counters, the rows by which messages are found, the replace keys, and the node's
- * {@link QueueMemory}.
+ * {@link QueueCache}.
  *
  * <p>Every change of a message goes through {@link #add} or {@link #change}. So this class knows
  * whether the transaction must write the queue, and whether it must notify consumers.
@@ -34,13 +34,13 @@ final class TransitionRecorder {
   private final QueueCounterRow counters;
   private final QueuePolicy policy;
   private final QueueStores stores;
-  private final MessageChanges changes;
+  private final MessageChangeSet changes;
   private final FailureChanges failures;
-  private final Replacements replacements;
+  private final LastValueIndex replacements;
   private final MessageIndex index;
-  private final Subqueues subqueues;
+  private final SubqueueScheduler subqueues;
   private final MessageRetention retention;
-  private final QueueMemory memory;
+  private final QueueCache memory;
   private final Instant now;
   private final List<OutboxIntent> intents = new ArrayList<>();
   private final long inFlightBefore;
@@ -52,7 +52,7 @@ final class TransitionRecorder {
   TransitionRecorder(
       QueueEntry entry,
       QueueStore.Locked locked,
-      Optional<QueueMemory> remembered,
+      Optional<QueueCache> remembered,
       QueueTransactionContext shared) {
     this.entry = entry;
     this.counters = locked.counters();
@@ -64,8 +64,8 @@ final class TransitionRecorder {
     this.now = shared.now();
     this.memory =
         remembered.orElseGet(
-            () -> new QueueMemory(!MessageIndex.isInArrivalOrder(policy) || !counters.hasUnread()));
-    this.subqueues = new Subqueues(counters, policy, stores.subqueues(), memory.subqueues());
+            () -> new QueueCache(!MessageIndex.isInArrivalOrder(policy) || !counters.hasUnread()));
+    this.subqueues = new SubqueueScheduler(counters, policy, stores.subqueues(), memory.subqueues());
     this.index = new MessageIndex(counters, policy, changes, subqueues, memory.timers());
     this.retention =
         new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);
@@ -113,7 +113,7 @@ final class TransitionRecorder {
     hasNewMessages |= index.change(before, after);
     modified = true;
     if (after.state() == MessageState.DEAD_LETTERED) {
-      intents.add(DeadMessage.reference(entry, after).intent(now));
+      intents.add(DeadMessageReference.reference(entry, after).intent(now));
     } else if (after.state().isTerminal()) {
       retention.finished(after);
     }
@@ -204,14 +204,14 @@ final class TransitionRecorder {
         && memory.timers().areComplete();
   }
 
-  void mark(Mark mark) {
-    counters.mark(mark);
-    index.mark(mark);
-    subqueues.mark(mark);
-    mark.keep(intents);
+  void addToSavepoint(UnitOfWorkSavepoint savepoint) {
+    counters.addToSavepoint(savepoint);
+    index.addToSavepoint(savepoint);
+    subqueues.addToSavepoint(savepoint);
+    savepoint.keep(intents);
     boolean wasModified = modified;
     boolean hadNewMessages = hasNewMessages;
-    mark.restore(
+    savepoint.onRollback(
         () -> {
           modified = wasModified;
           hasNewMessages = hadNewMessages;
@@ -240,11 +240,11 @@ final class TransitionRecorder {
     return counters;
   }
 
-  Subqueues subqueues() {
+  SubqueueScheduler subqueues() {
     return subqueues;
   }
 
-  QueueMemory memory() {
+  QueueCache memory() {
     return memory;
   }
 

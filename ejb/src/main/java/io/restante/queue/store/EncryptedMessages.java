@@ -1,7 +1,7 @@
 package io.restante.queue.store;
 
 import io.restante.body.EncryptedBody;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
 import io.restante.queue.message.MessageKey;
@@ -17,8 +17,8 @@ import java.util.List;
  */
 @ApplicationScoped
 class EncryptedMessages implements EncryptedTable {
-  private static final Sql STORE =
-      new Sql(
+  private static final SqlStatement STORE =
+      new SqlStatement(
           "UPDATE queue_body SET body = ?, encryption_key = ? WHERE queue_id = ? AND sequence = ?");
 
   @PersistenceContext private EntityManager entities;

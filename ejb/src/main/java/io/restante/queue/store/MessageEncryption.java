@@ -6,7 +6,7 @@ import io.restante.body.MessageHead;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,13 +20,13 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class MessageEncryption {
-  private Keys keys;
+  private KeyRing keys;
 
   /** For the container. */
   protected MessageEncryption() {}
 
   @Inject
-  MessageEncryption(Keys keys) {
+  MessageEncryption(KeyRing keys) {
     this.keys = keys;
   }
 
@@ -49,13 +49,13 @@ public class MessageEncryption {
   public KeyedDigest digest(long queueId, String producer, OutgoingMessage message, byte[] body) {
     if (message.origin() != null) {
       return keys.shortDigest(
-          Keys.purpose(
+          KeyRing.purpose(
               "origin " + queueId + ' ', message.messageId(), producer, message.origin().id()),
           new byte[0]);
     }
     byte[] compared = content(message).compared().orElse(body);
     return digest(
-        new SentId(queueId, message.messageId()), producer, message.orderingKey(), compared);
+        new ProducerMessageId(queueId, message.messageId()), producer, message.orderingKey(), compared);
   }
 
   /**
@@ -64,7 +64,7 @@ public class MessageEncryption {
    */
   public boolean isEquivalent(
       QueueMessage message, EncryptedBody stored, String producer, EncryptedBody repeated) {
-    SentId id = new SentId(message.key().queueId(), message.messageId());
+    ProducerMessageId id = new ProducerMessageId(message.key().queueId(), message.messageId());
     return keys.decrypt(stored.bytes(), purpose(id.queueId(), id.messageId()))
         .map(MessageBody::ofBytes)
         .filter(
@@ -75,10 +75,10 @@ public class MessageEncryption {
         .isPresent();
   }
 
-  private KeyedDigest digest(SentId id, String producer, String orderingKey, byte[] compared) {
+  private KeyedDigest digest(ProducerMessageId id, String producer, String orderingKey, byte[] compared) {
     String key = orderingKey == null ? "" : orderingKey;
     return keys.shortDigest(
-        Keys.purpose("message " + id.queueId() + ' ', id.messageId(), producer, key), compared);
+        KeyRing.purpose("message " + id.queueId() + ' ', id.messageId(), producer, key), compared);
   }
 
   /**
@@ -121,11 +121,11 @@ public class MessageEncryption {
   /** Returns the body encrypted with the current key, or nothing if it is damaged. */
   public Optional<EncryptedBody> encryptAgain(
       long queueId, String messageId, EncryptedBody encrypted) {
-    return encryptFor(messageId, new SentId(queueId, messageId), encrypted);
+    return encryptFor(messageId, new ProducerMessageId(queueId, messageId), encrypted);
   }
 
   /** Returns the body of a message encrypted for another id, or nothing if it is damaged. */
-  public Optional<EncryptedBody> encryptFor(String newId, SentId message, EncryptedBody encrypted) {
+  public Optional<EncryptedBody> encryptFor(String newId, ProducerMessageId message, EncryptedBody encrypted) {
     return encrypted
         .decrypt(keys, purpose(message.queueId(), message.messageId()))
         .map(body -> encrypt(message.queueId(), newId, body));

@@ -1,12 +1,12 @@
 package io.restante.queue.store;
 
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.SearchStarts;
+import io.restante.queue.message.QueueScanOffsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,17 +22,17 @@ import java.util.Set;
  */
 public final class MessageIndex {
   private final long queueId;
-  private final SearchStarts starts;
+  private final QueueScanOffsets starts;
   private final QueuePolicy policy;
-  private final MessageChanges changes;
-  private final Others others;
-  private final KnownTimers timers;
+  private final MessageChangeSet changes;
+  private final SubqueueListener others;
+  private final MessageTimerCache timers;
   private final boolean strict;
   private final long nextUnread;
   private final Set<String> changedKeys = new HashSet<>();
 
   /** The index of the messages that are not plain. It has their places while they are ready. */
-  public interface Others {
+  public interface SubqueueListener {
     /** Notes that a message can be leased from now on. */
     void add(QueueMessage message);
 
@@ -50,9 +50,9 @@ public final class MessageIndex {
   public MessageIndex(
       QueueCounterRow counters,
       QueuePolicy policy,
-      MessageChanges changes,
-      Others others,
-      KnownTimers timers) {
+      MessageChangeSet changes,
+      SubqueueListener others,
+      MessageTimerCache timers) {
     this.timers = timers;
     this.others = others;
     this.queueId = counters.queueId();
@@ -71,8 +71,8 @@ public final class MessageIndex {
     return policy.ordering() != QueueOrdering.STRICT_PER_KEY;
   }
 
-  public void mark(Mark mark) {
-    mark.keep(changedKeys);
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint) {
+    savepoint.keep(changedKeys);
   }
 
   /** Includes a new message. Returns true if it is plain and can be leased now. */
@@ -118,7 +118,7 @@ public final class MessageIndex {
    * Gives a place to the first message of each ordering key that has changed, if it is ready.
    * Returns true if there was a plain one.
    */
-  public boolean updateHeads(PlaceStore store) {
+  public boolean updateHeads(MessagePlaceStore store) {
     if (changedKeys.isEmpty()) {
       return false;
     }
@@ -150,8 +150,8 @@ public final class MessageIndex {
   }
 
   private void updateKey(QueueMessage before, QueueMessage after) {
-    KeyPlace old = before != null && before.blocksKey(policy) ? KeyPlace.of(before) : null;
-    KeyPlace next = after.blocksKey(policy) ? KeyPlace.of(after) : null;
+    OrderingKeyPlace old = before != null && before.blocksKey(policy) ? OrderingKeyPlace.of(before) : null;
+    OrderingKeyPlace next = after.blocksKey(policy) ? OrderingKeyPlace.of(after) : null;
     if (!Objects.equals(old, next)) {
       if (old != null) {
         changes.delete(old);

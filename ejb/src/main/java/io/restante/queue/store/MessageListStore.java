@@ -1,7 +1,7 @@
 package io.restante.queue.store;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.queue.message.QueueMessage;
 import io.restante.resource.HolderStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,10 +25,10 @@ import java.util.Optional;
 @ApplicationScoped
 public class MessageListStore {
   /** The messages that one statement looks at. */
-  private static final int WINDOW = 1_000;
+  private static final int WINDOW_SIZE = 1_000;
 
   /** The most statements of a search. */
-  private static final int WINDOWS = 100;
+  private static final int MAX_WINDOWS = 100;
 
   private static final String MESSAGES = "queue_message m FORCE INDEX (PRIMARY)";
 
@@ -36,29 +36,29 @@ public class MessageListStore {
       "queue_body b FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
           + " ON m.queue_id = b.queue_id AND m.sequence = b.sequence";
 
-  private static final Sql PAGE =
+  private static final SqlStatement PAGE =
       MessageStore.messages(
           MESSAGES + " WHERE m.queue_id = ? AND m.sequence > ? ORDER BY m.sequence LIMIT ?");
 
-  private static final Sql PAGE_OF_UNFINISHED =
+  private static final SqlStatement PAGE_OF_UNFINISHED =
       MessageStore.messages(
           UNFINISHED + " WHERE b.queue_id = ? AND b.sequence > ? ORDER BY b.sequence LIMIT ?");
 
-  private static final Sql UNFINISHED_UP_TO =
+  private static final SqlStatement UNFINISHED_UP_TO =
       MessageStore.messages(
           UNFINISHED
               + " WHERE b.queue_id = ? AND b.sequence > ? AND b.sequence <= ? ORDER BY b.sequence LIMIT ?");
 
-  private static final Sql PENDING =
+  private static final SqlStatement PENDING =
       MessageStore.messages(
           UNFINISHED
               + " WHERE b.queue_id = ? AND b.sequence > ? AND m.state = 7 ORDER BY b.sequence LIMIT ?");
 
-  private static final Sql LAST =
+  private static final SqlStatement LAST =
       MessageStore.messages(
           MESSAGES + " WHERE m.queue_id = ? ORDER BY m.queue_id DESC, m.sequence DESC LIMIT 1");
 
-  private static final Sql PAGE_OF_FILTER =
+  private static final SqlStatement PAGE_OF_FILTER =
       MessageStore.messages(
           MESSAGES
               + " WHERE m.queue_id = ? AND m.sequence > ? AND m.sequence <= ?"
@@ -69,8 +69,8 @@ public class MessageListStore {
               + " AND (? IS NULL OR m.reason = ?)"
               + " ORDER BY m.sequence LIMIT ?");
 
-  private static final Sql LARGEST =
-      new Sql("SELECT MAX(m.body_bytes) FROM " + UNFINISHED + " WHERE b.queue_id = ?");
+  private static final SqlStatement LARGEST =
+      new SqlStatement("SELECT MAX(m.body_bytes) FROM " + UNFINISHED + " WHERE b.queue_id = ?");
 
   @PersistenceContext private EntityManager entities;
 
@@ -80,26 +80,26 @@ public class MessageListStore {
    * @param end the search has looked at all messages up to this sequence
    * @param complete whether there are no more messages
    */
-  public record Found(List<QueueMessage> messages, long end, boolean complete) {
+  public record SearchResult(List<QueueMessage> messages, long end, boolean complete) {
     /** Returns the result of a statement that reads at most {@code limit} rows up to a sequence. */
-    public static Found of(List<QueueMessage> ascending, int limit, long last) {
+    public static SearchResult of(List<QueueMessage> ascending, int limit, long last) {
       boolean isComplete = ascending.size() < limit;
-      return new Found(
+      return new SearchResult(
           ascending, isComplete ? last : ascending.get(limit - 1).sequence(), isComplete);
     }
   }
 
   private record Window(Long end, int rows) {
-    private static Sql of(String table) {
-      return new Sql(
+    private static SqlStatement of(String table) {
+      return new SqlStatement(
           "SELECT MAX(w.sequence), COUNT(*) FROM (SELECT t.sequence FROM "
               + table
               + " t FORCE INDEX (PRIMARY) WHERE t.queue_id = ? AND t.sequence > ?"
               + " ORDER BY t.sequence LIMIT ?) w");
     }
 
-    private static final Sql OF_MESSAGES = of("queue_message");
-    private static final Sql OF_BODIES = of("queue_body");
+    private static final SqlStatement OF_MESSAGES = of("queue_message");
+    private static final SqlStatement OF_BODIES = of("queue_body");
   }
 
   /** Returns messages by ascending sequence. */
@@ -113,12 +113,12 @@ public class MessageListStore {
   }
 
   /** Returns the first unfinished messages of a range of sequences. */
-  public Found unfinishedUpTo(long queueId, long after, long last, int limit) {
+  public SearchResult unfinishedUpTo(long queueId, long after, long last, int limit) {
     List<QueueMessage> found =
         after >= last
             ? List.of()
             : UNFINISHED_UP_TO.list(entities, MessageStore::message, queueId, after, last, limit);
-    return Found.of(found, limit, last);
+    return SearchResult.of(found, limit, last);
   }
 
   /** Returns messages that wait for room to be parked. May read all unfinished messages. */
@@ -132,12 +132,12 @@ public class MessageListStore {
   }
 
   /** Searches messages by ascending sequence. */
-  public Found search(long queueId, MessageFilter filter, long after, int limit) {
-    Sql windows = filter.selectsOnlyUnfinished() ? Window.OF_BODIES : Window.OF_MESSAGES;
+  public SearchResult search(long queueId, MessageFilter filter, long after, int limit) {
+    SqlStatement windows = filter.selectsOnlyUnfinished() ? Window.OF_BODIES : Window.OF_MESSAGES;
     Integer state = filter.state() == null ? null : Integer.valueOf(filter.state().code());
     List<QueueMessage> found = new ArrayList<>();
     long position = after;
-    for (int i = 0; i < WINDOWS; i++) {
+    for (int i = 0; i < MAX_WINDOWS; i++) {
       Window window =
           windows
               .list(
@@ -145,10 +145,10 @@ public class MessageListStore {
                   row -> new Window(row.numberOrNull(), row.integer()),
                   queueId,
                   position,
-                  WINDOW)
+                  WINDOW_SIZE)
               .get(0);
       if (window.rows() == 0) {
-        return new Found(found, position, true);
+        return new SearchResult(found, position, true);
       }
       found.addAll(
           PAGE_OF_FILTER.list(
@@ -168,14 +168,14 @@ public class MessageListStore {
               filter.reason(),
               limit - found.size()));
       if (found.size() == limit) {
-        return new Found(found, found.get(limit - 1).sequence(), false);
+        return new SearchResult(found, found.get(limit - 1).sequence(), false);
       }
       position = window.end();
-      if (window.rows() < WINDOW) {
-        return new Found(found, position, true);
+      if (window.rows() < WINDOW_SIZE) {
+        return new SearchResult(found, position, true);
       }
     }
-    return new Found(found, position, false);
+    return new SearchResult(found, position, false);
   }
 
   /**
@@ -183,6 +183,6 @@ public class MessageListStore {
    * all unfinished messages.
    */
   public int largest(long queueId) {
-    return LARGEST.list(entities, Row::integer, queueId).get(0);
+    return LARGEST.list(entities, ResultRow::integer, queueId).get(0);
   }
 }

@@ -2,7 +2,7 @@ package io.restante.queue.store;
 
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.SearchStarts;
+import io.restante.queue.message.QueueScanOffsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,12 +15,12 @@ import java.util.List;
  * of its own.
  */
 public final class MessageRetention {
-  private static final Duration LONGEST_DELAY = Duration.ofHours(1);
+  private static final Duration MAX_DELAY = Duration.ofHours(1);
 
   private final long queueId;
-  private final SearchStarts starts;
+  private final QueueScanOffsets starts;
   private final MessageIndex index;
-  private final MessageChanges changes;
+  private final MessageChangeSet changes;
   private final Duration maxAge;
   private final Instant now;
 
@@ -30,7 +30,7 @@ public final class MessageRetention {
   public MessageRetention(
       QueueCounterRow counters,
       MessageIndex index,
-      MessageChanges changes,
+      MessageChangeSet changes,
       Duration maxAge,
       Instant now) {
     this.queueId = counters.queueId();
@@ -44,7 +44,7 @@ public final class MessageRetention {
   /** Returns the time up to which sent messages are looked at. */
   public static Instant sentBy(Instant now, Duration maxAge) {
     Duration delay = maxAge.dividedBy(24);
-    return now.minus(maxAge).minus(delay.compareTo(LONGEST_DELAY) < 0 ? delay : LONGEST_DELAY);
+    return now.minus(maxAge).minus(delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY);
   }
 
   /** Returns true if a message was sent so long ago that it may have to be deleted. */

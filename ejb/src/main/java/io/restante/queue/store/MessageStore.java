@@ -3,16 +3,16 @@ package io.restante.queue.store;
 import io.restante.body.EncryptedBody;
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.queue.MessageState;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.MessageKey;
-import io.restante.queue.message.MessageMark;
+import io.restante.queue.message.AcknowledgementMark;
 import io.restante.queue.message.MessageStatus;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.Replacement;
+import io.restante.queue.message.ReplacementTerms;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -58,9 +58,9 @@ public class MessageStore {
           "key_place",
           "reason");
 
-  /** The columns of {@code queue_message m} that {@link #message(Row)} reads. */
+  /** The columns of {@code queue_message m} that {@link #message(ResultRow)} reads. */
   public static final String COLUMNS =
-      Sql.columns("m", COLUMN_NAMES)
+      SqlStatement.columns("m", COLUMN_NAMES)
           + ", m.forward_fence, m.finished_by, m.priority, m.fairness_key, m.marked_at,"
           + " m.replace_key, m.replace_sender, m.replaces_others, m.replace_rank, m.chain_since,"
           + " m.deferred_key";
@@ -72,7 +72,7 @@ public class MessageStore {
         queue_id BIGINT PATH '$[0]', sequence BIGINT PATH '$[1]')) k
       """;
 
-  private static final Sql SENT =
+  private static final SqlStatement SENT =
       messages(
           """
           JSON_TABLE(?, '$[*]' COLUMNS (
@@ -87,17 +87,17 @@ public class MessageStore {
           + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
           + " ON m.queue_id = k.queue_id AND m.sequence = k.sequence";
 
-  private static final Sql MESSAGES = messages(BY_KEYS);
+  private static final SqlStatement MESSAGES = messages(BY_KEYS);
 
-  private static final Sql LOCK = new Sql(MESSAGES.text() + " FOR UPDATE");
-  private static final Sql LOCK_IF_FREE = new Sql(LOCK.text() + " SKIP LOCKED");
+  private static final SqlStatement LOCK = new SqlStatement(MESSAGES.text() + " FOR UPDATE");
+  private static final SqlStatement LOCK_IF_FREE = new SqlStatement(LOCK.text() + " SKIP LOCKED");
 
-  private static final Sql MARK =
-      Sql.numbered(
+  private static final SqlStatement MARK =
+      SqlStatement.numbered(
           "UPDATE queue_message SET marked_at = ?4 WHERE queue_id = ?1 AND sequence = ?2"
               + " AND state = 2 AND fence = ?3 AND marked_at IS NULL AND state_time > ?4");
 
-  private static final Sql MESSAGE =
+  private static final SqlStatement MESSAGE =
       messages(
           "queue_message m FORCE INDEX (queue_message_id)"
               + " WHERE m.queue_id = ? AND m.message_id = ?");
@@ -107,8 +107,8 @@ public class MessageStore {
       " LEFT JOIN queue_body b FORCE INDEX (PRIMARY)"
           + " ON b.queue_id = m.queue_id AND b.sequence = m.sequence AND m.body_bytes <= ? ";
 
-  private static final Sql UNREAD =
-      new Sql(
+  private static final SqlStatement UNREAD =
+      new SqlStatement(
           "SELECT "
               + COLUMNS
               + ", b.encryption_key, b.body FROM queue_message m FORCE INDEX (PRIMARY)"
@@ -117,11 +117,11 @@ public class MessageStore {
               + " AND m.place = m.sequence ORDER BY m.sequence LIMIT ?");
 
   /** A search reads this many finished messages in about 50 ms. */
-  private static final long MANY_FINISHED = 100_000;
+  private static final long MAX_SCANNED_FINISHED = 100_000;
 
   /** Passes no finished messages, because only the others have a body. */
-  private static final Sql UNREAD_AMONG_FINISHED =
-      new Sql(
+  private static final SqlStatement UNREAD_AMONG_FINISHED =
+      new SqlStatement(
           "SELECT "
               + COLUMNS
               + ", b.encryption_key, b.body FROM queue_body u FORCE INDEX (PRIMARY)"
@@ -131,14 +131,14 @@ public class MessageStore {
               + "WHERE u.queue_id = ? AND u.sequence >= ? AND m.state = 1 AND m.priority IS NULL"
               + " AND m.place = m.sequence ORDER BY u.sequence LIMIT ?");
 
-  private static final Sql REMOVE_EXPIRY =
-      new Sql("UPDATE " + BY_KEYS + " SET m.expires_at = NULL");
+  private static final SqlStatement REMOVE_EXPIRY =
+      new SqlStatement("UPDATE " + BY_KEYS + " SET m.expires_at = NULL");
 
-  private static final Sql DELIVERABLES =
-      new Sql("SELECT " + COLUMNS + ", b.encryption_key, b.body FROM " + BY_KEYS + WITH_BODIES);
+  private static final SqlStatement DELIVERABLES =
+      new SqlStatement("SELECT " + COLUMNS + ", b.encryption_key, b.body FROM " + BY_KEYS + WITH_BODIES);
 
-  private static final Sql READY =
-      new Sql(
+  private static final SqlStatement READY =
+      new SqlStatement(
           "SELECT "
               + COLUMNS
               + ", b.encryption_key, b.body FROM queue_place p FORCE INDEX (PRIMARY)"
@@ -147,8 +147,8 @@ public class MessageStore {
               + WITH_BODIES
               + "WHERE p.queue_id = ? AND p.state = 1 AND p.place >= ? ORDER BY p.place LIMIT ?");
 
-  private static final Sql BODIES =
-      new Sql(
+  private static final SqlStatement BODIES =
+      new SqlStatement(
           "SELECT b.queue_id, b.sequence, b.encryption_key, b.body FROM "
               + KEYS
               + " STRAIGHT_JOIN queue_body b FORCE INDEX (PRIMARY)"
@@ -182,21 +182,21 @@ public class MessageStore {
             row.setBytes(4, body.getValue().bytes());
           });
 
-  private static final Sql DELETE_BODIES =
-      new Sql(
+  private static final SqlStatement DELETE_BODIES =
+      new SqlStatement(
           "DELETE b FROM "
               + KEYS
               + " STRAIGHT_JOIN queue_body b FORCE INDEX (PRIMARY)"
               + " ON b.queue_id = k.queue_id AND b.sequence = k.sequence");
 
   /** The limit ends the search at the last body, so it locks no row behind the range. */
-  private static final Sql DELETE_BODY_RANGE =
-      new Sql(
+  private static final SqlStatement DELETE_BODY_RANGE =
+      new SqlStatement(
           "DELETE FROM queue_body WHERE queue_id = ? AND sequence BETWEEN ? AND ?"
               + " ORDER BY sequence LIMIT ?");
 
-  private static final Sql DELETE_MESSAGES =
-      new Sql(
+  private static final SqlStatement DELETE_MESSAGES =
+      new SqlStatement(
           "DELETE m FROM "
               + KEYS
               + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
@@ -210,16 +210,16 @@ public class MessageStore {
    * @param body null if it does not exist, or is larger than the limit
    */
   public record Deliverable(QueueMessage message, EncryptedBody body) {
-    private static Deliverable read(Row row) throws SQLException {
+    private static Deliverable read(ResultRow row) throws SQLException {
       return new Deliverable(MessageStore.message(row), EncryptedBody.of(row));
     }
   }
 
   /** Returns the messages that producers have sent with these ids. */
-  public List<QueueMessage> sent(Collection<SentId> ids) {
+  public List<QueueMessage> sent(Collection<ProducerMessageId> ids) {
     return ids.isEmpty()
         ? List.of()
-        : SENT.list(entities, MessageStore::message, JsonList.of(ids, SentId::writeTo));
+        : SENT.list(entities, MessageStore::message, JsonList.of(ids, ProducerMessageId::writeTo));
   }
 
   public List<QueueMessage> messages(Collection<MessageKey> keys) {
@@ -239,13 +239,13 @@ public class MessageStore {
   }
 
   /** Marks a message, without the lock of its queue. Returns false unless its lease is valid. */
-  public boolean mark(MessageMark mark) {
+  public boolean mark(AcknowledgementMark mark) {
     MessageKey key = mark.message();
     return MARK.execute(entities, key.queueId(), key.sequence(), mark.fence(), mark.time()) == 1;
   }
 
   /** Returns a message by the id that its producer gave it. */
-  public Optional<QueueMessage> message(SentId id) {
+  public Optional<QueueMessage> message(ProducerMessageId id) {
     return MESSAGE.list(entities, MessageStore::message, id.queueId(), id.messageId()).stream()
         .findFirst();
   }
@@ -259,7 +259,7 @@ public class MessageStore {
   public List<Deliverable> unread(QueueCounterRow queue, long first, int limit, long largest) {
     // While no consumer runs, replaced messages collect behind the start without a limit.
     long finished = queue.nextSequence() - first - queue.waitingMessages();
-    Sql search = finished > MANY_FINISHED ? UNREAD_AMONG_FINISHED : UNREAD;
+    SqlStatement search = finished > MAX_SCANNED_FINISHED ? UNREAD_AMONG_FINISHED : UNREAD;
     return limit <= 0
         ? List.of()
         : search.list(entities, Deliverable::read, largest, queue.queueId(), first, limit);
@@ -323,14 +323,14 @@ public class MessageStore {
   }
 
   public void deleteBodies(List<MessageKey> keys) {
-    Runs<MessageKey> runs = Runs.of(keys, MessageKey::precedes);
-    for (List<MessageKey> range : runs.ranges()) {
+    KeyRanges<MessageKey> keyRanges = KeyRanges.of(keys, MessageKey::precedes);
+    for (List<MessageKey> range : keyRanges.ranges()) {
       MessageKey first = range.get(0);
       long last = first.sequence() + range.size() - 1;
       DELETE_BODY_RANGE.execute(entities, first.queueId(), first.sequence(), last, range.size());
     }
-    if (!runs.others().isEmpty()) {
-      DELETE_BODIES.execute(entities, JsonList.of(runs.others(), MessageKey::writeTo));
+    if (!keyRanges.others().isEmpty()) {
+      DELETE_BODIES.execute(entities, JsonList.of(keyRanges.others(), MessageKey::writeTo));
     }
   }
 
@@ -342,12 +342,12 @@ public class MessageStore {
   }
 
   /** Returns a statement that reads messages from {@code queue_message m}. */
-  public static Sql messages(String from) {
-    return new Sql("SELECT " + COLUMNS + " FROM " + from);
+  public static SqlStatement messages(String from) {
+    return new SqlStatement("SELECT " + COLUMNS + " FROM " + from);
   }
 
   /** Reads a message from the next columns of a row. */
-  public static QueueMessage message(Row row) throws SQLException {
+  public static QueueMessage message(ResultRow row) throws SQLException {
     return new QueueMessage(
         new MessageKey(row.number(), row.number()),
         row.text(),
@@ -372,7 +372,7 @@ public class MessageStore {
         row.bytes(),
         Subqueue.of(row.integerOrNull(), row.text()),
         row.instant(),
-        Replacement.of(
+        ReplacementTerms.of(
             row.text(), row.text(), row.flag(), row.numberOrNull(), row.instant(), row.text()));
   }
 
@@ -400,12 +400,12 @@ public class MessageStore {
     row.setObject(20, message.subqueue().priorityUnlessPlain());
     row.setString(21, message.subqueue().fairnessKey());
     row.setObject(22, status.forwardFence());
-    Optional<Replacement> replacement = Optional.ofNullable(message.replacement());
-    row.setString(23, replacement.map(Replacement::activeKey).orElse(null));
-    row.setString(24, replacement.map(Replacement::sender).orElse(null));
-    row.setObject(25, replacement.map(Replacement::ofOthers).orElse(null));
-    row.setObject(26, replacement.map(Replacement::rank).orElse(null));
-    row.setObject(27, BulkInsert.utc(replacement.map(Replacement::chainSince).orElse(null)));
-    row.setString(28, replacement.map(Replacement::deferredKey).orElse(null));
+    Optional<ReplacementTerms> replacement = Optional.ofNullable(message.replacement());
+    row.setString(23, replacement.map(ReplacementTerms::activeKey).orElse(null));
+    row.setString(24, replacement.map(ReplacementTerms::sender).orElse(null));
+    row.setObject(25, replacement.map(ReplacementTerms::ofOthers).orElse(null));
+    row.setObject(26, replacement.map(ReplacementTerms::rank).orElse(null));
+    row.setObject(27, BulkInsert.utc(replacement.map(ReplacementTerms::chainSince).orElse(null)));
+    row.setString(28, replacement.map(ReplacementTerms::deferredKey).orElse(null));
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** A time at which messages from one sequence to another may change. */
 public record MessageTimer(long queueId, Instant dueAt, long first, long last) {
   /** The most sequences between two messages of one timer. The search reads them, too. */
-  private static final long GAP = 20;
+  private static final long MAX_SEQUENCE_GAP = 20;
 
   private static final Comparator<MessageTimer> BY_SEQUENCE =
       Comparator.comparing(MessageTimer::queueId)
@@ -62,7 +62,7 @@ public record MessageTimer(long queueId, Instant dueAt, long first, long last) {
   }
 
   private boolean isNear(MessageTimer next) {
-    return queueId == next.queueId && dueAt.equals(next.dueAt) && next.first - last <= GAP;
+    return queueId == next.queueId && dueAt.equals(next.dueAt) && next.first - last <= MAX_SEQUENCE_GAP;
   }
 
   private MessageTimer to(long sequence) {

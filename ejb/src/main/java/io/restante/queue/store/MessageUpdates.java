@@ -1,7 +1,7 @@
 package io.restante.queue.store;
 
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.queue.message.MessageStatus;
 import io.restante.queue.message.QueueMessage;
 import jakarta.json.stream.JsonGenerator;
@@ -14,8 +14,8 @@ import java.util.Objects;
 
 /** The statements of {@link MessageStore} that write transitions of messages. */
 final class MessageUpdates {
-  private static final Sql UPDATE =
-      new Sql(
+  private static final SqlStatement UPDATE =
+      new SqlStatement(
           """
           UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
             queue_id BIGINT PATH '$[0]',
@@ -44,8 +44,8 @@ final class MessageUpdates {
           """);
 
   /** The limit ends the search at the last message, so it locks no row behind the range. */
-  private static final Sql UPDATE_RANGE =
-      new Sql(
+  private static final SqlStatement UPDATE_RANGE =
+      new SqlStatement(
           """
           UPDATE queue_message FORCE INDEX (PRIMARY)
             SET state = ?, state_version = ?, attempts = ?, fence = sequence + ?, holder = ?,
@@ -54,8 +54,8 @@ final class MessageUpdates {
             ORDER BY sequence LIMIT ?
           """);
 
-  private static final Sql ACTIVATE_KEYS =
-      new Sql(
+  private static final SqlStatement ACTIVATE_KEYS =
+      new SqlStatement(
           """
           UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
             queue_id BIGINT PATH '$[0]', sequence BIGINT PATH '$[1]',
@@ -87,11 +87,11 @@ final class MessageUpdates {
     if (messages.size() == 1 && messages.get(0).isPinned() && fitsRange(messages.get(0))) {
       return updateRange(entities, messages);
     }
-    Runs<QueueMessage> runs = Runs.of(messages, MessageUpdates::continues);
-    int updated = runs.ranges().stream().mapToInt(range -> updateRange(entities, range)).sum();
-    return runs.others().isEmpty()
+    KeyRanges<QueueMessage> keyRanges = KeyRanges.of(messages, MessageUpdates::continues);
+    int updated = keyRanges.ranges().stream().mapToInt(range -> updateRange(entities, range)).sum();
+    return keyRanges.others().isEmpty()
         ? updated
-        : updated + UPDATE.execute(entities, JsonList.of(runs.others(), MessageUpdates::write));
+        : updated + UPDATE.execute(entities, JsonList.of(keyRanges.others(), MessageUpdates::write));
   }
 
   /** Returns true if two neighbours get the same values, apart from their fences. */

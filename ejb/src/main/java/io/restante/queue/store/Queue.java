@@ -2,10 +2,10 @@ package io.restante.queue.store;
 
 import io.restante.access.Protection;
 import io.restante.body.ProtectionColumn;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.prepared.Reservations;
+import io.restante.prepared.SendReservations;
 import io.restante.queue.OnExpiry;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueAddress;
@@ -181,7 +181,7 @@ public class Queue {
   }
 
   /** Reads a queue from the next columns of a row: {@link #COLUMNS}. */
-  public Queue(Row row) throws SQLException {
+  public Queue(ResultRow row) throws SQLException {
     id = row.number();
     domainId = row.number();
     name = row.text();
@@ -279,11 +279,11 @@ public class Queue {
   public void change(QueuePolicy wanted, QueueCounterRow counters, IntSupplier largest) {
     policy().requireChangeable(wanted, counters.isEmpty());
     long limit = wanted.maxInFlightBytes();
-    Reservations reserved = counters.reservations();
+    SendReservations reserved = counters.reservations();
     if (!reserved.isEmpty()
         && (wanted.ordering() != ordering
             || limit < Math.min(maxInFlightBytes, reserved.largest()))) {
-      throw Reservations.conflict(ResourceKind.QUEUE);
+      throw SendReservations.conflict(ResourceKind.QUEUE);
     }
     if (limit < maxInFlightBytes
         && limit < Math.min(QueuePolicy.LARGEST_PAYLOAD_LIMIT, counters.storedBytes())) {

@@ -1,14 +1,14 @@
 package io.restante.queue.store;
 
 import io.restante.database.BulkUpdate;
-import io.restante.database.Entities;
+import io.restante.database.EntityLookup;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.database.RowLock;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.notification.Arrivals;
+import io.restante.notification.ArrivalNotifier;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueCounterRow;
@@ -37,15 +37,15 @@ import java.util.concurrent.ThreadLocalRandom;
 public class QueueStore {
   private static final RowLock<Locked> LOCK =
       new RowLock<>(
-          Sql.columns("c", QueueCounterRow.COLUMNS) + ", " + Sql.columns("q", Queue.COLUMNS),
+          SqlStatement.columns("c", QueueCounterRow.COLUMNS) + ", " + SqlStatement.columns("q", Queue.COLUMNS),
           "queue_counter c",
           "c.queue_id",
           " STRAIGHT_JOIN queue q FORCE INDEX (PRIMARY) ON q.id = c.queue_id",
           row -> new Locked(new QueueCounterRow(row), new Queue(row)));
 
   /** A node reads all queues that it knows every two seconds. Hibernate would be too slow. */
-  private static final Sql ENTRIES =
-      new Sql(
+  private static final SqlStatement ENTRIES =
+      new SqlStatement(
           """
           SELECT q.id, d.name, q.name, q.incarnation, q.protection
             FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
@@ -54,8 +54,8 @@ public class QueueStore {
           """);
 
   /** Leaves out queues with inconsistent counters. */
-  private static final Sql QUEUES_WITH_DUE =
-      new Sql(
+  private static final SqlStatement QUEUES_WITH_DUE =
+      new SqlStatement(
           """
           SELECT c.queue_id FROM queue_counter c FORCE INDEX (PRIMARY)
             WHERE c.queue_id > ? AND c.inconsistent_since IS NULL
@@ -67,8 +67,8 @@ public class QueueStore {
   public static final String NEW_STAMP = "stamp = FLOOR(RAND() * 9000000000000000000)";
 
   /** MariaDB assigns from left to right, so the comparison sees the old stamp. */
-  private static final Sql NOTIFY =
-      Sql.numbered(
+  private static final SqlStatement NOTIFY =
+      SqlStatement.numbered(
           "UPDATE queue_counter SET arrivals = arrivals + 1,"
               + " counted_stamp = IF(counted_stamp = stamp, ?1, NULL), stamp = ?1"
               + " WHERE queue_id = ?2");
@@ -151,14 +151,14 @@ public class QueueStore {
    * Returns the state of a queue, read without a lock. Not for decisions, because it may change.
    */
   public Optional<QueueState> read(QueueEntry entry) {
-    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, entry.id());
-    return Optional.ofNullable(Entities.find(entities, Queue.class, entry.id()))
+    QueueCounterRow counters = EntityLookup.find(entities, QueueCounterRow.class, entry.id());
+    return Optional.ofNullable(EntityLookup.find(entities, Queue.class, entry.id()))
         .map(queue -> queue.state(entry.address(), counters));
   }
 
   /** Returns the counters of a queue, read without a lock. */
   public QueueCounterRow counters(long id) {
-    return Optional.ofNullable(Entities.find(entities, QueueCounterRow.class, id))
+    return Optional.ofNullable(EntityLookup.find(entities, QueueCounterRow.class, id))
         .orElseThrow(NotFoundException::new);
   }
 
@@ -168,7 +168,7 @@ public class QueueStore {
    * @throws RestanteException RECOVERY_REQUIRED if they are not
    */
   public void requireConsistent(QueueEntry entry) {
-    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, entry.id());
+    QueueCounterRow counters = EntityLookup.find(entities, QueueCounterRow.class, entry.id());
     if (counters != null) {
       counters.requireConsistent();
     }
@@ -176,10 +176,10 @@ public class QueueStore {
 
   /** Locks a queue to change its policy. Returns nothing if it does not exist. */
   public Optional<Queue> lockToChange(long id) {
-    QueueCounterRow counters = Entities.lock(entities, QueueCounterRow.class, id);
+    QueueCounterRow counters = EntityLookup.lock(entities, QueueCounterRow.class, id);
     return counters == null
         ? Optional.empty()
-        : Optional.of(Entities.find(entities, Queue.class, id));
+        : Optional.of(EntityLookup.find(entities, Queue.class, id));
   }
 
   /**
@@ -187,7 +187,7 @@ public class QueueStore {
    * saved.
    */
   public QueueCounterRow locked(long id) {
-    QueueCounterRow counters = Entities.find(entities, QueueCounterRow.class, id);
+    QueueCounterRow counters = EntityLookup.find(entities, QueueCounterRow.class, id);
     entities.refresh(counters);
     return counters;
   }
@@ -212,7 +212,7 @@ public class QueueStore {
   }
 
   /** Returns a queue with its counters at one moment, read without a lock. */
-  public Optional<Locked> look(long id) {
+  public Optional<Locked> readSnapshot(long id) {
     return LOCK.read(entities, List.of(id)).stream().findFirst();
   }
 
@@ -231,11 +231,11 @@ public class QueueStore {
    * @param after the last id of the page before, or 0
    */
   public List<Long> queuesWithDue(Instant now, Instant sentBy, long after, int limit) {
-    return QUEUES_WITH_DUE.list(entities, Row::number, after, now, sentBy, limit);
+    return QUEUES_WITH_DUE.list(entities, ResultRow::number, after, now, sentBy, limit);
   }
 
   /**
-   * Notifies consumers that wait for a locked queue ({@link Arrivals}), and makes nodes forget what
+   * Notifies consumers that wait for a locked queue ({@link ArrivalNotifier}), and makes nodes forget what
    * they remember of it.
    */
   public void notifyConsumers(long id) {
@@ -246,7 +246,7 @@ public class QueueStore {
 
   /** Lets a locked queue begin again with its rate. The caller must give it a new stamp. */
   public void forgetRate(long id) {
-    new Sql("UPDATE queue_counter SET rate_until = NULL WHERE queue_id = ?").execute(entities, id);
+    new SqlStatement("UPDATE queue_counter SET rate_until = NULL WHERE queue_id = ?").execute(entities, id);
   }
 
   public void saveCounters(Collection<QueueCounterRow> changed) {
@@ -257,9 +257,9 @@ public class QueueStore {
   public void deleteWithContent(Queue queue) {
     entities.flush();
     for (String table : CONTENT) {
-      new Sql("DELETE FROM " + table + " WHERE queue_id = ?").execute(entities, queue.id());
+      new SqlStatement("DELETE FROM " + table + " WHERE queue_id = ?").execute(entities, queue.id());
     }
-    new Sql("DELETE FROM queue WHERE id = ?").execute(entities, queue.id());
+    new SqlStatement("DELETE FROM queue WHERE id = ?").execute(entities, queue.id());
   }
 
   private TypedQuery<QueueEntry> entries(String where) {

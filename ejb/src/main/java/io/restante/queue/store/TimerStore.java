@@ -1,8 +1,8 @@
 package io.restante.queue.store;
 
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
@@ -31,46 +31,46 @@ public class TimerStore {
   private static final String OR_EXTEND =
       " ON DUPLICATE KEY UPDATE last_sequence = GREATEST(last_sequence, VALUE(last_sequence))";
 
-  private static final Sql INSERT_ONE = new Sql(INTO + "VALUES (?, ?, ?, ?)" + OR_EXTEND);
+  private static final SqlStatement INSERT_ONE = new SqlStatement(INTO + "VALUES (?, ?, ?, ?)" + OR_EXTEND);
 
   /** Before MariaDB 11.5, Connector/J would send a batch of such inserts row by row. */
-  private static final Sql INSERT_SEVERAL =
-      new Sql(
+  private static final SqlStatement INSERT_SEVERAL =
+      new SqlStatement(
           INTO
               + "SELECT * FROM JSON_TABLE(?, '$[*]' COLUMNS (queue BIGINT PATH '$[0]',"
               + " due DATETIME(3) PATH '$[1]', low BIGINT PATH '$[2]', high BIGINT PATH '$[3]')) k"
               + OR_EXTEND);
 
-  private static final Sql DUE =
-      new Sql(
+  private static final SqlStatement DUE =
+      new SqlStatement(
           "SELECT queue_id, due_at, first_sequence, last_sequence"
               + " FROM queue_timer FORCE INDEX (PRIMARY)"
               + " WHERE queue_id = ? AND due_at >= ? AND due_at <= ?"
               + " ORDER BY due_at, first_sequence LIMIT ?");
 
-  private static final Sql NEXT =
-      new Sql(
+  private static final SqlStatement NEXT =
+      new SqlStatement(
           "SELECT due_at FROM queue_timer FORCE INDEX (PRIMARY) WHERE queue_id = ? AND due_at > ?"
               + " ORDER BY due_at LIMIT 1");
 
   /** The timers and the messages up to which a queue shares the statements of other queues. */
-  private static final int FEW_TIMERS = 8;
+  private static final int SHARED_TIMER_LIMIT = 8;
 
-  private static final int FEW_MESSAGES = 64;
+  private static final int SHARED_MESSAGE_LIMIT = 64;
 
   /** The most timers, and the most messages of each, that a search for leases reads. */
-  private static final int MOST_LEASED = 20_000;
+  private static final int LEASE_SEARCH_LIMIT = 20_000;
 
-  private static final UnionAll FIRST_TIMERS =
-      new UnionAll(
+  private static final UnionAllQuery FIRST_TIMERS =
+      new UnionAllQuery(
           "SELECT queue_id, due_at, first_sequence, last_sequence"
               + " FROM queue_timer FORCE INDEX (PRIMARY)"
               + " WHERE queue_id = ? AND due_at >= ? ORDER BY due_at, first_sequence LIMIT ?",
           List.of(0L, Instant.EPOCH, 0),
           union -> union);
 
-  private static final Sql DELETE =
-      new Sql(
+  private static final SqlStatement DELETE =
+      new SqlStatement(
           """
           DELETE t FROM JSON_TABLE(?, '$[*]' COLUMNS (
             queue_id BIGINT PATH '$[0]', due_at DATETIME(3) PATH '$[1]',
@@ -79,7 +79,7 @@ public class TimerStore {
               AND t.due_at = k.due_at AND t.first_sequence = k.first_sequence
           """);
 
-  private static final Sql DUE_MESSAGES =
+  private static final SqlStatement DUE_MESSAGES =
       MessageStore.messages(
           "queue_message m FORCE INDEX (PRIMARY)"
               + " WHERE m.queue_id = ? AND m.sequence >= ? AND m.sequence <= ?"
@@ -96,7 +96,7 @@ public class TimerStore {
    * @param next when the next timer is due, or null if there is none
    * @param complete false if more messages are due
    */
-  public record Due(List<QueueMessage> messages, Instant next, boolean complete) {}
+  public record DueMessages(List<QueueMessage> messages, Instant next, boolean complete) {}
 
   void insert(List<MessageTimer> timers) {
     if (timers.size() == 1) {
@@ -120,22 +120,22 @@ public class TimerStore {
    * @param first no timer is due earlier
    * @param limit the greatest number of timers. There can be up to twice as many messages
    */
-  public Due take(long queueId, Instant first, Instant now, int limit) {
+  public DueMessages take(long queueId, Instant first, Instant now, int limit) {
     List<MessageTimer> timers = DUE.list(entities, TimerStore::timer, queueId, first, now, limit);
     if (timers.isEmpty()) {
-      return new Due(List.of(), next(queueId, now), true);
+      return new DueMessages(List.of(), next(queueId, now), true);
     }
     List<QueueMessage> found = ofSingleTimers(queueId, timers);
     for (MessageTimer range : MessageTimer.ranges(timers)) {
       List<QueueMessage> due = dueIn(range, now, limit);
       found.addAll(due);
       if (due.size() == limit) {
-        return new Due(sorted(found), first, false);
+        return new DueMessages(sorted(found), first, false);
       }
     }
     delete(timers);
     boolean complete = timers.size() < limit;
-    return new Due(
+    return new DueMessages(
         sorted(found), complete ? next(queueId, now) : timers.get(limit - 1).dueAt(), complete);
   }
 
@@ -143,10 +143,10 @@ public class TimerStore {
    * Does {@link #take} for several queues, with three statements. Leaves out the queues with many
    * due timers or messages.
    *
-   * @param firstTimers for up to {@link UnionAll#MAX_PARTS} queues, a time before which no timer is
+   * @param firstTimers for up to {@link UnionAllQuery#MAX_PARTS} queues, a time before which no timer is
    *     due
    */
-  public Map<Long, Due> takeFew(Map<Long, Instant> firstTimers, Instant now) {
+  public Map<Long, DueMessages> takeFew(Map<Long, Instant> firstTimers, Instant now) {
     Map<Long, List<MessageTimer>> read = firstTimers(firstTimers);
     Map<Long, Instant> next = new HashMap<>();
     List<MessageTimer> taken = new ArrayList<>();
@@ -154,8 +154,8 @@ public class TimerStore {
       List<MessageTimer> timers = read.getOrDefault(queueId, List.of());
       List<MessageTimer> due =
           timers.stream().filter(timer -> !timer.dueAt().isAfter(now)).toList();
-      if (due.size() < FEW_TIMERS
-          && due.stream().mapToLong(MessageTimer::size).sum() <= FEW_MESSAGES) {
+      if (due.size() < SHARED_TIMER_LIMIT
+          && due.stream().mapToLong(MessageTimer::size).sum() <= SHARED_MESSAGE_LIMIT) {
         taken.addAll(due);
         next.put(queueId, due.size() < timers.size() ? timers.get(due.size()).dueAt() : null);
       }
@@ -164,19 +164,19 @@ public class TimerStore {
         messages.messages(taken.stream().flatMap(MessageTimer::keys).distinct().toList()).stream()
             .collect(Collectors.groupingBy(message -> message.key().queueId()));
     delete(taken);
-    Map<Long, Due> all = new HashMap<>();
+    Map<Long, DueMessages> all = new HashMap<>();
     next.forEach(
         (queueId, time) ->
-            all.put(queueId, new Due(sorted(found.getOrDefault(queueId, List.of())), time, true)));
+            all.put(queueId, new DueMessages(sorted(found.getOrDefault(queueId, List.of())), time, true)));
     return all;
   }
 
   /** Returns the leased messages whose leases end up to a time. Takes no lock. */
   public List<QueueMessage> leased(long queueId, Instant until) {
     List<MessageTimer> timers =
-        DUE.list(entities, TimerStore::timer, queueId, Instant.EPOCH, until, MOST_LEASED);
+        DUE.list(entities, TimerStore::timer, queueId, Instant.EPOCH, until, LEASE_SEARCH_LIMIT);
     List<QueueMessage> found = ofSingleTimers(queueId, timers);
-    MessageTimer.ranges(timers).forEach(range -> found.addAll(dueIn(range, until, MOST_LEASED)));
+    MessageTimer.ranges(timers).forEach(range -> found.addAll(dueIn(range, until, LEASE_SEARCH_LIMIT)));
     return found.stream().filter(message -> message.state() == MessageState.LEASED).toList();
   }
 
@@ -205,14 +205,14 @@ public class TimerStore {
   /** Returns the first timers of queues, the earliest first. */
   private Map<Long, List<MessageTimer>> firstTimers(Map<Long, Instant> starts) {
     List<List<?>> parts = new ArrayList<>();
-    starts.forEach((queueId, start) -> parts.add(List.of(queueId, start, FEW_TIMERS)));
+    starts.forEach((queueId, start) -> parts.add(List.of(queueId, start, SHARED_TIMER_LIMIT)));
     return FIRST_TIMERS.list(entities, TimerStore::timer, parts).stream()
         .sorted(Comparator.comparing(MessageTimer::dueAt))
         .collect(Collectors.groupingBy(MessageTimer::queueId));
   }
 
   private Instant next(long queueId, Instant now) {
-    return NEXT.list(entities, Row::instant, queueId, now).stream().findFirst().orElse(null);
+    return NEXT.list(entities, ResultRow::instant, queueId, now).stream().findFirst().orElse(null);
   }
 
   private static List<QueueMessage> sorted(List<QueueMessage> found) {
@@ -224,7 +224,7 @@ public class TimerStore {
         .toList();
   }
 
-  private static MessageTimer timer(Row row) throws java.sql.SQLException {
+  private static MessageTimer timer(ResultRow row) throws java.sql.SQLException {
     return new MessageTimer(row.number(), row.instant(), row.number(), row.number());
   }
 }

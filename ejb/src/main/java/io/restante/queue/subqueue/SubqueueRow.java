@@ -1,6 +1,6 @@
 package io.restante.queue.subqueue;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
 import java.sql.SQLException;
@@ -8,7 +8,7 @@ import java.sql.SQLException;
 /** A row of table {@code subqueue}, with the changes of a transaction. */
 final class SubqueueRow {
   private final Subqueue name;
-  private final PartlyRead<QueueMessage> ready;
+  private final LazySortedSet<QueueMessage> ready;
   private boolean stored;
   private long inFlight;
   private Long turn;
@@ -16,14 +16,14 @@ final class SubqueueRow {
   /** Creates a subqueue without messages. */
   SubqueueRow(Subqueue name) {
     this.name = name;
-    this.ready = new PartlyRead<>(0, 0);
+    this.ready = new LazySortedSet<>(0, 0);
     this.stored = false;
   }
 
   /** Reads the next columns: fairness key, priority, ready, first place, in flight and turn. */
-  SubqueueRow(Row row) throws SQLException {
+  SubqueueRow(ResultRow row) throws SQLException {
     name = SubqueueStore.name(row);
-    ready = new PartlyRead<>(row.number(), row.number());
+    ready = new LazySortedSet<>(row.number(), row.number());
     inFlight = row.number();
     turn = row.numberOrNull();
     stored = true;
@@ -34,7 +34,7 @@ final class SubqueueRow {
   }
 
   /** Returns the messages that can be leased, by their places. */
-  PartlyRead<QueueMessage> ready() {
+  LazySortedSet<QueueMessage> ready() {
     return ready;
   }
 

@@ -3,12 +3,12 @@ package io.restante.queue.subqueue;
 import io.restante.body.EncryptedBody;
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageStore;
-import io.restante.queue.store.UnionAll;
+import io.restante.queue.store.UnionAllQuery;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.EntityManager;
@@ -46,26 +46,26 @@ public class SubqueueStore {
       """
           .formatted(KEY);
 
-  private static final Sql KEYS =
-      Sql.numbered(ROWS + "JSON_TABLE(?2, '$[*]' COLUMNS (" + KEY + " PATH '$'))" + OF_KEYS);
-  private static final Sql TURNS =
-      Sql.numbered(
+  private static final SqlStatement KEYS =
+      SqlStatement.numbered(ROWS + "JSON_TABLE(?2, '$[*]' COLUMNS (" + KEY + " PATH '$'))" + OF_KEYS);
+  private static final SqlStatement TURNS =
+      SqlStatement.numbered(
           ROWS
               + "(SELECT fairness_key FROM subqueue FORCE INDEX (subqueue_turn)"
               + " WHERE queue_id = ?1 AND priority = ?2 AND turn >= ?3 ORDER BY turn LIMIT ?4)"
               + OF_KEYS);
-  private static final Sql EXISTING_PLACES = Sql.numbered("SELECT p.place FROM " + PLACES);
-  private static final Sql DELETE_PLACES = Sql.numbered("DELETE p FROM " + PLACES);
-  private static final Sql DELETE =
-      Sql.numbered(
+  private static final SqlStatement EXISTING_PLACES = SqlStatement.numbered("SELECT p.place FROM " + PLACES);
+  private static final SqlStatement DELETE_PLACES = SqlStatement.numbered("DELETE p FROM " + PLACES);
+  private static final SqlStatement DELETE =
+      SqlStatement.numbered(
           "DELETE s FROM JSON_TABLE(?2, '$[*]' COLUMNS ("
               + KEY
               + " PATH '$[0]', priority TINYINT PATH '$[1]'))"
               + OF_KEYS
               + " AND s.priority = k.priority");
 
-  private static final UnionAll RANGES =
-      new UnionAll(
+  private static final UnionAllQuery RANGES =
+      new UnionAllQuery(
           "SELECT place, sequence FROM subqueue_place FORCE INDEX (PRIMARY) WHERE queue_id = ?"
               + " AND fairness_key = ? AND priority = ? AND place >= ? ORDER BY place LIMIT ?",
           arguments(0, new Range(Subqueue.PLAIN, 0, 0)),
@@ -118,23 +118,23 @@ public class SubqueueStore {
    *
    * @param body null if it does not exist, or is larger than the limit
    */
-  public record Placed(long place, QueueMessage message, EncryptedBody body) {}
+  public record PlacedMessage(long place, QueueMessage message, EncryptedBody body) {}
 
   /**
    * Returns the messages of ranges, by their places.
    *
    * @param largest larger bodies are not read
    */
-  public List<Placed> messages(long queueId, List<Range> ranges, long largest) {
+  public List<PlacedMessage> messages(long queueId, List<Range> ranges, long largest) {
     return RANGES
         .list(
             entities,
-            row -> new Placed(row.number(), MessageStore.message(row), EncryptedBody.of(row)),
+            row -> new PlacedMessage(row.number(), MessageStore.message(row), EncryptedBody.of(row)),
             ranges.stream().map(range -> arguments(queueId, range)).toList(),
             queueId,
             largest)
         .stream()
-        .sorted(Comparator.comparingLong(Placed::place))
+        .sorted(Comparator.comparingLong(PlacedMessage::place))
         .toList();
   }
 
@@ -153,7 +153,7 @@ public class SubqueueStore {
   Set<Long> existingPlaces(long queueId, Collection<QueueMessage> messages) {
     return messages.isEmpty()
         ? Set.of()
-        : Set.copyOf(EXISTING_PLACES.list(entities, Row::number, queueId, places(messages)));
+        : Set.copyOf(EXISTING_PLACES.list(entities, ResultRow::number, queueId, places(messages)));
   }
 
   void writePlaces(long queueId, Collection<QueueMessage> added, Collection<QueueMessage> removed) {
@@ -177,7 +177,7 @@ public class SubqueueStore {
   }
 
   /** Reads the next columns: fairness key and priority. */
-  static Subqueue name(Row row) throws SQLException {
+  static Subqueue name(ResultRow row) throws SQLException {
     String key = row.text();
     return new Subqueue(row.integer(), key.isEmpty() ? null : key);
   }

@@ -18,7 +18,7 @@ import io.restante.record.store.CollectionSettings;
 import io.restante.record.store.CollectionStore;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordStore;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.DomainService;
 import io.restante.resource.NameRange;
 import jakarta.ejb.Stateless;
@@ -51,7 +51,7 @@ public class CollectionAdministration {
    * @param settings returns the new settings for the present ones, or for the default
    * @param protection null to keep the present one
    */
-  public Change<CollectionRow> put(
+  public UpsertResult<CollectionRow> put(
       Caller caller,
       CollectionAddress address,
       UnaryOperator<CollectionSettings> settings,
@@ -83,7 +83,7 @@ public class CollectionAdministration {
             .withDetail(ProtectedContent.describe(before, after))
             .withChanges(present.orElse(stored).settings(), stored.settings())
             .withChange("protected", before, after));
-    return new Change<>(stored, present.isEmpty());
+    return new UpsertResult<>(stored, present.isEmpty());
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

@@ -11,23 +11,23 @@ import java.util.List;
 import java.util.Optional;
 
 @ApplicationScoped
-class CollectionDirectory extends ResourceDirectory<CollectionAddress, CollectionDirectory.Known> {
+class CollectionDirectory extends ResourceDirectory<CollectionAddress, CollectionDirectory.CachedCollection> {
   @Inject private RecordReader reader;
 
   /** A collection that exists. */
-  record Known(long id, Protection protection) implements ResourceDirectory.Entry {
-    static Known of(CollectionRow row) {
-      return new Known(row.id(), row.protection());
+  record CachedCollection(long id, Protection protection) implements ResourceDirectory.Entry {
+    static CachedCollection of(CollectionRow row) {
+      return new CachedCollection(row.id(), row.protection());
     }
   }
 
   @Override
-  protected Optional<Known> read(CollectionAddress address) {
-    return reader.collection(address).map(Known::of);
+  protected Optional<CachedCollection> read(CollectionAddress address) {
+    return reader.collection(address).map(CachedCollection::of);
   }
 
   @Override
-  protected List<Known> read(Collection<Long> ids) {
-    return reader.collections(ids).stream().map(Known::of).toList();
+  protected List<CachedCollection> read(Collection<Long> ids) {
+    return reader.collections(ids).stream().map(CachedCollection::of).toList();
   }
 }

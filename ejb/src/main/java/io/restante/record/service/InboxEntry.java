@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class InboxEntry {
   /** More than the receipt of 100 members needs. */
-  private static final int LARGEST_RECEIPT = 64 << 10;
+  private static final int MAX_RECEIPT_BYTES = 64 << 10;
 
   private final RecordKey id;
   private final KeyedDigest digest;
@@ -34,7 +34,7 @@ public final class InboxEntry {
   }
 
   public void announce(UnitOfWork work) {
-    LockedCollections.of(work).expect(id, LARGEST_RECEIPT);
+    LockedCollections.of(work).expect(id, MAX_RECEIPT_BYTES);
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.restante.record.service;
 
-import io.restante.command.Mark;
-import io.restante.command.Participant;
+import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.command.UnitOfWorkParticipant;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.database.BoundedSweep;
@@ -33,7 +33,7 @@ import java.util.SortedSet;
  * The collections that a transaction has locked, and the records that its commands need. Later
  * commands of the transaction see the changes of earlier ones.
  */
-final class LockedCollections implements Participant {
+final class LockedCollections implements UnitOfWorkParticipant {
   /** The most batches of expired records that one transaction removes from a full collection. */
   private static final int MAX_SWEEPS = 20;
 
@@ -60,7 +60,7 @@ final class LockedCollections implements Participant {
     }
 
     @Override
-    public Participant join(UnitOfWork work) {
+    public UnitOfWorkParticipant join(UnitOfWork work) {
       return new LockedCollections(store, records, work);
     }
   }
@@ -95,7 +95,7 @@ final class LockedCollections implements Participant {
     locked.forEach(collection -> collections.put(collection.id(), collection));
     return waiting
         ? Set.of()
-        : Participant.skipped(ids, collections.keySet().stream(), store::existing);
+        : UnitOfWorkParticipant.skipped(ids, collections.keySet().stream(), store::existing);
   }
 
   @Override
@@ -194,11 +194,11 @@ final class LockedCollections implements Participant {
   }
 
   @Override
-  public void mark(Mark mark, Set<Long> ids) {
-    mark.keep(collections);
-    mark.keep(present);
-    mark.keep(written);
-    mark.keep(deleted);
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
+    savepoint.keep(collections);
+    savepoint.keep(present);
+    savepoint.keep(written);
+    savepoint.keep(deleted);
   }
 
   @Override

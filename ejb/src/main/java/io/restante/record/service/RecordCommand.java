@@ -1,17 +1,17 @@
 package io.restante.record.service;
 
-import io.restante.command.SingleItem;
+import io.restante.command.SingleItemCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReplay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.record.WriteOptions;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.List;
@@ -28,8 +28,8 @@ record RecordCommand(
     RecordEncryption.Value value,
     boolean delete,
     WriteOptions options,
-    Optional<StoredReplay<List<Decision<Change<Long>>>>> replay)
-    implements SingleItem<Change<Long>> {
+    Optional<ReplayOptions<List<RequestDecision<UpsertResult<Long>>>>> replay)
+    implements SingleItemCommand<UpsertResult<Long>> {
   @Override
   public Collection<ResourceId> resources() {
     return List.of(id.collection());
@@ -37,7 +37,7 @@ record RecordCommand(
 
   @Override
   public RequestSize size() {
-    return new RequestSize(1, ONE.bytes() + valueBytes());
+    return new RequestSize(1, DEFAULT_SIZE.bytes() + valueBytes());
   }
 
   @Override
@@ -46,7 +46,7 @@ record RecordCommand(
   }
 
   @Override
-  public Change<Long> decide(UnitOfWork work) {
+  public UpsertResult<Long> decide(UnitOfWork work) {
     LockedCollections collections = LockedCollections.of(work);
     long revision = collections.find(id).map(RecordRow::revision).orElse(0L);
     if (options.ifRevision() != null && options.ifRevision() != revision) {
@@ -57,12 +57,12 @@ record RecordCommand(
               : "The record has revision %d. Read it and decide again.".formatted(revision));
     }
     if (value != null) {
-      return new Change<>(collections.put(id, value, options, null), revision == 0);
+      return new UpsertResult<>(collections.put(id, value, options, null), revision == 0);
     }
     if (delete) {
       collections.delete(id);
     }
-    return Change.existing(null);
+    return UpsertResult.existing(null);
   }
 
   private int valueBytes() {

@@ -23,8 +23,8 @@ import org.jboss.logging.Logger;
 class RecordExpiry {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.record.RecordExpiry");
-  private static final int COLLECTIONS = 1_000;
-  private static final int BATCHES = 100;
+  private static final int PAGE_SIZE = 1_000;
+  private static final int MAX_BATCHES = 100;
 
   @Inject private RecordReader reader;
   @Inject private CommandBus bus;
@@ -38,12 +38,12 @@ class RecordExpiry {
     long after = 0;
     List<Long> due;
     do {
-      due = reader.withExpired(after, COLLECTIONS);
+      due = reader.withExpired(after, PAGE_SIZE);
       for (long id : due) {
-        BoundedSweep.run(limit -> run(new Batch(id, limit)), BATCHES);
+        BoundedSweep.run(limit -> run(new Batch(id, limit)), MAX_BATCHES);
         after = id;
       }
-    } while (due.size() == COLLECTIONS);
+    } while (due.size() == PAGE_SIZE);
   }
 
   private int run(Batch batch) {

@@ -5,24 +5,24 @@ import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.body.ProtectedContent;
-import io.restante.body.Redaction;
-import io.restante.body.WideInput;
+import io.restante.body.ContentRedactor;
+import io.restante.body.MixedVersionGuard;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemsCommand;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
-import io.restante.idempotency.StoredReplay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
+import io.restante.idempotency.ReplayOptions;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.record.CollectionAddress;
 import io.restante.record.RecordAddress;
 import io.restante.record.StoredRecord;
-import io.restante.record.service.CollectionDirectory.Known;
+import io.restante.record.service.CollectionDirectory.CachedCollection;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
-import io.restante.resource.Change;
-import io.restante.resource.Cursors;
+import io.restante.resource.UpsertResult;
+import io.restante.resource.CursorCodec;
 import io.restante.resource.NameRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -38,11 +38,11 @@ import java.util.concurrent.CompletionStage;
 public class RecordService {
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private CollectionDirectory directory;
   @Inject private RecordEncryption encryption;
   @Inject private RecordReader reader;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private CommandBus bus;
 
   /** A page of records. {@code nextCursor} continues after them. */
@@ -63,8 +63,8 @@ public class RecordService {
   }
 
   /** Changes a record for a remote caller. The stage completes after the commit. */
-  public CompletionStage<Answer<List<Decision<Change<Long>>>>> change(
-      Caller caller, RecordChange change, Optional<Replay<List<Decision<Change<Long>>>>> replay) {
+  public CompletionStage<WriteAnswer<List<RequestDecision<UpsertResult<Long>>>>> change(
+      Caller caller, RecordChange change, Optional<ReplayableRequest<List<RequestDecision<UpsertResult<Long>>>>> replay) {
     String resource = change.record().collection().resource();
     return bus.run(command(caller, change, replay.map(how -> how.on(resource, false))));
   }
@@ -73,14 +73,14 @@ public class RecordService {
    * Returns a command that changes a record. Its result has the new revision, or null if it writes
    * no value.
    */
-  public ItemsCommand<Change<Long>> command(Caller caller, RecordChange change) {
+  public ItemsCommand<UpsertResult<Long>> command(Caller caller, RecordChange change) {
     return command(caller, change, Optional.empty());
   }
 
   private RecordCommand command(
       Caller caller,
       RecordChange change,
-      Optional<StoredReplay<List<Decision<Change<Long>>>>> replay) {
+      Optional<ReplayOptions<List<RequestDecision<UpsertResult<Long>>>>> replay) {
     RecordKey id = require(caller, change.capability(), change.record());
     if (change.value() != null) {
       wide.require(change.value(), id.key());
@@ -100,7 +100,7 @@ public class RecordService {
   }
 
   public Optional<StoredRecord> get(Caller caller, RecordAddress record) {
-    Known collection = require(caller, Capability.RECORD_READ, record.collection());
+    CachedCollection collection = require(caller, Capability.RECORD_READ, record.collection());
     Protection hidden =
         protectedContent.hiddenFrom(caller, record.collection(), collection.protection());
     return reader
@@ -116,7 +116,7 @@ public class RecordService {
             record.revision(),
             record.updatedAt(),
             record.expiresAt(),
-            Redaction.withoutFields(hidden, record.value()),
+            ContentRedactor.withoutFields(hidden, record.value()),
             hidden);
   }
 
@@ -138,9 +138,9 @@ public class RecordService {
   }
 
   /** A write replaces the whole value, so it needs the grant for the protected fields. */
-  private Known require(Caller caller, Capability wanted, CollectionAddress collection) {
+  private CachedCollection require(Caller caller, Capability wanted, CollectionAddress collection) {
     access.require(caller, wanted, collection);
-    Known known = directory.require(collection);
+    CachedCollection known = directory.require(collection);
     if (wanted == Capability.RECORD_WRITE) {
       protectedContent.requireWriter(caller, collection, known.protection());
     }

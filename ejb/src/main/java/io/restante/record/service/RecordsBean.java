@@ -2,17 +2,17 @@ package io.restante.record.service;
 
 import io.restante.access.Caller;
 import io.restante.body.JsonText;
-import io.restante.command.AllItems;
+import io.restante.command.AllOrNothingCommand;
 import io.restante.command.CommandTransaction;
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.record.RecordAddress;
 import io.restante.record.Records;
 import io.restante.record.StoredRecord;
 import io.restante.record.WriteOptions;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
 public class RecordsBean implements Records {
   @Inject private RecordService records;
   @Inject private CommandTransaction transaction;
@@ -49,8 +49,8 @@ public class RecordsBean implements Records {
     run(caller, RecordChange.deletion(record, ifRevision));
   }
 
-  private Change<Long> run(Caller caller, RecordChange change) {
-    AllItems<Change<Long>> command = new AllItems<>(records.command(caller, change));
+  private UpsertResult<Long> run(Caller caller, RecordChange change) {
+    AllOrNothingCommand<UpsertResult<Long>> command = new AllOrNothingCommand<>(records.command(caller, change));
     return retry.call(() -> transaction.runWithCaller(command)).get(0);
   }
 }

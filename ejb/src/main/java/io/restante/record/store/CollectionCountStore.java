@@ -1,8 +1,8 @@
 package io.restante.record.store;
 
 import io.restante.consistency.CountStore;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.record.CollectionAddress;
 import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,8 +15,8 @@ import java.util.Optional;
 class CollectionCountStore extends CountStore<CollectionTotals> {
 
   /** A record is misplaced if the search for expired records would not find it. */
-  private static final Sql COUNT =
-      Sql.numbered(
+  private static final SqlStatement COUNT =
+      SqlStatement.numbered(
           """
           SELECT d.name, c.name, c.inconsistent_since,
             c.record_count, c.record_bytes, c.next_revision,
@@ -28,16 +28,16 @@ class CollectionCountStore extends CountStore<CollectionTotals> {
             WHERE c.id = ?1 GROUP BY c.id
           """);
 
-  private static final Sql REPAIR =
-      new Sql(
+  private static final SqlStatement REPAIR =
+      new SqlStatement(
           """
           UPDATE collection SET record_count = ?, record_bytes = ?, next_revision = ?,
               first_expiry = (SELECT MIN(expires_at) FROM record WHERE collection_id = ?),
               inconsistent_since = NULL
             WHERE id = ?
           """);
-  private static final Sql SKIP =
-      new Sql("UPDATE collection SET next_revision = next_revision + ?");
+  private static final SqlStatement SKIP =
+      new SqlStatement("UPDATE collection SET next_revision = next_revision + ?");
 
   @Inject private CollectionStore store;
 
@@ -68,7 +68,7 @@ class CollectionCountStore extends CountStore<CollectionTotals> {
   }
 
   @Override
-  protected CollectionTotals totals(Row row) throws SQLException {
+  protected CollectionTotals totals(ResultRow row) throws SQLException {
     return CollectionTotals.read(row);
   }
 }

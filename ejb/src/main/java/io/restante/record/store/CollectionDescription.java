@@ -1,13 +1,13 @@
 package io.restante.record.store;
 
 import io.restante.access.Capability;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.gauge.GaugedKind;
-import io.restante.gauge.Measure;
+import io.restante.gauge.GaugeDefinition;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
+import io.restante.overview.OverviewBuilder;
 import io.restante.resource.ListedKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -54,7 +54,7 @@ public class CollectionDescription implements ListedKind<CollectionRow>, Overvie
   }
 
   @Override
-  public CollectionRow read(String domain, String name, Row row) throws SQLException {
+  public CollectionRow read(String domain, String name, ResultRow row) throws SQLException {
     return CollectionRow.read(row);
   }
 
@@ -67,17 +67,17 @@ public class CollectionDescription implements ListedKind<CollectionRow>, Overvie
         "r.id",
         Map.of("name", "r.name"),
         List.of(
-            Measure.sum("stored_records", "Records", RECORDS),
-            Measure.sum("stored_bytes", "Bytes of the records", BYTES),
-            Measure.quota("Used share of the fullest quota", FULL_PERCENT)));
+            GaugeDefinition.sum("stored_records", "Records", RECORDS),
+            GaugeDefinition.sum("stored_bytes", "Bytes of the records", BYTES),
+            GaugeDefinition.quota("Used share of the fullest quota", FULL_PERCENT)));
   }
 
   @Override
-  public void addTo(Survey survey) {
-    survey
+  public void addTo(OverviewBuilder overview) {
+    overview
         .rows(this)
         .check(
-            Condition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
-            Condition.nearlyFull(FULL_PERCENT));
+            AttentionCondition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
+            AttentionCondition.nearlyFull(FULL_PERCENT));
   }
 }

@@ -2,7 +2,7 @@ package io.restante.record.store;
 
 import io.restante.access.Protection;
 import io.restante.body.ProtectionColumn;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -32,7 +32,7 @@ public record CollectionRow(
           + " r.record_count, r.record_bytes, r.next_revision, r.first_expiry, r.inconsistent_since,"
           + " r.created_at, r.protection";
 
-  static CollectionRow read(Row row) throws SQLException {
+  static CollectionRow read(ResultRow row) throws SQLException {
     return new CollectionRow(
         row.number(),
         row.text(),

@@ -16,14 +16,14 @@ public record CollectionSettings(
   public static final CollectionSettings DEFAULT =
       new CollectionSettings(100_000, 256 << 20, 64 << 10, null);
 
-  private static final int LARGEST_VALUE = 1 << 20;
+  private static final int MAX_VALUE_BYTES = 1 << 20;
 
   public CollectionSettings {
     if (maxRecords < 1) {
       throw new ValidationFailedException("maxRecords", "must be at least 1");
     }
-    if (maxRecordBytes < 1 || maxRecordBytes > LARGEST_VALUE) {
-      throw new ValidationFailedException("maxRecordBytes", "must be 1 to " + LARGEST_VALUE);
+    if (maxRecordBytes < 1 || maxRecordBytes > MAX_VALUE_BYTES) {
+      throw new ValidationFailedException("maxRecordBytes", "must be 1 to " + MAX_VALUE_BYTES);
     }
     if (maxBytes < maxRecordBytes) {
       throw new ValidationFailedException(

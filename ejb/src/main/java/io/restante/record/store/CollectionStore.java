@@ -2,10 +2,10 @@ package io.restante.record.store;
 
 import io.restante.access.Protection;
 import io.restante.database.BulkUpdate;
-import io.restante.database.Entities;
-import io.restante.database.Row;
+import io.restante.database.EntityLookup;
+import io.restante.database.ResultRow;
 import io.restante.database.RowLock;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.record.CollectionAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -25,14 +25,14 @@ import java.util.TreeSet;
 public class CollectionStore {
   private static final RowLock<CollectionRow> LOCK =
       new RowLock<>(CollectionRow.COLUMNS, "collection r", "r.id", "", CollectionRow::read);
-  private static final Sql FIND =
-      new Sql(
+  private static final SqlStatement FIND =
+      new SqlStatement(
           "SELECT "
               + CollectionRow.COLUMNS
               + " FROM collection r JOIN domain d ON d.id = r.domain_id"
               + " WHERE d.name = ? AND r.name = ?");
-  private static final Sql WITH_EXPIRED =
-      new Sql(
+  private static final SqlStatement WITH_EXPIRED =
+      new SqlStatement(
           "SELECT id FROM collection WHERE id > ? AND first_expiry <= ?"
               + " AND inconsistent_since IS NULL ORDER BY id LIMIT ?");
   private static final BulkUpdate SAVE =
@@ -45,7 +45,7 @@ public class CollectionStore {
           next_revision BIGINT
           first_expiry DATETIME(3)
           """);
-  private static final Sql DELETE_RECORDS = new Sql("DELETE FROM record WHERE collection_id = ?");
+  private static final SqlStatement DELETE_RECORDS = new SqlStatement("DELETE FROM record WHERE collection_id = ?");
 
   @PersistenceContext private EntityManager entities;
 
@@ -59,7 +59,7 @@ public class CollectionStore {
 
   /** Changes the settings of a locked collection. */
   public void change(long id, CollectionSettings settings, Protection protection) {
-    Entities.find(entities, RecordCollection.class, id).change(settings, protection);
+    EntityLookup.find(entities, RecordCollection.class, id).change(settings, protection);
     entities.flush();
   }
 
@@ -80,7 +80,7 @@ public class CollectionStore {
 
   /** Returns the next ids of consistent collections that may have expired records. */
   public List<Long> withExpired(long after, Instant now, int limit) {
-    return WITH_EXPIRED.list(entities, Row::number, after, now, limit);
+    return WITH_EXPIRED.list(entities, ResultRow::number, after, now, limit);
   }
 
   /** Locks collections: see {@link RowLock#lock}. */
@@ -101,7 +101,7 @@ public class CollectionStore {
   /** Deletes a locked collection and its records. */
   public void delete(long id) {
     DELETE_RECORDS.execute(entities, id);
-    entities.remove(Entities.find(entities, RecordCollection.class, id));
+    entities.remove(EntityLookup.find(entities, RecordCollection.class, id));
     entities.flush();
   }
 }

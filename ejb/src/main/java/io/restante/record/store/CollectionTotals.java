@@ -1,7 +1,7 @@
 package io.restante.record.store;
 
 import io.restante.consistency.ResourceTotals;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import java.sql.SQLException;
 
 /**
@@ -11,7 +11,7 @@ import java.sql.SQLException;
  */
 public record CollectionTotals(long recordCount, long recordBytes, long nextRevision)
     implements ResourceTotals<CollectionTotals> {
-  static CollectionTotals read(Row row) throws SQLException {
+  static CollectionTotals read(ResultRow row) throws SQLException {
     return new CollectionTotals(row.number(), row.number(), row.number());
   }
 

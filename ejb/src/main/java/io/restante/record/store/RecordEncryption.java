@@ -8,7 +8,7 @@ import io.restante.encryption.RowKey;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.List;
 /** The encryption of values. A value is encrypted for its collection and its key. */
 @ApplicationScoped
 public class RecordEncryption implements EncryptedTable {
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
   @Inject private RecordStore records;
 
   /**

@@ -1,6 +1,6 @@
 package io.restante.record.store;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import java.sql.SQLException;
 import java.time.Instant;
 
@@ -18,7 +18,7 @@ public record RecordRow(
     byte[] digest,
     Instant updatedAt,
     Instant expiresAt) {
-  static RecordRow read(Row row) throws SQLException {
+  static RecordRow read(ResultRow row) throws SQLException {
     return new RecordRow(
         new RecordKey(row.number(), row.text()),
         row.number(),

@@ -3,7 +3,7 @@ package io.restante.record.store;
 import io.restante.body.EncryptedBody;
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.resource.NameRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,26 +33,26 @@ public class RecordStore {
         STRAIGHT_JOIN record r FORCE INDEX (PRIMARY)
           ON r.collection_id = k.collection_id AND r.record_key = k.record_key
       """;
-  private static final Sql ROWS = new Sql(SELECT + BY_KEYS);
-  private static final Sql DELETE = new Sql("DELETE r" + BY_KEYS);
-  private static final Sql FIND =
-      new Sql(
+  private static final SqlStatement ROWS = new SqlStatement(SELECT + BY_KEYS);
+  private static final SqlStatement DELETE = new SqlStatement("DELETE r" + BY_KEYS);
+  private static final SqlStatement FIND =
+      new SqlStatement(
           SELECT
               + ", r.encryption_key, r.value FROM record r"
               + " WHERE r.collection_id = ? AND r.record_key = ?");
-  private static final Sql PAGE =
-      new Sql(
+  private static final SqlStatement PAGE =
+      new SqlStatement(
           SELECT
               + " FROM record r FORCE INDEX (PRIMARY) WHERE r.collection_id = ?"
               + " AND r.record_key > ? AND r.record_key >= ? AND r.record_key < ?"
               + " AND (r.expires_at IS NULL OR r.expires_at > ?) ORDER BY r.record_key LIMIT ?");
-  private static final Sql BY_EXPIRY =
-      new Sql(
+  private static final SqlStatement BY_EXPIRY =
+      new SqlStatement(
           SELECT
               + " FROM record r FORCE INDEX (record_expiry)"
               + " WHERE r.collection_id = ? AND r.expires_at >= ? ORDER BY r.expires_at LIMIT ?");
-  private static final Sql REPLACE_VALUE =
-      new Sql(
+  private static final SqlStatement REPLACE_VALUE =
+      new SqlStatement(
           "UPDATE record SET encryption_key = ?, value = ?"
               + " WHERE collection_id = ? AND record_key = ?");
   private static final BulkInsert<WithValue> STORE =

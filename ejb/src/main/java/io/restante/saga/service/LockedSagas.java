@@ -1,7 +1,7 @@
 package io.restante.saga.service;
 
-import io.restante.command.Mark;
-import io.restante.command.Participant;
+import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.command.UnitOfWorkParticipant;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.resource.ResourceKind;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * The sagas that a transaction has locked or begun. Later commands of the transaction see the
  * changes of earlier ones.
  */
-final class LockedSagas implements Participant {
+final class LockedSagas implements UnitOfWorkParticipant {
   private final SagaStore store;
   private final SortedSet<Long> due = new TreeSet<>();
   private final Map<Long, Long> domainIds = new HashMap<>();
@@ -43,7 +43,7 @@ final class LockedSagas implements Participant {
     }
 
     @Override
-    public Participant join(UnitOfWork work) {
+    public UnitOfWorkParticipant join(UnitOfWork work) {
       return new LockedSagas(store);
     }
   }
@@ -69,7 +69,7 @@ final class LockedSagas implements Participant {
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
     store.lock(ids, waiting).forEach(saga -> locked.put(saga.id(), saga));
-    return waiting ? Set.of() : Participant.skipped(ids, locked.keySet().stream(), store::existing);
+    return waiting ? Set.of() : UnitOfWorkParticipant.skipped(ids, locked.keySet().stream(), store::existing);
   }
 
   @Override
@@ -111,9 +111,9 @@ final class LockedSagas implements Participant {
   }
 
   @Override
-  public void mark(Mark mark, Set<Long> ids) {
-    mark.keep(changed);
-    mark.keep(written);
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
+    savepoint.keep(changed);
+    savepoint.keep(written);
   }
 
   @Override
@@ -128,7 +128,7 @@ final class LockedSagas implements Participant {
     store.store(
         changed.values().stream()
             .filter(saga -> !locked.containsKey(saga.id()))
-            .map(saga -> new SagaStore.Begun(saga, domainIds.get(saga.id())))
+            .map(saga -> new SagaStore.NewSaga(saga, domainIds.get(saga.id())))
             .toList(),
         updated,
         written.values());

@@ -1,9 +1,9 @@
 package io.restante.saga.service;
 
-import io.restante.command.SingleItem;
+import io.restante.command.SingleItemCommand;
 import io.restante.command.UnitOfWork;
-import io.restante.idempotency.StoredReplay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
@@ -28,8 +28,8 @@ record SagaCommand(
     SagaState next,
     SagaContent content,
     SagaItems undo,
-    Optional<StoredReplay<List<Decision<SagaStatus>>>> replay)
-    implements SingleItem<SagaStatus> {
+    Optional<ReplayOptions<List<RequestDecision<SagaStatus>>>> replay)
+    implements SingleItemCommand<SagaStatus> {
   @Override
   public Collection<ResourceId> resources() {
     return Stream.concat(undo.targets().stream(), Stream.of(ResourceKind.SAGA.resource(id)))

@@ -5,22 +5,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
 import io.restante.due.SendItem;
 import io.restante.due.service.DueReports;
 import io.restante.due.service.DueWork;
-import io.restante.due.service.ItemFormat;
-import io.restante.due.service.Origin;
-import io.restante.due.service.Sends;
+import io.restante.due.service.SendItemFormat;
+import io.restante.due.service.SendContext;
+import io.restante.due.service.SendCommandFactory;
 import io.restante.due.service.TargetCheck;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.identifier.Identifiers;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceKind;
 import io.restante.saga.SagaAddress;
@@ -49,20 +49,20 @@ import java.util.function.BiFunction;
 @Local(DueWork.class)
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 public class SagaCommands implements DueWork {
-  private static final int LARGEST_DATA = 256 << 10;
+  private static final int MAX_DATA_BYTES = 256 << 10;
 
   @Inject private AccessControl access;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private DomainService domains;
   @Inject private SagaStore store;
   @Inject private SagaEncryption encryption;
   @Inject private TargetCheck targets;
-  @Inject private Sends sends;
+  @Inject private SendCommandFactory sends;
   @Inject private DueReports reports;
 
   /** Returns the command for a request. */
   public ItemsCommand<SagaStatus> of(
-      Caller caller, SagaRequest request, Optional<Replay<List<Decision<SagaStatus>>>> replay) {
+      Caller caller, SagaRequest request, Optional<ReplayableRequest<List<RequestDecision<SagaStatus>>>> replay) {
     SagaAddress saga = request.saga();
     access.require(caller, Capability.SAGA_MANAGE, saga);
     if (request.ifRevision() == 0) {
@@ -100,7 +100,7 @@ public class SagaCommands implements DueWork {
   private SagaContent content(Caller caller, SagaAddress saga, SagaChange change) {
     long id = SagaRow.idOf(saga);
     byte[] data = change.data().getBytes(UTF_8);
-    if (data.length > LARGEST_DATA) {
+    if (data.length > MAX_DATA_BYTES) {
       throw new ValidationFailedException("data", "must have at most 256 KiB");
     }
     wide.require(change.data());
@@ -123,7 +123,7 @@ public class SagaCommands implements DueWork {
       return new byte[0];
     }
     targets.require(item, origin(caller, saga, ""));
-    return ItemFormat.write(item);
+    return SendItemFormat.write(item);
   }
 
   /**
@@ -149,7 +149,7 @@ public class SagaCommands implements DueWork {
    * the last one on.
    */
   private SagaItems items(
-      SagaStore.WithParts saga, BiFunction<SendItem, Origin, Command<Boolean>> sending) {
+      SagaStore.WithParts saga, BiFunction<SendItem, SendContext, Command<Boolean>> sending) {
     try {
       return new SagaItems(
           saga.parts().stream()
@@ -164,17 +164,17 @@ public class SagaCommands implements DueWork {
   }
 
   private Command<Boolean> send(
-      SagaRow saga, SagaPart part, BiFunction<SendItem, Origin, Command<Boolean>> sending) {
+      SagaRow saga, SagaPart part, BiFunction<SendItem, SendContext, Command<Boolean>> sending) {
     String suffix =
         part.step() == null
             ? "@deadline-" + saga.deadline().revision()
             : "@undo-" + part.key().number();
     return sending.apply(
-        ItemFormat.read(encryption.decrypt(part)), origin(part.runsAs(), saga.address(), suffix));
+        SendItemFormat.read(encryption.decrypt(part)), origin(part.runsAs(), saga.address(), suffix));
   }
 
-  private Origin origin(Caller runsAs, SagaAddress saga, String suffix) {
-    return new Origin(
+  private SendContext origin(Caller runsAs, SagaAddress saga, String suffix) {
+    return new SendContext(
         runsAs,
         saga.domain(),
         saga.saga(),

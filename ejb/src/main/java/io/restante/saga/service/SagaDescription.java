@@ -5,9 +5,9 @@ import io.restante.due.service.DueReports;
 import io.restante.gauge.GaugedKind;
 import io.restante.overview.Attention;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
+import io.restante.overview.OverviewBuilder;
 import io.restante.resource.ResourceKind;
 import io.restante.saga.SagaState;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,18 +30,18 @@ class SagaDescription implements OverviewPart {
 
   /** Adds the sagas that cannot send, and those that wait for a decision. Each has an index. */
   @Override
-  public void addTo(Survey survey) {
+  public void addTo(OverviewBuilder overview) {
     SagaList timedOut = new SagaList(SagaState.TIMED_OUT, null);
     // A refused deadline is due again soon. Most other deadlines are later, and are not read.
-    survey
+    overview
         .rows(timedOut, "saga r FORCE INDEX (saga_due)")
         .where(
             "r.due_at <= clock.now + INTERVAL %d SECOND"
                 .formatted(2 * SendRefusal.LONGEST_WAIT.toSeconds()))
-        .check(Condition.since(AttentionReason.FAILING, "r.refused_at").withCode("r.refusal"));
-    long count = survey.rows(timedOut).where(timedOut.filter()).count();
+        .check(AttentionCondition.since(AttentionReason.FAILING, "r.refused_at").withCode("r.refusal"));
+    long count = overview.rows(timedOut).where(timedOut.filter()).count();
     if (count > 0) {
-      survey.add(
+      overview.add(
           new Attention(AttentionReason.TIMED_OUT, ResourceKind.SAGA.path("*"), count, null, null));
     }
   }

@@ -2,12 +2,12 @@ package io.restante.saga.service;
 
 import io.restante.access.Caller;
 import io.restante.body.EncryptedBody;
-import io.restante.due.service.ItemFormat;
+import io.restante.due.service.SendItemFormat;
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,7 +22,7 @@ class SagaEncryption implements EncryptedTable {
   private static final String DEADLINE = "deadline";
   private static final String STEP = "step ";
 
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
   @Inject private SagaStore store;
 
   SagaPart.Draft data(long sagaId, Caller caller, byte[] content) {
@@ -43,7 +43,7 @@ class SagaEncryption implements EncryptedTable {
         caller,
         content.length,
         keys.shortDigest(scope, content),
-        () -> keys.shortDigest(scope, ItemFormat.beforeSubqueues(content)),
+        () -> keys.shortDigest(scope, SendItemFormat.beforeSubqueues(content)),
         EncryptedBody.encrypt(keys, content, scope + caller.principalId()));
   }
 

@@ -1,7 +1,7 @@
 package io.restante.saga.service;
 
 import io.restante.command.Command;
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -22,7 +22,7 @@ record SagaItems(List<Command<Boolean>> sends, RestanteException refusal) {
   }
 
   RequestSize size() {
-    return sends.stream().map(Command::size).reduce(Command.ONE, RequestSize::plus);
+    return sends.stream().map(Command::size).reduce(Command.DEFAULT_SIZE, RequestSize::plus);
   }
 
   void announce(UnitOfWork work) {
@@ -39,7 +39,7 @@ record SagaItems(List<Command<Boolean>> sends, RestanteException refusal) {
     }
     // An insert that is undone would not show that its id is taken.
     work.findDuplicates();
-    Mark mark = work.mark(targets());
+    UnitOfWorkSavepoint savepoint = work.savepoint(targets());
     try {
       for (Command<Boolean> send : sends) {
         if (!send.execute(work)) {
@@ -50,7 +50,7 @@ record SagaItems(List<Command<Boolean>> sends, RestanteException refusal) {
         }
       }
     } catch (RestanteException refused) {
-      mark.returnTo();
+      savepoint.rollback();
       throw refused;
     }
   }

@@ -1,7 +1,7 @@
 package io.restante.saga.service;
 
 import io.restante.access.Capability;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.resource.ListedKind;
 import io.restante.saga.SagaState;
 import io.restante.saga.SagaStatus;
@@ -53,7 +53,7 @@ public record SagaList(SagaState state, Instant overdueAt) implements ListedKind
   }
 
   @Override
-  public SagaStatus read(String domain, String name, Row row) throws SQLException {
+  public SagaStatus read(String domain, String name, ResultRow row) throws SQLException {
     return SagaRow.read(row).status();
   }
 }

@@ -2,7 +2,7 @@ package io.restante.saga.service;
 
 import io.restante.access.Caller;
 import io.restante.body.EncryptedBody;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.keys.KeyedDigest;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -55,7 +55,7 @@ record SagaPart(
     }
   }
 
-  static SagaPart read(Row row) throws SQLException {
+  static SagaPart read(ResultRow row) throws SQLException {
     return new SagaPart(
         new Key(row.number(), row.integer()),
         row.instant(),

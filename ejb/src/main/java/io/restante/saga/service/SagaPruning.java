@@ -1,6 +1,6 @@
 package io.restante.saga.service;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.job.MaintenanceTask;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,7 +22,7 @@ public class SagaPruning {
   @ApplicationScoped
   static class Task {
     @Produces
-    MaintenanceTask prune(SagaPruning pruning, Settings settings) {
+    MaintenanceTask prune(SagaPruning pruning, SettingsReader settings) {
       Duration maxAge =
           settings.duration(
               "restante.saga.finished.max-age",

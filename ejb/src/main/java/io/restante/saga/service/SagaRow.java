@@ -2,7 +2,7 @@ package io.restante.saga.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.due.SendRefusal;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -69,7 +69,7 @@ record SagaRow(
         idOf(address), address, 0, SagaState.RUNNING, null, Deadline.NONE, null, null);
   }
 
-  static SagaRow read(Row row) throws SQLException {
+  static SagaRow read(ResultRow row) throws SQLException {
     return new SagaRow(
         row.number(),
         new SagaAddress(row.text(), row.text()),

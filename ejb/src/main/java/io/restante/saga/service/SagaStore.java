@@ -3,10 +3,10 @@ package io.restante.saga.service;
 import io.restante.body.EncryptedBody;
 import io.restante.consistency.SequencedResources;
 import io.restante.database.BulkInsert;
-import io.restante.database.FirstEntries;
+import io.restante.database.OldestEntryFinder;
 import io.restante.database.JsonList;
 import io.restante.database.RowLock;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;
 import io.restante.due.SendRefusal;
 import io.restante.resource.ResourceKind;
@@ -41,10 +41,10 @@ class SagaStore implements SequencedResources {
           + " refused_at = ?";
   private static final RowLock<SagaRow> LOCK =
       new RowLock<>(SagaRow.COLUMNS, "saga r", "r.id", "", SagaRow::read);
-  private static final Sql STEPS =
-      new Sql("SELECT " + PART + ", NULL, NULL" + PARTS_OF_IDS + " WHERE p.step IS NOT NULL");
-  private static final Sql FIND =
-      new Sql(
+  private static final SqlStatement STEPS =
+      new SqlStatement("SELECT " + PART + ", NULL, NULL" + PARTS_OF_IDS + " WHERE p.step IS NOT NULL");
+  private static final SqlStatement FIND =
+      new SqlStatement(
           "SELECT "
               + SagaRow.COLUMNS
               + ", "
@@ -52,7 +52,7 @@ class SagaStore implements SequencedResources {
               + ", IF(p.number BETWEEN ? AND ?, p.encryption_key, NULL),"
               + " IF(p.number BETWEEN ? AND ?, p.content, NULL)"
               + " FROM saga r JOIN saga_part p ON p.saga_id = r.id WHERE r.id = ? ORDER BY p.number");
-  private static final BulkInsert<Begun> INSERT =
+  private static final BulkInsert<NewSaga> INSERT =
       new BulkInsert<>(
           "INSERT INTO saga SET " + CHANGING + ", id = ?, name = ?, domain_id = ?",
           SagaStore::bindNew);
@@ -74,23 +74,23 @@ class SagaStore implements SequencedResources {
               SagaStore::bindPart)
           .orUpdate(
               "recorded_at", "runs_as", "content_bytes", "digest", "encryption_key", "content");
-  private static final Sql DELETE_DEADLINES =
-      new Sql("DELETE p" + PARTS_OF_IDS + " AND p.number = " + SagaPart.DEADLINE);
-  private static final Sql REPLACE_CONTENT =
-      new Sql(
+  private static final SqlStatement DELETE_DEADLINES =
+      new SqlStatement("DELETE p" + PARTS_OF_IDS + " AND p.number = " + SagaPart.DEADLINE);
+  private static final SqlStatement REPLACE_CONTENT =
+      new SqlStatement(
           "UPDATE saga_part SET encryption_key = ?, content = ? WHERE saga_id = ? AND number = ?");
-  private static final Sql SKIP =
-      new Sql("UPDATE saga SET revision = revision + ? WHERE finished_at IS NULL");
+  private static final SqlStatement SKIP =
+      new SqlStatement("UPDATE saga SET revision = revision + ? WHERE finished_at IS NULL");
   private static final TimeIndex FINISHED = TimeIndex.of("saga", "saga_finished", "finished_at");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
 
   /** A saga with its parts in their order, as one statement has read them. */
   record WithParts(SagaRow row, List<SagaPart> parts) {}
 
   /** A saga that is not stored yet. */
-  record Begun(SagaRow row, long domainId) {}
+  record NewSaga(SagaRow row, long domainId) {}
 
   List<SagaRow> lock(SortedSet<Long> ids, boolean waiting) {
     return LOCK.lock(entities, ids, waiting);
@@ -129,7 +129,7 @@ class SagaStore implements SequencedResources {
     return ids.isEmpty() ? List.of() : STEPS.list(entities, SagaPart::read, JsonList.ofIds(ids));
   }
 
-  void store(Collection<Begun> begun, Collection<SagaRow> changed, Collection<SagaPart> parts) {
+  void store(Collection<NewSaga> begun, Collection<SagaRow> changed, Collection<SagaPart> parts) {
     INSERT.run(entities, begun);
     UPDATE.run(entities, changed);
     STORE_PARTS.run(entities, parts);
@@ -149,7 +149,7 @@ class SagaStore implements SequencedResources {
 
   /** Deletes final sagas with their parts. Returns how many. */
   int prune(Instant finishedUntil, int limit) {
-    return firstEntries.delete(FINISHED, finishedUntil, limit);
+    return oldestEntries.delete(FINISHED, finishedUntil, limit);
   }
 
   @Override
@@ -162,7 +162,7 @@ class SagaStore implements SequencedResources {
     return SKIP.execute(entities, skipped);
   }
 
-  private static void bindNew(Begun saga, PreparedStatement row) throws SQLException {
+  private static void bindNew(NewSaga saga, PreparedStatement row) throws SQLException {
     bind(saga.row(), row);
     row.setString(13, saga.row().address().saga());
     row.setLong(14, saga.domainId());
@@ -171,7 +171,7 @@ class SagaStore implements SequencedResources {
   private static void bind(SagaRow saga, PreparedStatement row) throws SQLException {
     SagaRow.Deadline deadline = saga.deadline();
     SendRefusal refusal = saga.refusal();
-    Sql.bound(
+    SqlStatement.bound(
         row,
         saga.revision(),
         saga.state().name(),
@@ -188,7 +188,7 @@ class SagaStore implements SequencedResources {
   }
 
   private static void bindPart(SagaPart part, PreparedStatement row) throws SQLException {
-    Sql.bound(
+    SqlStatement.bound(
         row,
         part.key().sagaId(),
         part.key().number(),

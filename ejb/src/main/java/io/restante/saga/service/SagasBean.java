@@ -6,11 +6,11 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.body.JsonText;
-import io.restante.command.AllItems;
+import io.restante.command.AllOrNothingCommand;
 import io.restante.command.CommandTransaction;
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.saga.SagaAddress;
 import io.restante.saga.SagaChange;
@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
 public class SagasBean implements Sagas {
   @Inject private AccessControl access;
   @Inject private SagaCommands commands;
@@ -92,7 +92,7 @@ public class SagasBean implements Sagas {
         .call(
             () ->
                 transaction.runWithCaller(
-                    new AllItems<>(commands.of(caller, request, Optional.empty()))))
+                    new AllOrNothingCommand<>(commands.of(caller, request, Optional.empty()))))
         .get(0);
   }
 }

@@ -40,7 +40,7 @@ final class CronSyntax {
 
   private CronSyntax() {}
 
-  static CronSeries parse(String expression) {
+  static CronSequence parse(String expression) {
     String text = expression.strip().toUpperCase(Locale.ROOT);
     String[] fields = NICKNAMES.getOrDefault(text, text).split("\\s+", -1);
     if (fields.length != 5) {
@@ -62,7 +62,7 @@ final class CronSyntax {
       throw new ValidationFailedException(
           "cron", "must have a day that exists in one of its months");
     }
-    return new CronSeries(minutes, hours, days);
+    return new CronSequence(minutes, hours, days);
   }
 
   private static Predicate<LocalDate> months(String field) {

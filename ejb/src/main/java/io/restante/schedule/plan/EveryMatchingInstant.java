@@ -8,7 +8,7 @@ import java.time.zone.ZoneRules;
  * The instants at which the clock shows one of the local times. A time that a clock change skips
  * does not occur. A time that exists twice occurs twice.
  */
-record EveryMatchingInstant(Series local, ZoneRules zone) implements Series {
+record EveryMatchingInstant(TimeSequence local, ZoneRules zone) implements TimeSequence {
   @Override
   public long ceiling(long time) {
     long found = local.ceiling(time + offset(time)) - offset(time);

@@ -11,7 +11,7 @@ import java.time.zone.ZoneRules;
  * Converts each local time to one instant. A time that a clock change skips occurs at the end of
  * the gap. If a time exists twice, only the first one counts.
  */
-record OncePerLocalTime(Series local, ZoneRules zone) implements Series {
+record OncePerLocalTime(TimeSequence local, ZoneRules zone) implements TimeSequence {
   @Override
   public long ceiling(long time) {
     return instantOf(local.ceiling(latestLocalTime(time - 1) + 1));

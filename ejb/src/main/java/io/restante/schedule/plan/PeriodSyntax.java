@@ -30,11 +30,11 @@ final class PeriodSyntax {
 
   private PeriodSyntax() {}
 
-  static Series parse(String expression, Instant from, ZoneId zone) {
+  static TimeSequence parse(String expression, Instant from, ZoneId zone) {
     Matcher calendar = CALENDAR.matcher(expression);
     if (calendar.matches()) {
-      Series local =
-          new PeriodicSeries(
+      TimeSequence local =
+          new PeriodicSequence(
               LocalDateTime.ofInstant(from, zone),
               Long.parseLong(calendar.group(1)),
               UNITS.get(calendar.group(2)));
@@ -52,8 +52,8 @@ final class PeriodSyntax {
     return elapsed(from, period);
   }
 
-  static Series elapsed(Instant from, Duration period) {
-    return new PeriodicSeries(
+  static TimeSequence elapsed(Instant from, Duration period) {
+    return new PeriodicSequence(
         LocalDateTime.ofInstant(from, ZoneOffset.UTC), period.toSeconds(), ChronoUnit.SECONDS);
   }
 
@@ -61,7 +61,7 @@ final class PeriodSyntax {
    * Makes the start an occurrence, also if it is the second of two equal local times. No argument
    * is before the start.
    */
-  private record StartingAt(long start, Series later) implements Series {
+  private record StartingAt(long start, TimeSequence later) implements TimeSequence {
     @Override
     public long ceiling(long time) {
       return time == start ? start : later.ceiling(time);

@@ -36,14 +36,14 @@ public final class Timetable {
       ZoneId.getAvailableZoneIds().stream()
           .filter(Timetable::isZoneName)
           .collect(Collectors.toUnmodifiableSet());
-  private static final LoadingCache<String, CronSeries> CRONS =
+  private static final LoadingCache<String, CronSequence> CRONS =
       Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run).build(CronSyntax::parse);
 
-  private final Series series;
+  private final TimeSequence series;
   private final long from;
   private final long until;
 
-  private Timetable(Series series, long from, long until) {
+  private Timetable(TimeSequence series, long from, long until) {
     this.series = series;
     this.from = from;
     this.until = until;
@@ -74,7 +74,7 @@ public final class Timetable {
       case EVERY -> new Timetable(PeriodSyntax.parse(expression, plan.from(), zone), from, until);
       case AT -> {
         long at = parseInstant(expression).getEpochSecond();
-        Series everySecond = PeriodSyntax.elapsed(plan.from(), Duration.ofSeconds(1));
+        TimeSequence everySecond = PeriodSyntax.elapsed(plan.from(), Duration.ofSeconds(1));
         yield new Timetable(everySecond, Math.max(from, at), Math.min(until, at));
       }
     };
@@ -129,7 +129,7 @@ public final class Timetable {
     return time.minusNanos(1).getEpochSecond() + 1;
   }
 
-  private static Series inZone(CronSeries cron, ZoneId zone) {
+  private static TimeSequence inZone(CronSequence cron, ZoneId zone) {
     return cron.hasAllHours()
         ? new EveryMatchingInstant(cron, zone.getRules())
         : new OncePerLocalTime(cron, zone.getRules());

@@ -6,7 +6,7 @@ import io.restante.command.Command;
 import io.restante.database.FailureLog;
 import io.restante.due.SendItem;
 import io.restante.due.service.DueWork;
-import io.restante.due.service.Sends;
+import io.restante.due.service.SendCommandFactory;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.service.QueueDirectory;
@@ -35,7 +35,7 @@ import java.util.Map;
 public class DueSchedules implements DueWork {
   @Inject private ScheduleStore store;
   @Inject private ScheduleContents contents;
-  @Inject private Sends sends;
+  @Inject private SendCommandFactory sends;
   @Inject private QueueDirectory queues;
   @Inject private Clock clock;
 
@@ -48,11 +48,11 @@ public class DueSchedules implements DueWork {
   public List<Command<Boolean>> plan(List<Long> ids) {
     List<Schedule> schedules = store.read(ids);
     Map<Long, EncryptedBody> items = contents.read(ids);
-    List<DueSchedulesCommand.Planned> planned = new ArrayList<>();
+    List<DueSchedulesCommand.PlannedSchedule> planned = new ArrayList<>();
     for (Schedule schedule : schedules) {
       try {
         // These decisions change only a copy. The command decides again under the lock.
-        Occurrences due = new Occurrences(schedule, clock.instant(), entry -> {});
+        DueOccurrences due = new DueOccurrences(schedule, clock.instant(), entry -> {});
         if (!schedule.isPaused() && due.next().isPresent()) {
           planned.add(plan(schedule, due, items.get(schedule.id()), schedule.share(ids.size())));
         }
@@ -64,8 +64,8 @@ public class DueSchedules implements DueWork {
     return planned.isEmpty() ? List.of() : List.of(new DueSchedulesCommand(planned));
   }
 
-  private DueSchedulesCommand.Planned plan(
-      Schedule schedule, Occurrences due, EncryptedBody content, int limit) {
+  private DueSchedulesCommand.PlannedSchedule plan(
+      Schedule schedule, DueOccurrences due, EncryptedBody content, int limit) {
     Instant nextAt = schedule.progress().nextAt();
     try {
       SendItem item = contents.decrypt(schedule.id(), content);
@@ -84,10 +84,10 @@ public class DueSchedules implements DueWork {
           overlap == SchedulePolicy.Overlap.ALLOW
               ? null
               : queues.require(schedule.queue().orElseThrow());
-      return new DueSchedulesCommand.Planned(
+      return new DueSchedulesCommand.PlannedSchedule(
           schedule.id(), schedule.revision(), nextAt, commands, queue, null);
     } catch (RestanteException refusal) {
-      return new DueSchedulesCommand.Planned(
+      return new DueSchedulesCommand.PlannedSchedule(
           schedule.id(), schedule.revision(), nextAt, Map.of(), null, refusal);
     }
   }

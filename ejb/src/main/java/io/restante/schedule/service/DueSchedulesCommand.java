@@ -1,10 +1,10 @@
 package io.restante.schedule.service;
 
 import io.restante.command.Command;
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.command.UnitOfWork;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.LockedQueue;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * that another transaction holds or has changed. So if two nodes plan the same occurrence, only one
  * sends it. The refusal of one schedule does not affect the others.
  */
-record DueSchedulesCommand(List<Planned> schedules) implements Command<Boolean> {
+record DueSchedulesCommand(List<PlannedSchedule> schedules) implements Command<Boolean> {
   /**
    * A schedule as it was read without a lock.
    *
@@ -34,7 +34,7 @@ record DueSchedulesCommand(List<Planned> schedules) implements Command<Boolean> 
    * @param queue the target if the schedule has a rule for overlaps, or null
    * @param refusal why the commands could not be made, or null
    */
-  record Planned(
+  record PlannedSchedule(
       long id,
       long revision,
       Instant nextAt,
@@ -61,7 +61,7 @@ record DueSchedulesCommand(List<Planned> schedules) implements Command<Boolean> 
   @Override
   public Boolean execute(UnitOfWork work) {
     boolean stillDue = false;
-    for (Planned planned : schedules) {
+    for (PlannedSchedule planned : schedules) {
       stillDue |=
           LockedSchedules.of(work)
               .find(planned.id(), planned.revision())
@@ -75,9 +75,9 @@ record DueSchedulesCommand(List<Planned> schedules) implements Command<Boolean> 
   /**
    * Decides by the time of the locks. Returns true if an instant is due that has no command yet.
    */
-  private static boolean sendDue(Schedule schedule, Planned planned, UnitOfWork work) {
+  private static boolean sendDue(Schedule schedule, PlannedSchedule planned, UnitOfWork work) {
     LockedSchedules schedules = LockedSchedules.of(work);
-    Occurrences due = new Occurrences(schedule, work.now(), schedules::add);
+    DueOccurrences due = new DueOccurrences(schedule, work.now(), schedules::add);
     due.skipByPolicy();
     try {
       while (due.next().isPresent()) {
@@ -95,8 +95,8 @@ record DueSchedulesCommand(List<Planned> schedules) implements Command<Boolean> 
     return false;
   }
 
-  private static Outcome sendNext(Schedule schedule, Planned planned, UnitOfWork work) {
-    Progress progress = schedule.progress();
+  private static Outcome sendNext(Schedule schedule, PlannedSchedule planned, UnitOfWork work) {
+    ScheduleProgress progress = schedule.progress();
     Instant next = progress.nextAt();
     if (progress.mayBeBackfilled()
         && !LockedSchedules.of(work).sent(schedule.id(), next, next).isEmpty()) {
@@ -121,15 +121,15 @@ record DueSchedulesCommand(List<Planned> schedules) implements Command<Boolean> 
   /** Cancels first, to free the room. If the new message is not stored, the last one stays. */
   private static Outcome replace(
       LockedQueue queue, QueueMessage last, Command<Boolean> send, UnitOfWork work) {
-    Mark mark = work.mark(send.resources());
-    Decision<Boolean> stored =
-        Decision.from(
+    UnitOfWorkSavepoint savepoint = work.savepoint(send.resources());
+    RequestDecision<Boolean> stored =
+        RequestDecision.from(
             () -> {
               queue.actions().cancel(last, last.version());
               return send.execute(work);
             });
     if (stored.refusal() != null || !stored.result()) {
-      mark.returnTo();
+      savepoint.rollback();
     }
     return stored.require() ? Outcome.SENT : Outcome.DUPLICATE;
   }

@@ -1,7 +1,7 @@
 package io.restante.schedule.service;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -53,7 +53,7 @@ public record HistoryEntry(
     }
   }
 
-  static HistoryEntry read(Row row) throws SQLException {
+  static HistoryEntry read(ResultRow row) throws SQLException {
     return new HistoryEntry(
         row.number(),
         row.instant(),
@@ -65,6 +65,6 @@ public record HistoryEntry(
   }
 
   void bindTo(PreparedStatement row) throws SQLException {
-    Sql.bound(row, scheduleId, dueAt, origin.name(), lastDueAt, count, outcome.name(), decidedAt);
+    SqlStatement.bound(row, scheduleId, dueAt, origin.name(), lastDueAt, count, outcome.name(), decidedAt);
   }
 }

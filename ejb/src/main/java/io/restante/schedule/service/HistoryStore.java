@@ -1,9 +1,9 @@
 package io.restante.schedule.service;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.FirstEntries;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.OldestEntryFinder;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,24 +31,24 @@ class HistoryStore {
               + " last_due_at = VALUES(last_due_at), decided_at = VALUES(decided_at),"
               + " occurrences = occurrences + VALUES(occurrences)",
           HistoryEntry::bindTo);
-  private static final Sql SENT =
-      new Sql(
+  private static final SqlStatement SENT =
+      new SqlStatement(
           "SELECT due_at FROM schedule_occurrence WHERE schedule_id = ? AND due_at BETWEEN ? AND ?"
               + " AND origin <> 'RUN' AND outcome IN ('SENT', 'DUPLICATE')");
-  private static final Sql PAGE =
-      new Sql(
+  private static final SqlStatement PAGE =
+      new SqlStatement(
           "SELECT "
               + COLUMNS
               + " FROM schedule_occurrence FORCE INDEX (PRIMARY) WHERE schedule_id = ?"
               + " AND (? IS NULL OR due_at >= ?) AND (due_at < ? OR (due_at = ? AND origin < ?))"
               + " AND (? IS NULL OR outcome = ?) ORDER BY due_at DESC, origin DESC LIMIT ?");
-  private static final Sql DELETE =
-      new Sql("DELETE FROM schedule_occurrence WHERE schedule_id = ? LIMIT 10000");
+  private static final SqlStatement DELETE =
+      new SqlStatement("DELETE FROM schedule_occurrence WHERE schedule_id = ? LIMIT 10000");
   private static final TimeIndex DECIDED =
       TimeIndex.of("schedule_occurrence", "schedule_occurrence_decided", "decided_at");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
 
   /**
    * Adds entries. An entry of skipped occurrences extends the stored one with the same first
@@ -62,7 +62,7 @@ class HistoryStore {
    * Returns the instants from {@code first} to {@code last} that the plan or a backfill has sent.
    */
   Set<Instant> sent(long scheduleId, Instant first, Instant last) {
-    return Set.copyOf(SENT.list(entities, Row::instant, scheduleId, first, last));
+    return Set.copyOf(SENT.list(entities, ResultRow::instant, scheduleId, first, last));
   }
 
   /** Returns the entries before a place, the newest first, and one more than the limit. */
@@ -88,6 +88,6 @@ class HistoryStore {
   }
 
   int prune(Instant decidedUntil, int limit) {
-    return firstEntries.delete(DECIDED, decidedUntil, limit);
+    return oldestEntries.delete(DECIDED, decidedUntil, limit);
   }
 }

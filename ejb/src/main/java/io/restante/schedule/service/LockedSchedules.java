@@ -1,7 +1,7 @@
 package io.restante.schedule.service;
 
-import io.restante.command.Mark;
-import io.restante.command.Participant;
+import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.command.UnitOfWorkParticipant;
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
 import io.restante.due.service.DueReports;
@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * The schedules that a transaction has locked to send for them, and the new entries of their
  * history.
  */
-final class LockedSchedules implements Participant {
+final class LockedSchedules implements UnitOfWorkParticipant {
   private final ScheduleStore store;
   private final HistoryStore history;
   private final DueReports reports;
@@ -53,7 +53,7 @@ final class LockedSchedules implements Participant {
     }
 
     @Override
-    public Participant join(UnitOfWork work) {
+    public UnitOfWorkParticipant join(UnitOfWork work) {
       return new LockedSchedules(store, history, reports, work);
     }
   }
@@ -78,7 +78,7 @@ final class LockedSchedules implements Participant {
   @Override
   public Set<Long> lock(SortedSet<Long> ids, boolean waiting) {
     store.lock(ids, waiting).forEach(schedule -> locked.put(schedule.id(), schedule));
-    return waiting ? Set.of() : Participant.skipped(ids, locked.keySet().stream(), store::existing);
+    return waiting ? Set.of() : UnitOfWorkParticipant.skipped(ids, locked.keySet().stream(), store::existing);
   }
 
   @Override
@@ -120,7 +120,7 @@ final class LockedSchedules implements Participant {
   }
 
   @Override
-  public void mark(Mark mark, Set<Long> ids) {
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
     throw new UnsupportedOperationException("Schedules are no members of atomic commands.");
   }
 

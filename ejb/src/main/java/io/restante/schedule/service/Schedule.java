@@ -1,10 +1,10 @@
 package io.restante.schedule.service;
 
 import io.restante.access.Caller;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.due.service.DueWork;
-import io.restante.due.service.Origin;
+import io.restante.due.service.SendContext;
 import io.restante.identifier.Times;
 import io.restante.queue.QueueAddress;
 import io.restante.resource.ResourceKind;
@@ -37,7 +37,7 @@ import java.util.SplittableRandom;
 
 /**
  * A schedule. Instances are read by SQL, and belong to one thread. A request merges its changes;
- * due work stores only the {@link Progress} (ADR 22).
+ * due work stores only the {@link ScheduleProgress} (ADR 22).
  */
 @Entity
 @Table(name = "schedule")
@@ -47,7 +47,7 @@ class Schedule {
       "r.id, r.domain_id, r.name, r.revision, r.runs_as, r.target, r.content_bytes, r.plan_type,"
           + " r.plan, r.time_zone, r.starts_at, r.ends_at, r.catch_up, r.grace_seconds,"
           + " r.ttl_seconds, r.spread_seconds, r.overlap, r.paused_at, r.paused_by, r.note, "
-          + Sql.columns("r", Progress.COLUMNS)
+          + SqlStatement.columns("r", ScheduleProgress.COLUMNS)
           + ", (SELECT d.name FROM domain d WHERE d.id = r.domain_id)";
 
   private static final int SHOWN_OCCURRENCES = 5;
@@ -109,7 +109,7 @@ class Schedule {
 
   private String note;
 
-  @Embedded private Progress progress;
+  @Embedded private ScheduleProgress progress;
   @Transient private String domain;
 
   protected Schedule() {}
@@ -119,10 +119,10 @@ class Schedule {
     this.domainId = domainId;
     this.domain = address.domain();
     this.name = address.schedule();
-    this.progress = new Progress();
+    this.progress = new ScheduleProgress();
   }
 
-  Schedule(Row row) throws SQLException {
+  Schedule(ResultRow row) throws SQLException {
     id = row.number();
     domainId = row.number();
     name = row.text();
@@ -143,7 +143,7 @@ class Schedule {
     pausedAt = row.instant();
     pausedBy = row.text();
     note = row.text();
-    progress = new Progress(row);
+    progress = new ScheduleProgress(row);
     domain = row.text();
   }
 
@@ -163,7 +163,7 @@ class Schedule {
     return new Caller(runsAs);
   }
 
-  Progress progress() {
+  ScheduleProgress progress() {
     return progress;
   }
 
@@ -192,7 +192,7 @@ class Schedule {
 
   /** Returns how many occurrences one transaction may send, if this many schedules share it. */
   int share(int schedules) {
-    return Math.max(1, Math.min(DueWork.BATCH, DueWork.BATCH_BYTES / contentBytes) / schedules);
+    return Math.max(1, Math.min(DueWork.BATCH_SIZE, DueWork.BATCH_BYTES / contentBytes) / schedules);
   }
 
   /** Returns the delay of all occurrences. It is the same on all nodes. */
@@ -253,12 +253,12 @@ class Schedule {
     return name + "@" + origin.format(dueAt);
   }
 
-  Origin origin(Source source, Instant dueAt) {
+  SendContext origin(Source source, Instant dueAt) {
     return origin(runsAs(), source, dueAt);
   }
 
-  Origin origin(Caller sender, Source source, Instant dueAt) {
-    return new Origin(
+  SendContext origin(Caller sender, Source source, Instant dueAt) {
+    return new SendContext(
         sender,
         domain,
         name,

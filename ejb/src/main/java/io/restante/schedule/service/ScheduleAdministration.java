@@ -5,17 +5,17 @@ import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.due.SendItem;
-import io.restante.due.service.ItemFormat;
+import io.restante.due.service.SendItemFormat;
 import io.restante.due.service.TargetCheck;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
-import io.restante.pipeline.Decision;
-import io.restante.resource.Change;
+import io.restante.pipeline.RequestDecision;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.DomainService;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.ScheduleChange;
@@ -40,7 +40,7 @@ import java.util.List;
  */
 @Stateless
 public class ScheduleAdministration {
-  private static final int LONGEST_NOTE = 256;
+  private static final int MAX_NOTE_LENGTH = 256;
 
   @Inject private ScheduleStore store;
   @Inject private ScheduleContents contents;
@@ -48,7 +48,7 @@ public class ScheduleAdministration {
   @Inject private TargetCheck targets;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -57,7 +57,7 @@ public class ScheduleAdministration {
    *
    * @param dryRun stores nothing, and returns the schedule as it would be
    */
-  public Change<ScheduleDetails> put(
+  public UpsertResult<ScheduleDetails> put(
       Caller caller, ScheduleAddress address, ScheduleChange change, boolean dryRun) {
     requireManager(caller, address);
     Schedule schedule =
@@ -93,7 +93,7 @@ public class ScheduleAdministration {
                 .withChanges(change.send() == null ? List.of() : List.of("send: replaced")));
       }
     }
-    return new Change<>(schedule.details(now), revision == 0 && !dryRun);
+    return new UpsertResult<>(schedule.details(now), revision == 0 && !dryRun);
   }
 
   /** Changes a schedule in memory. Returns the occurrences that a new plan skips. */
@@ -109,21 +109,21 @@ public class ScheduleAdministration {
     }
     SchedulePolicy policy =
         change.policy() == null ? schedule.policy() : change.policy().orElse(schedule.policy());
-    Decision<SendItem> stored =
+    RequestDecision<SendItem> stored =
         isNew
-            ? Decision.refused(new ValidationFailedException("send", "is required"))
-            : Decision.from(() -> contents.item(schedule.id()));
+            ? RequestDecision.refused(new ValidationFailedException("send", "is required"))
+            : RequestDecision.from(() -> contents.item(schedule.id()));
     SendItem item = change.send() == null ? stored.require() : change.send();
     targets.require(item, schedule.origin(caller, Source.RUN, now));
     requireOverlap(caller, schedule.address(), policy, item);
-    byte[] content = ItemFormat.write(item);
+    byte[] content = SendItemFormat.write(item);
     boolean keepsPlan = plan.equals(schedule.plan());
     boolean keepsItem =
-        stored.refusal() == null && Arrays.equals(content, ItemFormat.write(stored.result()));
+        stored.refusal() == null && Arrays.equals(content, SendItemFormat.write(stored.result()));
     List<HistoryEntry> skipped = new ArrayList<>();
     if (!keepsPlan) {
       if (!isNew) {
-        new Occurrences(schedule, now, skipped::add)
+        new DueOccurrences(schedule, now, skipped::add)
             .skipThrough(now, schedule.isPaused() ? Outcome.PAUSED : Outcome.CHANGED);
       }
       schedule.replacePlan(plan, now);
@@ -150,9 +150,9 @@ public class ScheduleAdministration {
 
   /** Pauses a schedule. If it is paused, the first pause stays as it is. */
   public ScheduleDetails pause(Caller caller, ScheduleAddress address, String note) {
-    if (note != null && note.length() > LONGEST_NOTE) {
+    if (note != null && note.length() > MAX_NOTE_LENGTH) {
       throw new ValidationFailedException(
-          "note", "must have at most " + LONGEST_NOTE + " characters");
+          "note", "must have at most " + MAX_NOTE_LENGTH + " characters");
     }
     Schedule schedule = requireLocked(caller, address);
     if (!schedule.isPaused()) {
@@ -167,7 +167,7 @@ public class ScheduleAdministration {
     Schedule schedule = requireLocked(caller, address);
     Instant now = clock.instant();
     if (schedule.isPaused()) {
-      new Occurrences(schedule, now, entry -> history.add(List.of(entry)))
+      new DueOccurrences(schedule, now, entry -> history.add(List.of(entry)))
           .skipThrough(now.minus(schedule.delay()), Outcome.PAUSED);
       schedule.resume();
       store.save(schedule);

@@ -2,15 +2,15 @@ package io.restante.schedule.service;
 
 import io.restante.body.EncryptedBody;
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.due.SendItem;
-import io.restante.due.service.ItemFormat;
+import io.restante.due.service.SendItemFormat;
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -24,19 +24,19 @@ import java.util.stream.Collectors;
 /** Table {@code schedule_content}: the items of schedules, each encrypted for its schedule. */
 @ApplicationScoped
 class ScheduleContents implements EncryptedTable {
-  private static final Sql READ =
-      new Sql(
+  private static final SqlStatement READ =
+      new SqlStatement(
           "SELECT c.schedule_id, c.encryption_key, c.content"
               + " FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k"
               + " STRAIGHT_JOIN schedule_content c FORCE INDEX (PRIMARY) ON c.schedule_id = k.id");
-  private static final Sql INSERT =
-      new Sql(
+  private static final SqlStatement INSERT =
+      new SqlStatement(
           "INSERT INTO schedule_content (encryption_key, content, schedule_id) VALUES (?, ?, ?)");
-  private static final Sql UPDATE =
-      new Sql("UPDATE schedule_content SET encryption_key = ?, content = ? WHERE schedule_id = ?");
+  private static final SqlStatement UPDATE =
+      new SqlStatement("UPDATE schedule_content SET encryption_key = ?, content = ? WHERE schedule_id = ?");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private Keys keys;
+  @Inject private KeyRing keys;
 
   /**
    * Returns the contents of schedules. Read them after the schedules, so that they are not older
@@ -59,7 +59,7 @@ class ScheduleContents implements EncryptedTable {
   SendItem decrypt(long id, EncryptedBody content) {
     return Optional.ofNullable(content)
         .flatMap(found -> found.decrypt(keys, purpose(id)))
-        .map(ItemFormat::read)
+        .map(SendItemFormat::read)
         .orElseThrow(
             () ->
                 new RestanteException(
@@ -69,7 +69,7 @@ class ScheduleContents implements EncryptedTable {
 
   /** Stores the item of a locked schedule. */
   void store(long id, SendItem item) {
-    write(id, EncryptedBody.encrypt(keys, ItemFormat.write(item), purpose(id)));
+    write(id, EncryptedBody.encrypt(keys, SendItemFormat.write(item), purpose(id)));
   }
 
   /** An upsert would wait for the schedule's row, which a change of keys has not locked. */

@@ -3,9 +3,9 @@ package io.restante.schedule.service;
 import io.restante.due.service.DueReports;
 import io.restante.gauge.GaugedKind;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
+import io.restante.overview.OverviewBuilder;
 import io.restante.resource.ResourceKind;
 import io.restante.schedule.ScheduleState;
 import io.restante.schedule.service.HistoryEntry.Outcome;
@@ -37,11 +37,11 @@ class ScheduleDescription implements OverviewPart {
 
   /** Adds the schedules that cannot send. */
   @Override
-  public void addTo(Survey survey) {
+  public void addTo(OverviewBuilder overview) {
     ScheduleList refused = new ScheduleList(ScheduleState.REFUSED, null);
-    survey
+    overview
         .rows(refused)
         .where(refused.filter())
-        .check(Condition.since(AttentionReason.FAILING, "r.refused_at").withCode("r.refusal"));
+        .check(AttentionCondition.since(AttentionReason.FAILING, "r.refused_at").withCode("r.refusal"));
   }
 }

@@ -6,12 +6,12 @@ import io.restante.access.service.AccessControl;
 import io.restante.database.TransactionRetry;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Times;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.MessageState;
 import io.restante.queue.service.QueueReader;
 import io.restante.queue.store.MessageStore;
-import io.restante.queue.store.SentId;
-import io.restante.resource.Cursors;
+import io.restante.queue.store.ProducerMessageId;
+import io.restante.resource.CursorCodec;
 import io.restante.schedule.ScheduleAddress;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class ScheduleHistory {
   /** The most transactions of one backfill. */
-  private static final int BATCHES = 100;
+  private static final int MAX_BATCHES = 100;
 
   @Inject private AccessControl access;
   @Inject private ScheduleStore store;
@@ -38,7 +38,7 @@ public class ScheduleHistory {
   @Inject private MessageStore messages;
   @Inject private UnplannedSends sends;
   @Inject private TransactionRetry retry;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
 
   /**
    * An entry with its message.
@@ -46,10 +46,10 @@ public class ScheduleHistory {
    * @param messageId null if the occurrences were skipped
    * @param messageState null unless the present target is a queue that knows the message
    */
-  public record Listed(HistoryEntry entry, String messageId, MessageState messageState) {}
+  public record ListedEntry(HistoryEntry entry, String messageId, MessageState messageState) {}
 
   /** A page of the history, the newest entry first. */
-  public record Page(List<Listed> entries, boolean hasMore, String nextCursor) {}
+  public record Page(List<ListedEntry> entries, boolean hasMore, String nextCursor) {}
 
   public Page page(Caller caller, ScheduleAddress address, HistoryQuery query) {
     access.require(caller, Capability.SCHEDULE_MANAGE, address);
@@ -73,23 +73,23 @@ public class ScheduleHistory {
         withMessages(schedule, page), found.size() > page.size(), cursors.encryptText(list, next));
   }
 
-  private List<Listed> withMessages(Schedule schedule, List<HistoryEntry> page) {
+  private List<ListedEntry> withMessages(Schedule schedule, List<HistoryEntry> page) {
     Function<HistoryEntry, String> id =
         entry ->
             entry.outcome().hasMessage() ? schedule.messageId(entry.origin(), entry.dueAt()) : null;
-    List<SentId> ids =
+    List<ProducerMessageId> ids =
         schedule.queue().flatMap(queues::find).stream()
             .flatMap(
                 queue ->
                     page.stream()
                         .map(id)
                         .filter(Objects::nonNull)
-                        .map(sent -> new SentId(queue.id(), sent)))
+                        .map(sent -> new ProducerMessageId(queue.id(), sent)))
             .toList();
     Map<String, MessageState> states = new HashMap<>();
     messages.sent(ids).forEach(message -> states.put(message.messageId(), message.state()));
     return page.stream()
-        .map(entry -> new Listed(entry, id.apply(entry), states.get(id.apply(entry))))
+        .map(entry -> new ListedEntry(entry, id.apply(entry), states.get(id.apply(entry))))
         .toList();
   }
 
@@ -99,10 +99,10 @@ public class ScheduleHistory {
    */
   public Backfill.Result backfill(Caller caller, ScheduleAddress address, Backfill range) {
     Backfill.Result total = new Backfill.Result(0, 0, range.from());
-    for (int batch = 0; batch < BATCHES && total.nextFrom() != null; batch++) {
+    for (int batch = 0; batch < MAX_BATCHES && total.nextFrom() != null; batch++) {
       Backfill rest = new Backfill(total.nextFrom(), range.to(), range.dryRun());
-      Decision<Backfill.Result> next =
-          Decision.from(() -> retry.call(() -> sends.backfill(caller, address, rest)));
+      RequestDecision<Backfill.Result> next =
+          RequestDecision.from(() -> retry.call(() -> sends.backfill(caller, address, rest)));
       if (next.refusal() != null && total.sent() > 0) {
         return total;
       }

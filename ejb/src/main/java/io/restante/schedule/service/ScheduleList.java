@@ -1,7 +1,7 @@
 package io.restante.schedule.service;
 
 import io.restante.access.Capability;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.resource.ListedKind;
 import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.ScheduleState;
@@ -51,7 +51,7 @@ public record ScheduleList(ScheduleState state, Instant now)
   }
 
   @Override
-  public ScheduleDetails read(String domain, String name, Row row) throws SQLException {
+  public ScheduleDetails read(String domain, String name, ResultRow row) throws SQLException {
     return new Schedule(row).details(now);
   }
 }

@@ -1,6 +1,6 @@
 package io.restante.schedule.service;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.database.BoundedSweep;
 import io.restante.job.MaintenanceTask;
 import io.restante.schedule.plan.Timetable;
@@ -19,7 +19,7 @@ import java.util.List;
 @Stateless
 public class ScheduleMaintenance {
   /** Allows 8,000 occurrences in each second. */
-  private static final int BATCHES = 1_000;
+  private static final int MAX_BATCHES = 1_000;
 
   @Inject private ScheduleStore store;
   @Inject private HistoryStore history;
@@ -47,7 +47,7 @@ public class ScheduleMaintenance {
   @ApplicationScoped
   static class Tasks {
     @Produces
-    MaintenanceTask prune(ScheduleMaintenance maintenance, Settings settings) {
+    MaintenanceTask prune(ScheduleMaintenance maintenance, SettingsReader settings) {
       Duration maxAge =
           settings.duration(
               "restante.schedule.history.max-age",
@@ -58,15 +58,15 @@ public class ScheduleMaintenance {
           "43",
           "delete old occurrences and ended schedules",
           () -> {
-            BoundedSweep.run(limit -> maintenance.pruneHistory(maxAge, limit), BATCHES);
-            BoundedSweep.run(limit -> maintenance.pruneEnded(maxAge, limit), BATCHES);
+            BoundedSweep.run(limit -> maintenance.pruneHistory(maxAge, limit), MAX_BATCHES);
+            BoundedSweep.run(limit -> maintenance.pruneEnded(maxAge, limit), MAX_BATCHES);
           });
     }
 
     @Produces
     MaintenanceTask replan(ScheduleMaintenance maintenance) {
       return MaintenanceTask.at(
-          "47", "apply new time zone data", () -> BoundedSweep.run(maintenance::replan, BATCHES));
+          "47", "apply new time zone data", () -> BoundedSweep.run(maintenance::replan, MAX_BATCHES));
     }
   }
 }

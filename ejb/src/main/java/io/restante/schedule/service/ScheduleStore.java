@@ -1,10 +1,10 @@
 package io.restante.schedule.service;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.FirstEntries;
-import io.restante.database.Row;
+import io.restante.database.OldestEntryFinder;
+import io.restante.database.ResultRow;
 import io.restante.database.RowLock;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.plan.Timetable;
@@ -27,28 +27,28 @@ import java.util.TreeSet;
 class ScheduleStore {
   private static final RowLock<Schedule> LOCK =
       new RowLock<>(Schedule.COLUMNS, "schedule r", "r.id", "", Schedule::new);
-  private static final Sql FIND =
-      new Sql(
+  private static final SqlStatement FIND =
+      new SqlStatement(
           "SELECT "
               + Schedule.COLUMNS
               + " FROM schedule r JOIN domain o ON o.id = r.domain_id"
               + " WHERE o.name = ? AND r.name = ?");
   private static final BulkInsert<Schedule> SAVE_PROGRESS =
       new BulkInsert<>(
-          "UPDATE schedule SET " + String.join(" = ?, ", Progress.COLUMNS) + " = ? WHERE id = ?",
+          "UPDATE schedule SET " + String.join(" = ?, ", ScheduleProgress.COLUMNS) + " = ? WHERE id = ?",
           (schedule, row) -> {
             schedule.progress().bindTo(row);
-            row.setLong(Progress.COLUMNS.size() + 1, schedule.id());
+            row.setLong(ScheduleProgress.COLUMNS.size() + 1, schedule.id());
           });
-  private static final Sql OLD_ZONE_DATA =
-      new Sql(
+  private static final SqlStatement OLD_ZONE_DATA =
+      new SqlStatement(
           "SELECT id FROM schedule FORCE INDEX (schedule_zone_data) WHERE zone_data < ? LIMIT ?");
 
-  private static final Sql DELETE = new Sql("DELETE FROM schedule WHERE id = ?");
+  private static final SqlStatement DELETE = new SqlStatement("DELETE FROM schedule WHERE id = ?");
   private static final TimeIndex ENDED = TimeIndex.of("schedule", "schedule_ended", "ended_at");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FirstEntries firstEntries;
+  @Inject private OldestEntryFinder oldestEntries;
 
   /** Returns a schedule, read without a lock. */
   Optional<Schedule> find(ScheduleAddress address) {
@@ -80,7 +80,7 @@ class ScheduleStore {
    */
   List<Schedule> lockWithOldZoneData(int limit) {
     return lock(
-        new TreeSet<>(OLD_ZONE_DATA.list(entities, Row::number, Timetable.zoneData(), limit)),
+        new TreeSet<>(OLD_ZONE_DATA.list(entities, ResultRow::number, Timetable.zoneData(), limit)),
         false);
   }
 
@@ -105,6 +105,6 @@ class ScheduleStore {
   }
 
   int prune(Instant endedUntil, int limit) {
-    return firstEntries.delete(ENDED, endedUntil, limit);
+    return oldestEntries.delete(ENDED, endedUntil, limit);
   }
 }

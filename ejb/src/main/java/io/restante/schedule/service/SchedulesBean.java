@@ -3,9 +3,9 @@ package io.restante.schedule.service;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Times;
@@ -28,7 +28,7 @@ import java.util.Optional;
 /** The session bean for applications on the server. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
 public class SchedulesBean implements Schedules {
   private static final int MAX_OCCURRENCES = 100;
 

@@ -38,7 +38,7 @@ record UnplannedCommand(
   public OptionalInt execute(UnitOfWork work) {
     LockedSchedules schedules = LockedSchedules.of(work);
     Instant first = sends.firstKey();
-    Progress progress = schedules.find(id, revision).map(Schedule::progress).orElse(null);
+    ScheduleProgress progress = schedules.find(id, revision).map(Schedule::progress).orElse(null);
     if (progress == null || (origin == Source.RUN && progress.nextRun(first).isAfter(first))) {
       return OptionalInt.empty();
     }

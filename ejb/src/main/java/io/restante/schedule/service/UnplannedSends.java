@@ -8,7 +8,7 @@ import io.restante.audit.AuditTrail;
 import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
 import io.restante.due.SendItem;
-import io.restante.due.service.Sends;
+import io.restante.due.service.SendCommandFactory;
 import io.restante.due.service.TargetCheck;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
@@ -39,7 +39,7 @@ public class UnplannedSends {
   @Inject private ScheduleStore store;
   @Inject private ScheduleContents contents;
   @Inject private HistoryStore history;
-  @Inject private Sends sends;
+  @Inject private SendCommandFactory sends;
   @Inject private TargetCheck targets;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;

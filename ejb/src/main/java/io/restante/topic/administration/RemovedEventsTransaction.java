@@ -1,7 +1,7 @@
 package io.restante.topic.administration;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
 import jakarta.ejb.Stateless;
@@ -14,7 +14,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 
-/** The transactions of {@link RemovedEvents}. */
+/** The transactions of {@link RemovedEventCleaner}. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class RemovedEventsTransaction {
@@ -23,8 +23,8 @@ public class RemovedEventsTransaction {
    * deleted topic begins at position 1 again, because earlier runs have left the events of its dead
    * letters.
    */
-  private static final Sql TOPICS =
-      new Sql(
+  private static final SqlStatement TOPICS =
+      new SqlStatement(
           """
           SELECT c.topic_id, t.id IS NULL,
             IF(t.id IS NULL, 1, c.bodies_from), IF(t.id IS NULL, 1, c.events_from),
@@ -44,8 +44,8 @@ public class RemovedEventsTransaction {
           + " WHERE d.topic_id = %1$s.topic_id AND d.position = %1$s.position)"
           + " ORDER BY position LIMIT ? RETURNING position";
 
-  private static final Sql UNUSED_LATEST =
-      new Sql(
+  private static final SqlStatement UNUSED_LATEST =
+      new SqlStatement(
           """
           SELECT c.topic_id
             FROM topic_counter c FORCE INDEX (PRIMARY) LEFT JOIN topic t ON t.id = c.topic_id
@@ -55,16 +55,16 @@ public class RemovedEventsTransaction {
             ORDER BY c.topic_id LIMIT ?
           """);
 
-  private static final Sql DELETE_LATEST =
-      new Sql("DELETE FROM topic_latest WHERE topic_id = ? ORDER BY position LIMIT ?");
+  private static final SqlStatement DELETE_LATEST =
+      new SqlStatement("DELETE FROM topic_latest WHERE topic_id = ? ORDER BY position LIMIT ?");
 
-  private static final Sql SAVE =
-      new Sql(
+  private static final SqlStatement SAVE =
+      new SqlStatement(
           "UPDATE topic_counter SET bodies_from = GREATEST(bodies_from, ?),"
               + " events_from = GREATEST(events_from, ?) WHERE topic_id = ?");
 
-  private static final Sql DELETE_COUNTERS =
-      new Sql(
+  private static final SqlStatement DELETE_COUNTERS =
+      new SqlStatement(
           "DELETE FROM topic_counter WHERE topic_id = ?"
               + " AND NOT EXISTS (SELECT 1 FROM topic_latest l WHERE l.topic_id = ?)");
 
@@ -81,14 +81,14 @@ public class RemovedEventsTransaction {
    * @param eventsFrom the rows of events before this position are deleted
    * @param end the events before this position are removed
    */
-  public record Removed(
+  public record RemovedRange(
       long topicId, boolean deleted, long bodiesFrom, long eventsFrom, long end) {}
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<Removed> find(long after, int limit) {
+  public List<RemovedRange> find(long after, int limit) {
     return TOPICS.list(
         entities,
-        row -> new Removed(row.number(), row.flag(), row.number(), row.number(), row.number()),
+        row -> new RemovedRange(row.number(), row.flag(), row.number(), row.number(), row.number()),
         after,
         forgottenUntil(),
         limit);
@@ -96,7 +96,7 @@ public class RemovedEventsTransaction {
 
   /** Returns the position up to which the ids of removed events may be used again. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public long forgottenEnd(Removed topic) {
+  public long forgottenEnd(RemovedRange topic) {
     Instant until = forgottenUntil();
     return topic.deleted()
         ? topic.end()
@@ -113,7 +113,7 @@ public class RemovedEventsTransaction {
 
   /** Deletes up to {@code limit} rows, the lowest position first. Returns their positions. */
   public List<Long> delete(String table, long topicId, long from, long end, int limit) {
-    return new Sql(DELETE.formatted(table)).list(entities, Row::number, topicId, from, end, limit);
+    return new SqlStatement(DELETE.formatted(table)).list(entities, ResultRow::number, topicId, from, end, limit);
   }
 
   /**
@@ -122,7 +122,7 @@ public class RemovedEventsTransaction {
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> withUnusedLatest(int limit) {
-    return UNUSED_LATEST.list(entities, Row::number, limit);
+    return UNUSED_LATEST.list(entities, ResultRow::number, limit);
   }
 
   /** Deletes up to {@code limit} latest events. Returns how many there were. */
@@ -133,7 +133,7 @@ public class RemovedEventsTransaction {
   /**
    * Stores how far the rows are deleted. If a deleted topic has no more rows, deletes its counters.
    */
-  public void save(Removed topic, long bodiesFrom, long eventsFrom) {
+  public void save(RemovedRange topic, long bodiesFrom, long eventsFrom) {
     if (topic.deleted() && eventsFrom == topic.end()) {
       DELETE_COUNTERS.execute(entities, topic.topicId(), topic.topicId());
     } else {

@@ -3,8 +3,8 @@ package io.restante.topic.administration;
 import io.restante.access.Caller;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.body.WideInput;
-import io.restante.resource.Temporary;
+import io.restante.body.MixedVersionGuard;
+import io.restante.resource.TemporaryResource;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -31,34 +31,34 @@ import java.util.UUID;
  */
 @Stateless
 public class TemporaryTopics {
-  private static final long EVENTS = 1_000;
-  private static final long BYTES = 16L << 20;
+  private static final long MAX_EVENTS = 1_000;
+  private static final long MAX_BYTES = 16L << 20;
 
   @PersistenceContext private EntityManager entities;
   @Inject private TopicAdministration administration;
   @Inject private TopicStore store;
   @Inject private GroupStore groups;
   @Inject private TopicDirectory directory;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
   /** Creates a topic in the domain {@code main}. The caller needs the grant to create it. */
   public TopicAddress create(Caller caller) {
     wide.requireSelectors("Temporary topics");
-    TopicAddress address = TopicAddress.of(Temporary.PREFIX + UUID.randomUUID());
+    TopicAddress address = TopicAddress.of(TemporaryResource.PREFIX + UUID.randomUUID());
     administration.put(caller, address, TemporaryTopics::settings, null);
-    Temporary.TOPIC.extend(entities, store.find(address).orElseThrow().id(), clock.instant());
+    TemporaryResource.TOPIC.extend(entities, store.find(address).orElseThrow().id(), clock.instant());
     return address;
   }
 
   public void extend(TopicAddress address) {
-    find(address).ifPresent(topic -> Temporary.TOPIC.extend(entities, topic.id(), clock.instant()));
+    find(address).ifPresent(topic -> TemporaryResource.TOPIC.extend(entities, topic.id(), clock.instant()));
   }
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public boolean isTemporary(TopicAddress address) {
-    return address.topic().startsWith(Temporary.PREFIX) && find(address).isPresent();
+    return address.topic().startsWith(TemporaryResource.PREFIX) && find(address).isPresent();
   }
 
   /**
@@ -81,7 +81,7 @@ public class TemporaryTopics {
 
   /** Deletes one topic whose time is over. Returns false if there is none. */
   public boolean deleteAbandoned() {
-    return Temporary.TOPIC.deleteAbandoned(
+    return TemporaryResource.TOPIC.deleteAbandoned(
         entities,
         clock.instant(),
         ids -> store.entries(ids).forEach(topic -> delete(topic.address(), null)));
@@ -89,13 +89,13 @@ public class TemporaryTopics {
 
   /** An administrator may have replaced a temporary topic by a usual one with its name. */
   private Optional<TopicEntry> find(TopicAddress address) {
-    return store.find(address).filter(topic -> Temporary.TOPIC.includes(entities, topic.id()));
+    return store.find(address).filter(topic -> TemporaryResource.TOPIC.includes(entities, topic.id()));
   }
 
   private static TopicSettings settings(TopicSettings usual) {
     return new TopicSettings(
-        EVENTS,
-        BYTES,
+        MAX_EVENTS,
+        MAX_BYTES,
         usual.payloadLimitBytes(),
         WhenFull.DROP_OLDEST,
         usual.retainSeconds(),

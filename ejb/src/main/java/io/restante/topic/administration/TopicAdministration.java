@@ -7,16 +7,16 @@ import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
 import io.restante.body.ProtectedContent;
-import io.restante.body.WideInput;
-import io.restante.database.AfterCommit;
+import io.restante.body.MixedVersionGuard;
+import io.restante.database.AfterCommitAction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
 import io.restante.job.RetrySignals;
-import io.restante.prepared.Reservations;
-import io.restante.resource.Change;
+import io.restante.prepared.SendReservations;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.DomainService;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.TopicAddress;
@@ -24,11 +24,11 @@ import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
 import io.restante.topic.WhenFull;
 import io.restante.topic.group.store.GroupStore;
-import io.restante.topic.service.Cuts;
-import io.restante.topic.service.Purge;
+import io.restante.topic.service.TopicTruncation;
+import io.restante.topic.service.TopicPurge;
 import io.restante.topic.service.Purged;
-import io.restante.topic.store.LatestStore;
-import io.restante.topic.store.LatestTotals;
+import io.restante.topic.store.LatestEventStore;
+import io.restante.topic.store.LatestEventTotals;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicDirectory;
@@ -54,14 +54,14 @@ import java.util.function.UnaryOperator;
 @Stateless
 public class TopicAdministration {
   @Inject private TopicStore store;
-  @Inject private LatestStore latest;
-  @Inject private Cuts cuts;
+  @Inject private LatestEventStore latest;
+  @Inject private TopicTruncation truncation;
   @Inject private GroupStore groups;
   @Inject private TopicDirectory directory;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private RetrySignals retries;
   @Inject private Clock clock;
@@ -75,7 +75,7 @@ public class TopicAdministration {
    * @param settings returns the new settings for the present ones, or for the default
    * @param protection null to keep the present one
    */
-  public Change<TopicState> put(
+  public UpsertResult<TopicState> put(
       Caller caller,
       TopicAddress address,
       UnaryOperator<TopicSettings> settings,
@@ -96,9 +96,9 @@ public class TopicAdministration {
               .withDetail(detail)
               .withChanges(earlier, topic.settings())
               .withChange("protected", before, after));
-      return Change.existing(state(address, topic));
+      return UpsertResult.existing(state(address, topic));
     }
-    return Change.created(create(caller, address, settings, after));
+    return UpsertResult.created(create(caller, address, settings, after));
   }
 
   /** Creates a topic, unless it exists. */
@@ -146,7 +146,7 @@ public class TopicAdministration {
     topic.change(wanted, counters);
     if (!wanted.latestPerKey() && counters.latest().events() > 0) {
       // A maintenance task deletes their rows.
-      store.save(List.of(counters.withLatest(LatestTotals.NONE)));
+      store.save(List.of(counters.withLatest(LatestEventTotals.NONE)));
     }
   }
 
@@ -181,7 +181,7 @@ public class TopicAdministration {
 
   public TopicState resume(Caller caller, TopicAddress address) {
     transaction.registerInterposedSynchronization(
-        new AfterCommit(() -> retries.signal(ErrorCode.DISPATCH_PAUSED)));
+        new AfterCommitAction(() -> retries.signal(ErrorCode.DISPATCH_PAUSED)));
     return change(caller, address, "topic.resume", Topic::resume);
   }
 
@@ -193,7 +193,7 @@ public class TopicAdministration {
    * @throws RestanteException RESOURCE_EXHAUSTED if a group needs one of the events, or the latest
    *     events have no room
    */
-  public Purged purge(Caller caller, TopicAddress address, Purge purge) {
+  public Purged purge(Caller caller, TopicAddress address, TopicPurge purge) {
     purge.authorization(address).check(access, caller);
     Topic topic = requireLocked(address);
     TopicCounters before = counters(topic);
@@ -203,24 +203,24 @@ public class TopicAdministration {
     return purged;
   }
 
-  private Purged remove(TopicCounters before, TopicSettings settings, Purge purge) {
-    Cuts.Limit limit = cuts.limit(before, settings, purge, before.nextPosition());
-    TopicCounters after = cuts.remove(before, settings, limit.through(), Cuts.MAX_EVENTS);
-    boolean hasMore = cuts.lastRetained(after, limit.through()).isPresent();
+  private Purged remove(TopicCounters before, TopicSettings settings, TopicPurge purge) {
+    TopicTruncation.Limit limit = truncation.limit(before, settings, purge, before.nextPosition());
+    TopicCounters after = truncation.remove(before, settings, limit.through(), TopicTruncation.MAX_EVENTS);
+    boolean hasMore = truncation.lastRetained(after, limit.through()).isPresent();
     if (hasMore && after.equals(before)) {
       throw new RestanteException(
           ErrorCode.RESOURCE_EXHAUSTED,
           "The latest events of the topic have no more room. Nothing was removed."
               + " Delete keys, or raise maxEvents and maxBytes.");
     }
-    boolean lost = purge.force() && cuts.isNeeded(before, after.firstPosition() - 1);
+    boolean lost = purge.force() && truncation.isNeeded(before, after.firstPosition() - 1);
     store.save(List.of(lost ? after.nextGeneration() : after));
     return new Purged(
         before.storedEvents() - after.storedEvents(),
         before.storedBytes() - after.storedBytes(),
         after.firstPosition(),
         settings.latestPerKey() ? hasMore : null,
-        limit.group() == null ? null : cuts.neededBy(after).orElse(null));
+        limit.group() == null ? null : truncation.neededBy(after).orElse(null));
   }
 
   /**
@@ -253,7 +253,7 @@ public class TopicAdministration {
     if (!force) {
       requireEmpty(counters(topic));
       if (store.hasReservations(topic.id())) {
-        throw Reservations.conflict(ResourceKind.TOPIC);
+        throw SendReservations.conflict(ResourceKind.TOPIC);
       }
       if (groups.count(topic.id()) > 0) {
         throw new RestanteException(
@@ -304,7 +304,7 @@ public class TopicAdministration {
   private TopicState state(TopicAddress address, Topic topic) {
     TopicCounters counters = counters(topic);
     return topic.state(
-        address, counters, groups.count(topic.id()), cuts.neededBy(counters).orElse(null));
+        address, counters, groups.count(topic.id()), truncation.neededBy(counters).orElse(null));
   }
 
   private void requireManager(Caller caller, TopicAddress address) {

@@ -1,6 +1,6 @@
 package io.restante.topic.administration;
 
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
@@ -15,7 +15,7 @@ public record TopicConfig(Duration idMaxAge) {
   private static final Duration MIN = Duration.ofMinutes(1);
   private static final Duration MAX = Duration.ofDays(3650);
 
-  static TopicConfig read(Settings settings) {
+  static TopicConfig read(SettingsReader settings) {
     return new TopicConfig(
         settings.duration("restante.topic.id.max-age", Duration.ofDays(30), MIN, MAX));
   }
@@ -23,7 +23,7 @@ public record TopicConfig(Duration idMaxAge) {
   @ApplicationScoped
   static class Reader {
     @Produces
-    TopicConfig read(Settings settings) {
+    TopicConfig read(SettingsReader settings) {
       return TopicConfig.read(settings);
     }
   }

@@ -1,8 +1,8 @@
 package io.restante.topic.administration;
 
 import io.restante.consistency.CountStore;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.TopicEntry;
@@ -20,8 +20,8 @@ import java.util.Optional;
 class TopicCountStore extends CountStore<TopicTotals> {
 
   /** An event is misplaced if its totals are not those of the events before it and its own. */
-  private static final Sql COUNT =
-      Sql.numbered(
+  private static final SqlStatement COUNT =
+      SqlStatement.numbered(
           """
           SELECT d.name, t.name, c.inconsistent_since,
             c.total_events - c.removed_events, c.total_bytes - c.removed_bytes, c.next_position,
@@ -44,8 +44,8 @@ class TopicCountStore extends CountStore<TopicTotals> {
             WHERE c.topic_id = ?1 GROUP BY c.topic_id
           """);
 
-  private static final Sql REPAIR_EVENTS =
-      new Sql(
+  private static final SqlStatement REPAIR_EVENTS =
+      new SqlStatement(
           """
           UPDATE topic_event e JOIN topic_counter c ON c.topic_id = e.topic_id
               JOIN (SELECT x.position, ROW_NUMBER() OVER (ORDER BY x.position) AS events,
@@ -58,15 +58,15 @@ class TopicCountStore extends CountStore<TopicTotals> {
             WHERE e.topic_id = ?
           """);
 
-  private static final Sql REPAIR =
-      new Sql(
+  private static final SqlStatement REPAIR =
+      new SqlStatement(
           "UPDATE topic_counter SET total_events = removed_events + ?,"
               + " total_bytes = removed_bytes + ?, next_position = ?, inconsistent_since = NULL,"
               + " latest_events = ?, latest_bytes = ? WHERE topic_id = ?");
 
   /** An empty topic begins with its next event. */
-  private static final Sql SKIP =
-      new Sql(
+  private static final SqlStatement SKIP =
+      new SqlStatement(
           """
           UPDATE topic_counter SET
               first_position = IF(total_events = removed_events, next_position + ?, first_position),
@@ -74,7 +74,7 @@ class TopicCountStore extends CountStore<TopicTotals> {
             WHERE topic_id IN (SELECT t.id FROM topic t)
           """);
 
-  private static final Sql NEXT_TRANSACTION = new Sql("SELECT NEXTVAL(topic_transaction)");
+  private static final SqlStatement NEXT_TRANSACTION = new SqlStatement("SELECT NEXTVAL(topic_transaction)");
 
   @Inject private TopicStore store;
 
@@ -108,14 +108,14 @@ class TopicCountStore extends CountStore<TopicTotals> {
 
   @Override
   public int skipSequences(long skipped) {
-    long transaction = NEXT_TRANSACTION.list(entities, Row::number).get(0) + skipped;
+    long transaction = NEXT_TRANSACTION.list(entities, ResultRow::number).get(0) + skipped;
     // SETVAL accepts no parameters.
-    new Sql("SELECT SETVAL(topic_transaction, " + transaction + ")").list(entities, Row::number);
+    new SqlStatement("SELECT SETVAL(topic_transaction, " + transaction + ")").list(entities, ResultRow::number);
     return SKIP.execute(entities, skipped, skipped);
   }
 
   @Override
-  protected TopicTotals totals(Row row) throws SQLException {
+  protected TopicTotals totals(ResultRow row) throws SQLException {
     return new TopicTotals(row.number(), row.number(), row.number(), row.number(), row.number());
   }
 }

@@ -2,18 +2,18 @@ package io.restante.topic.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.gauge.GaugedKind;
-import io.restante.gauge.Measure;
+import io.restante.gauge.GaugeDefinition;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
+import io.restante.overview.OverviewBuilder;
 import io.restante.resource.ListedKind;
 import io.restante.sample.SampledKind;
-import io.restante.sample.Series;
+import io.restante.sample.ChartSeries;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicState;
 import io.restante.topic.store.Topic;
@@ -71,9 +71,9 @@ public class TopicDescription
 
   @Override
   public String columns() {
-    return Sql.columns("r", Topic.COLUMNS)
+    return SqlStatement.columns("r", Topic.COLUMNS)
         + ", "
-        + Sql.columns("c", TopicCounters.COLUMNS)
+        + SqlStatement.columns("c", TopicCounters.COLUMNS)
         + ", "
         + GROUPS;
   }
@@ -102,7 +102,7 @@ public class TopicDescription
   }
 
   @Override
-  public TopicState read(String domain, String name, Row row) throws SQLException {
+  public TopicState read(String domain, String name, ResultRow row) throws SQLException {
     Topic topic = new Topic(row);
     return topic.state(new TopicAddress(domain, name), TopicCounters.read(row), row.number(), null);
   }
@@ -110,7 +110,7 @@ public class TopicDescription
   @Override
   public Source source() {
     return new Source(
-        SAMPLE_CODE, "topic", COUNTERS, EnumSet.of(Series.SENT, Series.FINISHED, Series.STORED));
+        SAMPLE_CODE, "topic", COUNTERS, EnumSet.of(ChartSeries.SENT, ChartSeries.FINISHED, ChartSeries.STORED));
   }
 
   @Override
@@ -127,20 +127,20 @@ public class TopicDescription
         "c.topic_id",
         Map.of("name", "r.name"),
         List.of(
-            Measure.sum("stored_events", "Retained events", STORED),
-            Measure.sum("stored_bytes", "Bytes of the retained events", BYTES),
-            Measure.quota(
+            GaugeDefinition.sum("stored_events", "Retained events", STORED),
+            GaugeDefinition.sum("stored_bytes", "Bytes of the retained events", BYTES),
+            GaugeDefinition.quota(
                 "Used share of the fullest quota, if the topic refuses events when it is full",
                 "IF(r.when_full = 'REFUSE', " + FULL_PERCENT + ", NULL)")));
   }
 
   /** A topic that drops its oldest events is meant to be full, and needs no attention. */
   @Override
-  public void addTo(Survey survey) {
-    survey
+  public void addTo(OverviewBuilder overview) {
+    overview
         .rows(this)
         .check(
-            Condition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
-            Condition.nearlyFull("IF(r.when_full = 'REFUSE', " + FULL_PERCENT + ", 0)"));
+            AttentionCondition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
+            AttentionCondition.nearlyFull("IF(r.when_full = 'REFUSE', " + FULL_PERCENT + ", 0)"));
   }
 }

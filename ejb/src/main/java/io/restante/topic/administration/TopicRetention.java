@@ -1,11 +1,11 @@
 package io.restante.topic.administration;
 
 import io.restante.database.BoundedSweep;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicSettings;
-import io.restante.topic.service.Cuts;
+import io.restante.topic.service.TopicTruncation;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicStore;
@@ -29,8 +29,8 @@ import java.util.TreeSet;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class TopicRetention {
-  private static final Sql WITH_OLD_EVENTS =
-      new Sql(
+  private static final SqlStatement WITH_OLD_EVENTS =
+      new SqlStatement(
           """
           SELECT t.id FROM topic t FORCE INDEX (PRIMARY)
             STRAIGHT_JOIN topic_counter c FORCE INDEX (PRIMARY) ON c.topic_id = t.id
@@ -42,15 +42,15 @@ public class TopicRetention {
             ORDER BY t.id LIMIT ?
           """);
 
-  private static final Sql WITH_PIN =
-      new Sql(
+  private static final SqlStatement WITH_PIN =
+      new SqlStatement(
           "SELECT t.id FROM topic t FORCE INDEX (PRIMARY)"
               + " WHERE t.id > ? AND t.pin_seconds > 0 ORDER BY t.id LIMIT ?");
 
   @PersistenceContext private EntityManager entities;
   @Inject private TopicStore topics;
   @Inject private EventStore events;
-  @Inject private Cuts cuts;
+  @Inject private TopicTruncation truncation;
   @Inject private Clock clock;
 
   /**
@@ -60,7 +60,7 @@ public class TopicRetention {
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> topicsWithOldEvents(long after, int limit) {
-    return WITH_OLD_EVENTS.list(entities, Row::number, after, clock.instant(), limit);
+    return WITH_OLD_EVENTS.list(entities, ResultRow::number, after, clock.instant(), limit);
   }
 
   /**
@@ -70,7 +70,7 @@ public class TopicRetention {
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> topicsWithPin(long after, int limit) {
-    return WITH_PIN.list(entities, Row::number, after, limit);
+    return WITH_PIN.list(entities, ResultRow::number, after, limit);
   }
 
   /**
@@ -82,7 +82,7 @@ public class TopicRetention {
     long seconds = topics.topic(topicId).map(topic -> topic.settings().pinSeconds()).orElse(0L);
     return topics
         .counters(topicId)
-        .flatMap(cuts::neededBy)
+        .flatMap(truncation::neededBy)
         .filter(
             need -> seconds > 0 && !need.since().plusSeconds(seconds / 2).isAfter(clock.instant()))
         .flatMap(
@@ -105,8 +105,8 @@ public class TopicRetention {
     }
     long old =
         events.publishedUntil(before, clock.instant().minusSeconds(settings.retainSeconds()));
-    long through = cuts.limit(before, settings, old).through();
-    TopicCounters after = cuts.remove(before, settings, through, BoundedSweep.BATCH_SIZE);
+    long through = truncation.limit(before, settings, old).through();
+    TopicCounters after = truncation.remove(before, settings, through, BoundedSweep.BATCH_SIZE);
     if (after.equals(before)) {
       return false;
     }

@@ -2,21 +2,21 @@ package io.restante.topic.administration;
 
 import io.restante.database.BoundedSweep;
 import io.restante.job.MaintenanceTask;
-import io.restante.notification.ArrivalNumber;
+import io.restante.notification.ArrivalCounterColumn;
 import io.restante.resource.ResourceKind;
-import io.restante.resource.Temporary;
+import io.restante.resource.TemporaryResource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.util.List;
 
 @ApplicationScoped
 class TopicTasks {
-  private static final int TOPICS = 1_000;
-  private static final int BATCHES = 100;
+  private static final int TOPIC_PAGE_SIZE = 1_000;
+  private static final int MAX_BATCHES = 100;
 
   @Produces
-  ArrivalNumber arrivals() {
-    return new ArrivalNumber(ResourceKind.TOPIC, "topic_counter", "topic_id", "next_position");
+  ArrivalCounterColumn arrivals() {
+    return new ArrivalCounterColumn(ResourceKind.TOPIC, "topic_counter", "topic_id", "next_position");
   }
 
   @Produces
@@ -28,29 +28,29 @@ class TopicTasks {
     long after = 0;
     List<Long> topics;
     do {
-      topics = retention.topicsWithOldEvents(after, TOPICS);
+      topics = retention.topicsWithOldEvents(after, TOPIC_PAGE_SIZE);
       for (long topic : topics) {
-        for (int batch = 0; batch < BATCHES && retention.removeOld(topic); batch++) {
+        for (int batch = 0; batch < MAX_BATCHES && retention.removeOld(topic); batch++) {
           BoundedSweep.pause();
         }
         after = topic;
       }
-    } while (topics.size() == TOPICS);
+    } while (topics.size() == TOPIC_PAGE_SIZE);
   }
 
   @Produces
-  MaintenanceTask delete(RemovedEvents events) {
+  MaintenanceTask delete(RemovedEventCleaner events) {
     return MaintenanceTask.at("6/10", "delete rows of removed events", events::delete);
   }
 
   @Produces
-  MaintenanceTask warn(PinWarnings warnings) {
+  MaintenanceTask warn(PinExpiryWarnings warnings) {
     return MaintenanceTask.at("8/10", "warn of groups that may lose events", warnings::refresh)
         .alsoInAPause();
   }
 
   @Produces
   MaintenanceTask deleteAbandonedTopics(TemporaryTopics topics) {
-    return Temporary.task("delete abandoned temporary topics", topics::deleteAbandoned);
+    return TemporaryResource.task("delete abandoned temporary topics", topics::deleteAbandoned);
   }
 }

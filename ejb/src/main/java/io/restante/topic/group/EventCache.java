@@ -2,11 +2,11 @@ package io.restante.topic.group;
 
 import io.restante.body.EncryptedBody;
 import io.restante.keys.MissingKeyException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.ReceiveRequest;
 import io.restante.topic.EventFilter;
 import io.restante.topic.PublishedEvent;
-import io.restante.topic.group.store.EventRun;
+import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventId;
@@ -27,21 +27,21 @@ import java.util.TreeMap;
  */
 final class EventCache {
 
-  private static final int KEPT_RUNS = 16;
+  private static final int MAX_CACHED_SEGMENTS = 16;
 
   /** Further receives of the transaction often need the next events. */
-  private static final int SHORTEST_RUN = 32;
+  private static final int MIN_SEGMENT_SIZE = 32;
 
   /** Up to this many keys are searched by their index, if the group is far behind. */
-  private static final int INDEXED_KEYS = 16;
+  private static final int MAX_INDEXED_KEYS = 16;
 
-  private static final int FAR_BEHIND = 1_000;
+  private static final int KEY_INDEX_LAG_THRESHOLD = 1_000;
 
   private final EventStore store;
   private final EventEncryption encryption;
   private final Map<StoredEvent, Boolean> stillStored = new HashMap<>();
-  private final Deque<EventRun> runs = new ArrayDeque<>();
-  private final Map<EventId, Decision<PublishedEvent>> contents = new HashMap<>();
+  private final Deque<TopicSegment> segments = new ArrayDeque<>();
+  private final Map<EventId, RequestDecision<PublishedEvent>> contents = new HashMap<>();
 
   /** The bytes of events that the transaction may still return. No receive may ask for more. */
   private long room = ReceiveRequest.MAX_BYTES;
@@ -55,40 +55,40 @@ final class EventCache {
    * Returns about {@code limit} events that a group examines next. The result may begin with events
    * that it has examined, and may lack events that its filter excludes.
    */
-  EventRun next(LockedGroup group, int limit) {
+  TopicSegment next(LockedGroup group, int limit) {
     long first = group.window().issued() + 1;
     EventFilter filter = group.settings().filter();
     if (filter.hasExactKeys()
-        && filter.keys().size() <= INDEXED_KEYS
-        && group.topicEnd() - first > FAR_BEHIND) {
+        && filter.keys().size() <= MAX_INDEXED_KEYS
+        && group.topicEnd() - first > KEY_INDEX_LAG_THRESHOLD) {
       return ofKeys(group, first, limit);
     }
-    for (EventRun run : runs) {
-      if (run.contains(group.topicId(), first)) {
-        return run;
+    for (TopicSegment segment : segments) {
+      if (segment.contains(group.topicId(), first)) {
+        return segment;
       }
     }
-    if (runs.size() == KEPT_RUNS) {
-      runs.removeLast();
+    if (segments.size() == MAX_CACHED_SEGMENTS) {
+      segments.removeLast();
     }
-    runs.addFirst(
-        EventRun.read(
+    segments.addFirst(
+        TopicSegment.read(
             store,
             new EventStore.Range(group.topicId(), first, group.topicEnd(), null, null),
-            Math.max(limit, SHORTEST_RUN)));
-    return runs.getFirst();
+            Math.max(limit, MIN_SEGMENT_SIZE)));
+    return segments.getFirst();
   }
 
-  private EventRun ofKeys(LockedGroup group, long first, int limit) {
+  private TopicSegment ofKeys(LockedGroup group, long first, int limit) {
     TreeMap<Long, StoredEvent> events = new TreeMap<>();
     long end = group.topicEnd();
     for (String key : group.settings().filter().keys()) {
-      EventRun run =
-          EventRun.read(store, new EventStore.Range(group.topicId(), first, end, null, key), limit);
-      run.events().forEach(event -> events.put(event.position(), event));
-      end = run.end();
+      TopicSegment segment =
+          TopicSegment.read(store, new EventStore.Range(group.topicId(), first, end, null, key), limit);
+      segment.events().forEach(event -> events.put(event.position(), event));
+      end = segment.end();
     }
-    return new EventRun(group.topicId(), first, end, List.copyOf(events.headMap(end).values()));
+    return new TopicSegment(group.topicId(), first, end, List.copyOf(events.headMap(end).values()));
   }
 
   /** Returns the rows in the topic of unfinished events, by position. */
@@ -122,7 +122,7 @@ final class EventCache {
         store.bodies(topicId, unknown.stream().map(StoredEvent::position).toList());
     for (StoredEvent event : unknown) {
       contents.put(
-          id(event), Decision.from(() -> encryption.decrypt(event, bodies.get(event.position()))));
+          id(event), RequestDecision.from(() -> encryption.decrypt(event, bodies.get(event.position()))));
     }
   }
 
@@ -136,7 +136,7 @@ final class EventCache {
     if (event == null) {
       return Optional.empty();
     }
-    Decision<PublishedEvent> content = contents.get(id(event));
+    RequestDecision<PublishedEvent> content = contents.get(id(event));
     if (content.refusal() instanceof MissingKeyException missing) {
       throw missing;
     }

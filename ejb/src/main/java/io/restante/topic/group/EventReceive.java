@@ -4,9 +4,9 @@ import io.restante.error.ErrorCode;
 import io.restante.keys.MissingKeyException;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.PageLimit;
-import io.restante.topic.group.store.EventRun;
+import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.store.EventSelection;
+import io.restante.topic.store.EventFilterEvaluator;
 import io.restante.topic.store.StoredEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.Objects;
 final class EventReceive {
 
   private static final int MAX_EXAMINED = 10_000;
-  private static final int EXAMINED_AT_ONCE = 1_000;
+  private static final int MAX_FETCH_SIZE = 1_000;
 
   /** The most events of a receive if a selector decrypts them. */
   private static final int MAX_DECRYPTED = 1_000;
@@ -84,7 +84,7 @@ final class EventReceive {
     while (wantsNewEvent() && group.window().issued() + 1 < group.topicEnd() && mayExamine()) {
       chooseNew(groups.cache().next(group, limit), limit);
       leaseChosen();
-      limit = Math.min(4 * limit, EXAMINED_AT_ONCE);
+      limit = Math.min(4 * limit, MAX_FETCH_SIZE);
     }
     if (leased.size() > 1 && groups.hasRanges()) {
       group.events().join(leased);
@@ -101,7 +101,7 @@ final class EventReceive {
 
   private boolean mayExamine() {
     return group.selection().hasSelector()
-        ? examined < MAX_DECRYPTED && decrypted < EventSelection.BYTES
+        ? examined < MAX_DECRYPTED && decrypted < EventFilterEvaluator.MAX_DECRYPTED_BYTES
         : examined < MAX_EXAMINED;
   }
 
@@ -137,7 +137,7 @@ final class EventReceive {
   }
 
   /** Examines events, and chooses those that the filter selects and whose keys are free. */
-  private void chooseNew(EventRun run, int limit) {
+  private void chooseNew(TopicSegment run, int limit) {
     long issued = group.window().issued();
     boolean nextIsUnseen = run.end() <= issued + 1;
     if (nextIsUnseen || (run.hasGaps() && group.hasLostEventsNow())) {
@@ -146,9 +146,9 @@ final class EventReceive {
     }
     List<StoredEvent> unexamined =
         run.events().stream().filter(event -> event.position() > issued).toList();
-    EventSelection.Part part = decideFirst(unexamined, limit);
+    EventFilterEvaluator.FilterResult part = decideFirst(unexamined, limit);
     List<StoredEvent> selected = part.selected();
-    KeyOrder order = group.order();
+    StrictKeyOrder order = group.order();
     order.read(selected);
     for (StoredEvent event : selected) {
       if (!wantsNewEvent() || (order.isFree(event) && !fits(event))) {
@@ -171,16 +171,16 @@ final class EventReceive {
   }
 
   /** Applies the filter to all events, or to as many as the limits for a selector allow. */
-  private EventSelection.Part decideFirst(List<StoredEvent> events, int limit) {
+  private EventFilterEvaluator.FilterResult decideFirst(List<StoredEvent> events, int limit) {
     int most =
         group.selection().hasSelector() ? Math.min(limit, MAX_DECRYPTED - examined) : events.size();
     try {
-      EventSelection.Part part =
+      EventFilterEvaluator.FilterResult part =
           group
               .selection()
               .first(
                   events.subList(0, Math.min(most, events.size())),
-                  EventSelection.BYTES - decrypted);
+                  EventFilterEvaluator.MAX_DECRYPTED_BYTES - decrypted);
       examined += part.decided();
       decrypted += part.bytes();
       return part;
@@ -189,7 +189,7 @@ final class EventReceive {
         throw missing;
       }
       ended = true;
-      return new EventSelection.Part(List.of(), 0, 0);
+      return new EventFilterEvaluator.FilterResult(List.of(), 0, 0);
     }
   }
 

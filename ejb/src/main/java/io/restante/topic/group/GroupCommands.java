@@ -8,10 +8,10 @@ import io.restante.body.ProtectedContent;
 import io.restante.command.Command;
 import io.restante.command.ItemsCommand;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.StoredReplay;
-import io.restante.list.Parts;
-import io.restante.notification.LastReceives;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.list.ListChunks;
+import io.restante.notification.LastReceiveTimes;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -23,7 +23,7 @@ import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.RedactedEvents;
 import io.restante.topic.store.TopicDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,27 +37,27 @@ import java.util.function.BooleanSupplier;
 public class GroupCommands {
   private static final int MAX_ITEMS = 100;
 
-  @Inject private LastReceives receives;
+  @Inject private LastReceiveTimes receives;
   @Inject private AccessControl access;
   @Inject private TopicDirectory topics;
   @Inject private ProtectedContent protectedContent;
   @Inject private GroupDirectory directory;
-  @Inject private GroupTokens tokens;
+  @Inject private GroupDeliveryTokens tokens;
   @Inject private GroupStore store;
-  @Inject private UnfinishedStore unfinished;
+  @Inject private UnfinishedEventStore unfinished;
 
   /** Returns a command that acknowledges a delivery. */
   public ItemsCommand<MessageState> acknowledge(
       Caller caller, GroupAddress group, DeliverySettlement delivery) {
-    return settle(caller, group, Settlement.ACK, List.of(Decision.of(delivery)), Optional.empty());
+    return settle(caller, group, Settlement.ACK, List.of(RequestDecision.of(delivery)), Optional.empty());
   }
 
   SettleEventsCommand settle(
       Caller caller,
       GroupAddress address,
       Settlement settlement,
-      List<Decision<DeliverySettlement>> deliveries,
-      Optional<StoredReplay<List<Decision<MessageState>>>> replay) {
+      List<RequestDecision<DeliverySettlement>> deliveries,
+      Optional<ReplayOptions<List<RequestDecision<MessageState>>>> replay) {
     if (deliveries.size() > MAX_ITEMS) {
       throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
     }
@@ -96,7 +96,7 @@ public class GroupCommands {
       ReceiveRequest request,
       boolean waits,
       BooleanSupplier present,
-      Excluded excluded) {
+      ExcludedEventRange excluded) {
     GroupEntry group = requireConsumer(caller, address);
     receives.note(address, group.resource());
     if (request.selector() != null) {
@@ -127,13 +127,13 @@ public class GroupCommands {
     long generation = store.read(groupId).progress().generation();
     List<SettleEventsCommand.Item> items =
         held.stream()
-            .map(event -> new GroupTokens.Content(event.position(), event.fence(), generation))
+            .map(event -> new GroupDeliveryTokens.Content(event.position(), event.fence(), generation))
             .map(token -> new SettleEventsCommand.Item(token, LockedGroup.EXPIRY, null))
             .toList();
     return store.entries(List.of(groupId)).stream()
         .flatMap(
             group ->
-                Parts.of(items, MAX_ITEMS).stream()
+                ListChunks.of(items, MAX_ITEMS).stream()
                     .map(
                         part ->
                             new SettleEventsCommand(
@@ -173,12 +173,12 @@ public class GroupCommands {
   }
 
   private SettleEventsCommand.Item item(
-      Caller caller, GroupEntry group, Decision<DeliverySettlement> wanted) {
+      Caller caller, GroupEntry group, RequestDecision<DeliverySettlement> wanted) {
     if (wanted.refusal() != null) {
       return new SettleEventsCommand.Item(null, null, wanted.refusal());
     }
-    Decision<GroupTokens.Content> token =
-        Decision.from(() -> tokens.decrypt(group, caller.principalId(), wanted.result().token()));
+    RequestDecision<GroupDeliveryTokens.Content> token =
+        RequestDecision.from(() -> tokens.decrypt(group, caller.principalId(), wanted.result().token()));
     return new SettleEventsCommand.Item(token.result(), wanted.result(), token.refusal());
   }
 

@@ -6,13 +6,13 @@ import io.restante.idempotency.StoredReceiveStore;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
-import io.restante.topic.group.store.EventRun;
+import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.StoredGroup;
-import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.EventEncryption;
-import io.restante.topic.store.EventSelection;
+import io.restante.topic.store.EventFilterEvaluator;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 public class GroupReader {
 
   @Inject private GroupStore store;
-  @Inject private UnfinishedStore unfinished;
+  @Inject private UnfinishedEventStore unfinished;
   @Inject private StoredReceiveStore.OfGroups receives;
   @Inject private TopicStore topics;
   @Inject private EventStore events;
@@ -69,13 +69,13 @@ public class GroupReader {
    * Returns the retained events from a position on. Reads the end of the topic first, so it misses
    * none (ADR 2).
    */
-  public EventRun eventsFrom(long topicId, long position, int limit) {
+  public TopicSegment eventsFrom(long topicId, long position, int limit) {
     Optional<TopicCounters> topic = topics.counters(topicId);
     long first = Math.max(position, topic.map(TopicCounters::firstPosition).orElse(position));
     long end = topic.map(TopicCounters::nextPosition).orElse(position);
-    EventRun run =
-        EventRun.read(events, new EventStore.Range(topicId, first, end, null, null), limit);
-    return new EventRun(topicId, position, run.end(), run.events());
+    TopicSegment run =
+        TopicSegment.read(events, new EventStore.Range(topicId, first, end, null, null), limit);
+    return new TopicSegment(topicId, position, run.end(), run.events());
   }
 
   /**
@@ -83,25 +83,25 @@ public class GroupReader {
    * limited number of bytes. It ignores a selector that names a protected header, because the
    * checkpoint would show each administrator of the group which event matches.
    */
-  public Excluded extend(Excluded excluded, EventRun run) {
+  public ExcludedEventRange extend(ExcludedEventRange excluded, TopicSegment run) {
     EventFilter filter = excluded.filter();
     if (filter.selector() == null
         || excluded.covers(run)
         || run.first() > excluded.through()
         || topics
             .topic(run.topicId())
-            .filter(topic -> !EventSelection.reads(filter, topic.protection()))
+            .filter(topic -> !EventFilterEvaluator.reads(filter, topic.protection()))
             .isEmpty()) {
       return excluded.extend(run);
     }
     List<StoredEvent> next =
         run.events().stream().filter(event -> event.position() > excluded.through()).toList();
-    EventSelection.Part part =
+    EventFilterEvaluator.FilterResult part =
         memory.read(
-            PageMemory.LARGEST_PAGE,
+            PageMemory.MAX_PAGE_BYTES,
             () ->
-                new EventSelection(filter, events, encryption)
-                    .first(next, PageMemory.LARGEST_PAGE));
+                new EventFilterEvaluator(filter, events, encryption)
+                    .first(next, PageMemory.MAX_PAGE_BYTES));
     long last = next.get(part.decided() - 1).position();
     Set<Long> selected =
         part.selected().stream().map(StoredEvent::position).collect(Collectors.toSet());

@@ -1,17 +1,17 @@
 package io.restante.topic.group;
 
 import io.restante.access.Caller;
-import io.restante.command.AllItems;
+import io.restante.command.AllOrNothingCommand;
 import io.restante.command.CommandBus;
 import io.restante.command.CommandTransaction;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
-import io.restante.notification.Arrivals;
-import io.restante.notification.LargeReceives;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
+import io.restante.notification.ArrivalNotifier;
+import io.restante.notification.LargeReceiveRetry;
 import io.restante.notification.LongPoll;
-import io.restante.notification.LongPolls;
+import io.restante.notification.LongPollRunner;
 import io.restante.notification.WaitingClient;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -44,13 +44,13 @@ public class GroupService {
   @Inject private GroupDirectory directory;
   @Inject private GroupReader reader;
   @Inject private CommandBus bus;
-  @Inject private Arrivals arrivals;
-  @Inject private LargeReceives large;
-  @Inject private SelectedArrivals selected;
+  @Inject private ArrivalNotifier arrivals;
+  @Inject private LargeReceiveRetry large;
+  @Inject private FilterMatchNotifier selected;
   @Inject private CommandTransaction transaction;
   @Inject private Clock clock;
 
-  @Inject private LongPolls polls;
+  @Inject private LongPollRunner polls;
 
   /**
    * The result of a receive.
@@ -76,7 +76,7 @@ public class GroupService {
 
   /** A receive, and what it has got. */
   private record Attempt(ReceiveEventsCommand command, ReceiveEventsCommand.Received received)
-      implements LargeReceives.Result {
+      implements LargeReceiveRetry.Result {
     @Override
     public int neededMemory() {
       EventReceive.Page page = received.page();
@@ -107,17 +107,17 @@ public class GroupService {
             group,
             request,
             polls.begin(wait, client),
-            Deadline.in(wait.plus(Selector.LONGEST_SEARCH))),
+            Deadline.in(wait.plus(Selector.SEARCH_TIMEOUT))),
         null);
   }
 
   /** Settles deliveries. Each has its own result. */
-  public CompletionStage<Answer<List<Decision<MessageState>>>> settle(
+  public CompletionStage<WriteAnswer<List<RequestDecision<MessageState>>>> settle(
       Caller caller,
       GroupAddress group,
       Settlement settlement,
-      List<Decision<DeliverySettlement>> deliveries,
-      Optional<Replay<List<Decision<MessageState>>>> replay) {
+      List<RequestDecision<DeliverySettlement>> deliveries,
+      Optional<ReplayableRequest<List<RequestDecision<MessageState>>>> replay) {
     return bus.run(
         commands.settle(
             caller, group, settlement, deliveries, replay.map(r -> r.on(group.resource(), false))));
@@ -129,17 +129,17 @@ public class GroupService {
     return bus.run(
         commands
             .settle(
-                caller, group, Settlement.RELEASE, List.of(Decision.of(delivery)), Optional.empty())
+                caller, group, Settlement.RELEASE, List.of(RequestDecision.of(delivery)), Optional.empty())
             .postponing());
   }
 
   /** Settles the deliveries of a page token that the caller still holds. Returns their number. */
-  public CompletionStage<Answer<Integer>> settlePage(
+  public CompletionStage<WriteAnswer<Integer>> settlePage(
       Caller caller,
       GroupAddress group,
       Settlement settlement,
       DeliverySettlement page,
-      Optional<Replay<Integer>> replay) {
+      Optional<ReplayableRequest<Integer>> replay) {
     return bus.run(
         new SettlePageCommand(
             commands.settlePage(caller, group, settlement, page),
@@ -168,11 +168,11 @@ public class GroupService {
       Caller caller, GroupAddress group, Settlement settlement, DeliverySettlement delivery) {
     SettleEventsCommand command =
         commands.settle(
-            caller, group, settlement, List.of(Decision.of(delivery)), Optional.empty());
-    return transaction.runWithCaller(new AllItems<>(command)).get(0);
+            caller, group, settlement, List.of(RequestDecision.of(delivery)), Optional.empty());
+    return transaction.runWithCaller(new AllOrNothingCommand<>(command)).get(0);
   }
 
-  private CompletionStage<Deliveries> poll(Poll poll, Excluded excluded) {
+  private CompletionStage<Deliveries> poll(Poll poll, ExcludedEventRange excluded) {
     boolean waits = poll.time().waits();
     if (poll.time().isAbandoned()) {
       return CompletableFuture.completedStage(new Deliveries(DeliveryPage.of(List.of()), null));
@@ -214,7 +214,7 @@ public class GroupService {
                   received.page().hasMore()
                       ? Duration.ZERO
                       : LongPoll.pause(clock.instant(), received.nextDue(), poll.time().left());
-              CompletionStage<Excluded> arrival = listeners.await(received, pause);
+              CompletionStage<ExcludedEventRange> arrival = listeners.await(received, pause);
               return poll.continuesAfter(received)
                   ? poll.time().continueAfter(arrival, examined -> poll(poll, examined))
                   : poll.time().repeatAfter(arrival, examined -> poll(poll, examined), answer);
@@ -229,8 +229,8 @@ public class GroupService {
   /** New events arrive in the topic. Events that can be leased again arrive in the group. */
   private final class Listeners {
 
-    private final Arrivals.Waiter topic;
-    private final Arrivals.Waiter group;
+    private final ArrivalNotifier.Waiter topic;
+    private final ArrivalNotifier.Waiter group;
 
     private Listeners(GroupEntry entry) {
       topic = arrivals.listen(entry.topic());
@@ -238,10 +238,10 @@ public class GroupService {
     }
 
     /** Completes when another receive may get events, with the events that it can skip. */
-    private CompletionStage<Excluded> await(
+    private CompletionStage<ExcludedEventRange> await(
         ReceiveEventsCommand.Received received, Duration pause) {
       CompletionStage<Void> changed = group.await(received.progress().arrivals(), pause);
-      Excluded examined = received.examined();
+      ExcludedEventRange examined = received.examined();
       if (examined != null && examined.filter().selectsAll()) {
         return changed
             .runAfterEither(topic.await(examined.through() + 1, pause), this::leave)
@@ -251,7 +251,7 @@ public class GroupService {
       if (examined == null) {
         return changed.thenApply(nothing -> null);
       }
-      SelectedArrivals.Wait wait = selected.await(received.progress().topicId(), examined);
+      FilterMatchNotifier.WaitingConsumer wait = selected.await(received.progress().topicId(), examined);
       return changed.applyToEither(
           wait.arrival,
           nothing -> {

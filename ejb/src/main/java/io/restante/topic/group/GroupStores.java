@@ -1,12 +1,12 @@
 package io.restante.topic.group;
 
-import io.restante.failure.FailureDetails;
+import io.restante.failure.FailureDetailStore;
 import io.restante.idempotency.StoredReceiveStore;
 import io.restante.installation.FeatureStore;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupStore;
-import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
 import java.util.random.RandomGenerator;
@@ -14,12 +14,12 @@ import java.util.random.RandomGenerator;
 /** The stores and other beans that a transaction needs for its groups. */
 record GroupStores(
     GroupStore groups,
-    UnfinishedStore unfinished,
+    UnfinishedEventStore unfinished,
     DeadEventStore dead,
     BusyKeyStore keys,
     StoredReceiveStore receives,
     EventStore events,
-    FailureDetails failures,
+    FailureDetailStore failures,
     EventEncryption encryption,
     FeatureStore features,
     RandomGenerator random) {}

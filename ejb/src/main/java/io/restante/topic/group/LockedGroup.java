@@ -1,6 +1,6 @@
 package io.restante.topic.group;
 
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.failure.FailureChanges;
@@ -11,13 +11,13 @@ import io.restante.queue.Settlement;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.ParkedEvent;
 import io.restante.topic.group.store.DeadEvent;
-import io.restante.topic.group.store.EventRange;
+import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupProgress.Pause;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.group.store.Window;
-import io.restante.topic.store.EventSelection;
+import io.restante.topic.group.store.DeliveryWindow;
+import io.restante.topic.store.EventFilterEvaluator;
 import io.restante.topic.store.StoredEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,19 +37,19 @@ public final class LockedGroup {
   static final DeliverySettlement EXPIRY = DeliverySettlement.of("expired");
 
   /** Receives without events store their time only this often, so most of them write nothing. */
-  private static final Duration RECEIVE_PRECISION = Duration.ofSeconds(10);
+  private static final Duration RECEIVE_TIME_UPDATE_INTERVAL = Duration.ofSeconds(10);
 
   private final GroupStores stores;
   private final StoredGroup stored;
   private final GroupSettings settings;
   private final Instant now;
-  private final KnownEvents events;
-  private final KeyOrder order;
-  private final EventSelection selection;
+  private final GroupWorkingSet events;
+  private final StrictKeyOrder order;
+  private final EventFilterEvaluator selection;
   private final FailureChanges failures;
 
   private Pause pause;
-  private Window window;
+  private DeliveryWindow window;
   private long unfinished;
   private long nextFence;
   private long deadLetters;
@@ -65,9 +65,9 @@ public final class LockedGroup {
     this.stored = stored;
     this.settings = stored.group().settings();
     this.now = now;
-    this.events = new KnownEvents(stored.progress(), now);
-    this.selection = new EventSelection(settings.filter(), stores.events(), stores.encryption());
-    this.order = new KeyOrder(stores, stored, selection);
+    this.events = new GroupWorkingSet(stored.progress(), now);
+    this.selection = new EventFilterEvaluator(settings.filter(), stores.events(), stores.encryption());
+    this.order = new StrictKeyOrder(stores, stored, selection);
     restore(stored.progress());
   }
 
@@ -102,10 +102,10 @@ public final class LockedGroup {
   }
 
   /** Adds all that a settlement changes to a mark. Keys change only later, in {@link #advance}. */
-  void mark(Mark mark) {
+  void addToSavepoint(UnitOfWorkSavepoint savepoint) {
     GroupProgress kept = progress();
-    events.mark(mark);
-    mark.restore(() -> restore(kept));
+    events.addToSavepoint(savepoint);
+    savepoint.onRollback(() -> restore(kept));
   }
 
   /** Returns the group as it was when it was locked. */
@@ -133,15 +133,15 @@ public final class LockedGroup {
     return now;
   }
 
-  KnownEvents events() {
+  GroupWorkingSet events() {
     return events;
   }
 
-  KeyOrder order() {
+  StrictKeyOrder order() {
     return order;
   }
 
-  Window window() {
+  DeliveryWindow window() {
     return window;
   }
 
@@ -157,7 +157,7 @@ public final class LockedGroup {
     return window.room(settings.maxWindow()) > 0;
   }
 
-  EventSelection selection() {
+  EventFilterEvaluator selection() {
     return selection;
   }
 
@@ -169,7 +169,7 @@ public final class LockedGroup {
   /** Begins a receive, or fails as {@link StoredGroup#requireDelivering} does. */
   void beginReceive() {
     stored.requireDelivering(pause);
-    modified |= receivedAt.plus(RECEIVE_PRECISION).isBefore(now);
+    modified |= receivedAt.plus(RECEIVE_TIME_UPDATE_INTERVAL).isBefore(now);
     receivedAt = now;
   }
 
@@ -190,7 +190,7 @@ public final class LockedGroup {
   }
 
   /** Settles a delivery. Returns the new state of its event. */
-  MessageState settle(GroupTokens.Content token, Settlement settlement, DeliverySettlement how) {
+  MessageState settle(GroupDeliveryTokens.Content token, Settlement settlement, DeliverySettlement how) {
     return settle(requireLeased(token), settlement, how);
   }
 
@@ -224,7 +224,7 @@ public final class LockedGroup {
   }
 
   /** Ends a failed attempt that does not count. The event can be leased again after the delay. */
-  MessageState postpone(GroupTokens.Content token, Duration delay) {
+  MessageState postpone(GroupDeliveryTokens.Content token, Duration delay) {
     change(requireLeased(token).release(now).schedule(now, Duration.ofMillis(delay.toMillis())));
     notifyConsumers();
     return MessageState.SCHEDULED;
@@ -234,7 +234,7 @@ public final class LockedGroup {
     return change(leased.pin(nextFence++));
   }
 
-  UnfinishedEvent requireLeased(GroupTokens.Content token) {
+  UnfinishedEvent requireLeased(GroupDeliveryTokens.Content token) {
     if (token.generation() != stored.progress().generation()) {
       throw new RestanteException(
           ErrorCode.TOKEN_INVALID, "The group was moved since this delivery. Receive again.");
@@ -260,9 +260,9 @@ public final class LockedGroup {
 
   /** Parks up to {@code limit} events whose last lease has expired. Returns how many were due. */
   public int expire(int limit) {
-    List<EventRange> rows = stores.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
+    List<UnfinishedEventRange> rows = stores.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
     rows.forEach(events::track);
-    List<UnfinishedEvent> due = EventRange.events(rows, limit);
+    List<UnfinishedEvent> due = UnfinishedEventRange.events(rows, limit);
     due.stream()
         .map(event -> events.find(event.position()))
         .filter(event -> event != null && event.isAvailable(now))
@@ -375,7 +375,7 @@ public final class LockedGroup {
 
   /** Makes an event available that has waited for its key. */
   private void makeReady(UnfinishedEvent waiting) {
-    events.track(EventRange.of(waiting));
+    events.track(UnfinishedEventRange.of(waiting));
     change(waiting.ready(now));
     notifyConsumers();
   }

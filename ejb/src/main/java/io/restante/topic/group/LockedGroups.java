@@ -1,18 +1,18 @@
 package io.restante.topic.group;
 
-import io.restante.command.Mark;
-import io.restante.command.Participant;
+import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.command.UnitOfWorkParticipant;
 import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.failure.FailureChanges;
-import io.restante.idempotency.StoredReceives;
-import io.restante.installation.Feature;
-import io.restante.prepared.Pin;
+import io.restante.idempotency.StoredReceiveBuffer;
+import io.restante.installation.StorageFeature;
+import io.restante.prepared.LeasePin;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.DeadEvent;
-import io.restante.topic.group.store.EventRange;
+import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * The groups that a transaction has locked. Later commands of the transaction see the changes of
  * earlier ones.
  */
-public final class LockedGroups implements Participant {
+public final class LockedGroups implements UnitOfWorkParticipant {
   private final GroupStores stores;
   private final UnitOfWork work;
   private final Map<Long, LockedGroup> groups = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class LockedGroups implements Participant {
   private final EventCache cache;
   private final FailureChanges failures;
   private final Set<UnfinishedEvent.Key> expectedEvents = new HashSet<>();
-  private final StoredReceives storedReceives;
+  private final StoredReceiveBuffer storedReceives;
   private List<StoredGroup> locked = List.of();
   private Boolean hasRanges;
 
@@ -48,7 +48,7 @@ public final class LockedGroups implements Participant {
     this.stores = stores;
     this.work = work;
     this.failures = new FailureChanges(stores.failures());
-    this.storedReceives = new StoredReceives(stores.receives());
+    this.storedReceives = new StoredReceiveBuffer(stores.receives());
     this.cache = new EventCache(stores.events(), stores.encryption());
   }
 
@@ -67,7 +67,7 @@ public final class LockedGroups implements Participant {
     locked = stores.groups().lock(ids, waiting);
     return waiting
         ? Set.of()
-        : Participant.skipped(
+        : UnitOfWorkParticipant.skipped(
             ids,
             locked.stream().map(group -> group.progress().groupId()),
             stores.groups()::existing);
@@ -85,7 +85,7 @@ public final class LockedGroups implements Participant {
 
   /** Reads unfinished events, unless this transaction knows them already. */
   void track(Set<UnfinishedEvent.Key> keys) {
-    for (EventRange row : stores.unfinished().find(keys)) {
+    for (UnfinishedEventRange row : stores.unfinished().find(keys)) {
       Optional.ofNullable(groups.get(row.first().key().groupId()))
           .ifPresent(group -> group.events().track(row));
     }
@@ -110,7 +110,7 @@ public final class LockedGroups implements Participant {
   /** Returns true if several events may share a row. Only the first call sends a statement. */
   boolean hasRanges() {
     if (hasRanges == null) {
-      hasRanges = stores.features().isUsable(Feature.EVENT_RANGES);
+      hasRanges = stores.features().isUsable(StorageFeature.EVENT_RANGES);
     }
     return hasRanges;
   }
@@ -119,7 +119,7 @@ public final class LockedGroups implements Participant {
     return cache;
   }
 
-  StoredReceives storedReceives() {
+  StoredReceiveBuffer storedReceives() {
     return storedReceives;
   }
 
@@ -128,7 +128,7 @@ public final class LockedGroups implements Participant {
    * made available.
    */
   void readDue(LockedGroup group) {
-    KnownEvents events = group.events();
+    GroupWorkingSet events = group.events();
     if (events.hasFinished() || (group.isModified() && !events.knowsAllDue())) {
       flush();
     }
@@ -138,7 +138,7 @@ public final class LockedGroups implements Participant {
   }
 
   /** Moves a group past excluded events, unless it has changed since they were examined. */
-  void skip(LockedGroup group, Excluded excluded) {
+  void skip(LockedGroup group, ExcludedEventRange excluded) {
     if (excluded.last() != null
         && excluded.last().topicId() == group.topicId()
         && excluded.filter().equals(group.settings().filter())
@@ -156,16 +156,16 @@ public final class LockedGroups implements Participant {
       return Optional.empty();
     }
     flush();
-    return stores.unfinished().nextDue(group.id(), work.now()).filter(Pin.END::isAfter);
+    return stores.unfinished().nextDue(group.id(), work.now()).filter(LeasePin.END::isAfter);
   }
 
   @Override
-  public void mark(Mark mark, Set<Long> ids) {
-    failures.mark(mark);
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
+    failures.addToSavepoint(savepoint);
     groups.forEach(
         (id, group) -> {
           if (ids.contains(id)) {
-            group.mark(mark);
+            group.addToSavepoint(savepoint);
           }
         });
   }
@@ -177,7 +177,7 @@ public final class LockedGroups implements Participant {
   }
 
   private void storeEvents() {
-    Changes changes = new Changes();
+    EventChangeSet changes = new EventChangeSet();
     groups.values().stream()
         .filter(LockedGroup::isModified)
         .forEach(group -> group.events().moveChangesTo(changes));

@@ -2,14 +2,14 @@ package io.restante.topic.group;
 
 import io.restante.command.ParticipantFactory;
 import io.restante.command.UnitOfWork;
-import io.restante.failure.FailureDetails;
+import io.restante.failure.FailureDetailStore;
 import io.restante.idempotency.StoredReceiveStore;
 import io.restante.installation.FeatureStore;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupStore;
-import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
 import jakarta.annotation.PostConstruct;
@@ -21,12 +21,12 @@ import java.security.SecureRandom;
 @ApplicationScoped
 class LockedGroupsFactory implements ParticipantFactory {
   @Inject private GroupStore groups;
-  @Inject private UnfinishedStore unfinished;
+  @Inject private UnfinishedEventStore unfinished;
   @Inject private DeadEventStore dead;
   @Inject private BusyKeyStore keys;
   @Inject private StoredReceiveStore.OfGroups receives;
   @Inject private EventStore events;
-  @Inject private FailureDetails.OfGroups failures;
+  @Inject private FailureDetailStore.OfGroups failures;
   @Inject private EventEncryption encryption;
   @Inject private FeatureStore features;
   private GroupStores stores;

@@ -41,7 +41,7 @@ record ReceiveEventsCommand(
     Protection hidden,
     boolean waits,
     BooleanSupplier present,
-    Excluded excluded,
+    ExcludedEventRange excluded,
     int memory,
     String holder)
     implements Command<ReceiveEventsCommand.Received> {
@@ -57,7 +57,7 @@ record ReceiveEventsCommand(
       EventReceive.Page page,
       GroupProgress progress,
       Instant nextDue,
-      Excluded examined,
+      ExcludedEventRange examined,
       int maxLeaseSeconds,
       boolean hasSelector) {}
 
@@ -132,7 +132,7 @@ record ReceiveEventsCommand(
         page,
         progress,
         page.leased().isEmpty() && waits ? groups.nextDue(locked).orElse(null) : null,
-        atEnd ? Excluded.none(progress, locked.settings().filter()) : null,
+        atEnd ? ExcludedEventRange.none(progress, locked.settings().filter()) : null,
         locked.settings().maxLeaseSeconds(),
         locked.selection().hasSelector());
   }

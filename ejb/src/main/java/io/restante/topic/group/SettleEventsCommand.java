@@ -3,8 +3,8 @@ package io.restante.topic.group;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReplay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -27,7 +27,7 @@ record SettleEventsCommand(
     Settlement settlement,
     boolean postpones,
     List<Item> items,
-    Optional<StoredReplay<List<Decision<MessageState>>>> replay)
+    Optional<ReplayOptions<List<RequestDecision<MessageState>>>> replay)
     implements ItemsCommand<MessageState> {
   private static final int ITEM_BYTES = 256;
 
@@ -37,7 +37,7 @@ record SettleEventsCommand(
    * @param token the content of the delivery token, or null if it is refused
    * @param refusal why it was refused before the transaction, or null
    */
-  record Item(GroupTokens.Content token, DeliverySettlement delivery, RestanteException refusal) {}
+  record Item(GroupDeliveryTokens.Content token, DeliverySettlement delivery, RestanteException refusal) {}
 
   SettleEventsCommand postponing() {
     return new SettleEventsCommand(group, settlement, true, items, replay);
@@ -68,14 +68,14 @@ record SettleEventsCommand(
   }
 
   @Override
-  public List<Decision<MessageState>> refusals() {
-    return items.stream().map(item -> Decision.<MessageState>refused(item.refusal())).toList();
+  public List<RequestDecision<MessageState>> refusals() {
+    return items.stream().map(item -> RequestDecision.<MessageState>refused(item.refusal())).toList();
   }
 
   @Override
-  public List<Decision<MessageState>> execute(UnitOfWork work) {
+  public List<RequestDecision<MessageState>> execute(UnitOfWork work) {
     LockedGroup locked = LockedGroups.of(work).group(group);
-    return items.stream().map(item -> Decision.from(() -> settle(locked, item))).toList();
+    return items.stream().map(item -> RequestDecision.from(() -> settle(locked, item))).toList();
   }
 
   private MessageState settle(LockedGroup locked, Item item) {

@@ -3,8 +3,8 @@ package io.restante.topic.group;
 import io.restante.command.Command;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
-import io.restante.idempotency.StoredReplay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.MessageState;
 import io.restante.resource.ResourceId;
@@ -16,10 +16,10 @@ import java.util.Set;
  * A command that settles those deliveries of one receive that the caller still holds. Its outcome
  * is their number.
  */
-record SettlePageCommand(SettleEventsCommand deliveries, Optional<StoredReplay<Integer>> replay)
+record SettlePageCommand(SettleEventsCommand deliveries, Optional<ReplayOptions<Integer>> replay)
     implements Command<Integer> {
 
-  private static final int EVENTS_OF_A_UNIT = 4;
+  private static final int EVENTS_PER_UNIT = 4;
   private static final Set<ErrorCode> NOT_HELD =
       Set.of(ErrorCode.STALE_LEASE, ErrorCode.LEASE_EXPIRED);
 
@@ -40,7 +40,7 @@ record SettlePageCommand(SettleEventsCommand deliveries, Optional<StoredReplay<I
 
   /** Returns the units of work of a page. Its events are much less work than as many writes. */
   static int units(int events) {
-    return (events + EVENTS_OF_A_UNIT - 1) / EVENTS_OF_A_UNIT;
+    return (events + EVENTS_PER_UNIT - 1) / EVENTS_PER_UNIT;
   }
 
   @Override
@@ -51,7 +51,7 @@ record SettlePageCommand(SettleEventsCommand deliveries, Optional<StoredReplay<I
   @Override
   public Integer execute(UnitOfWork work) {
     int settled = 0;
-    for (Decision<MessageState> decision : deliveries.execute(work)) {
+    for (RequestDecision<MessageState> decision : deliveries.execute(work)) {
       if (decision.refusal() == null) {
         settled++;
       } else if (!NOT_HELD.contains(decision.refusal().code())) {

@@ -11,7 +11,7 @@ import java.util.List;
  * A command that moves an idle group past events that its filter excludes. Returns the last
  * examined position.
  */
-public record SkipEventsCommand(GroupEntry group, Excluded excluded) implements Command<Long> {
+public record SkipEventsCommand(GroupEntry group, ExcludedEventRange excluded) implements Command<Long> {
 
   @Override
   public Collection<ResourceId> resources() {

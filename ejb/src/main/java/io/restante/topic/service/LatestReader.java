@@ -5,7 +5,7 @@ import io.restante.body.PageMemory;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.topic.EventDetails;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
@@ -13,12 +13,12 @@ import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
-import io.restante.topic.store.LatestStore;
+import io.restante.topic.store.LatestEventStore;
 import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicEntry;
 import io.restante.topic.store.TopicStore;
-import io.restante.topic.store.Witnessed;
+import io.restante.topic.store.WatermarkedEvents;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -42,16 +42,16 @@ import java.util.stream.Stream;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class LatestReader {
 
-  private static final int HALF_A_PAGE = PageMemory.LARGEST_PAGE / 2;
+  private static final int HALF_PAGE_BYTES = PageMemory.MAX_PAGE_BYTES / 2;
 
   @Inject private TopicCommands commands;
   @Inject private TopicStore topics;
-  @Inject private LatestStore latest;
+  @Inject private LatestEventStore latest;
   @Inject private EventStore stored;
   @Inject private TopicReader retained;
   @Inject private EventEncryption encryption;
   @Inject private PageMemory memory;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
 
   /**
    * A page of latest events.
@@ -67,10 +67,10 @@ public class LatestReader {
    * @param through the last removed position when the first page of the pass was read
    * @param after the last position that the pass has covered
    */
-  private record Place(long through, long after) {
-    static Place parse(String text) {
+  private record CursorPosition(long through, long after) {
+    static CursorPosition parse(String text) {
       String[] parts = text.split(" ", -1);
-      return new Place(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
+      return new CursorPosition(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
     }
 
     String text() {
@@ -85,7 +85,7 @@ public class LatestReader {
    * @param last the last position that they cover
    * @param hasMore whether the range of the read has more events
    */
-  private record Part(List<PublishedEvent> events, long bytes, long last, boolean hasMore) {}
+  private record PartialPage(List<PublishedEvent> events, long bytes, long last, boolean hasMore) {}
 
   /**
    * Returns a page of removed events. All pages of a pass have the same {@code through}.
@@ -97,8 +97,8 @@ public class LatestReader {
   public Page page(Caller caller, TopicAddress address, String cursor, int limit) {
     TopicEntry entry = commands.requireReader(caller, address);
     TopicCounters topic = counters(entry);
-    Place place = place(topic, cursor);
-    Part part = latest(topic.topicId(), place, Long.MAX_VALUE, limit);
+    CursorPosition place = place(topic, cursor);
+    PartialPage part = latest(topic.topicId(), place, Long.MAX_VALUE, limit);
     return finish(caller, entry, place, part, place.through());
   }
 
@@ -114,12 +114,12 @@ public class LatestReader {
   public Page pageWithRetained(Caller caller, TopicAddress address, String cursor, int limit) {
     TopicEntry entry = commands.requireReader(caller, address);
     TopicCounters topic = counters(entry);
-    Place place = place(topic, cursor);
+    CursorPosition place = place(topic, cursor);
     long lastRemoved = topic.firstPosition() - 1;
-    Part part =
+    PartialPage part =
         place.after() < lastRemoved
             ? removed(topic, place, limit)
-            : new Part(List.of(), 0, place.after(), false);
+            : new PartialPage(List.of(), 0, place.after(), false);
     if (!part.hasMore()) {
       part = withRetained(topic, part, limit);
     }
@@ -130,13 +130,13 @@ public class LatestReader {
     return topics.counters(topic.id()).orElseThrow(NotFoundException::new);
   }
 
-  private Place place(TopicCounters topic, String cursor) {
+  private CursorPosition place(TopicCounters topic, String cursor) {
     return cursor == null
-        ? new Place(topic.firstPosition() - 1, 0)
-        : Place.parse(cursors.decryptText(list(topic.topicId()), cursor));
+        ? new CursorPosition(topic.firstPosition() - 1, 0)
+        : CursorPosition.parse(cursors.decryptText(list(topic.topicId()), cursor));
   }
 
-  private Page finish(Caller caller, TopicEntry topic, Place place, Part part, long through) {
+  private Page finish(Caller caller, TopicEntry topic, CursorPosition place, PartialPage part, long through) {
     long id = topic.id();
     // Checked last, because the rows are deleted as soon as the topic or its setting is gone.
     topics.topic(id).orElseThrow(NotFoundException::new).requireLatestPerKey();
@@ -144,7 +144,7 @@ public class LatestReader {
         commands.shownTo(caller, topic, part.events()),
         through,
         part.hasMore(),
-        cursors.encryptText(list(id), new Place(place.through(), part.last()).text()));
+        cursors.encryptText(list(id), new CursorPosition(place.through(), part.last()).text()));
   }
 
   private static String list(long id) {
@@ -152,16 +152,16 @@ public class LatestReader {
   }
 
   /** Returns the next latest events, up to a position. */
-  private Part latest(long id, Place place, long upTo, int limit) {
-    List<EventStore.Found> found =
+  private PartialPage latest(long id, CursorPosition place, long upTo, int limit) {
+    List<EventStore.EventWithBody> found =
         requireCut(latest.after(id, place.after(), limit + 1), place.through()).stream()
             .filter(each -> each.event().position() <= upTo)
             .toList();
     if (found.isEmpty()) {
-      return new Part(List.of(), 0, place.after(), false);
+      return new PartialPage(List.of(), 0, place.after(), false);
     }
 
-    List<EventStore.Found> taken = TopicReader.cut(found.subList(0, Math.min(found.size(), limit)));
+    List<EventStore.EventWithBody> taken = TopicReader.cut(found.subList(0, Math.min(found.size(), limit)));
     long last = taken.get(taken.size() - 1).event().position();
     long bytes = taken.stream().mapToLong(each -> each.event().bytes()).sum();
     List<PublishedEvent> events =
@@ -173,11 +173,11 @@ public class LatestReader {
                     .toList());
     // If an event was replaced between the two reads, only an endless range has its successor.
     int covered = upTo == Long.MAX_VALUE ? events.size() : taken.size();
-    return new Part(events, bytes, last, covered < found.size());
+    return new PartialPage(events, bytes, last, covered < found.size());
   }
 
   /** Returns the events of a read if it has seen the cuts up to a position. A replica may lag. */
-  private static List<EventStore.Found> requireCut(Witnessed read, long through) {
+  private static List<EventStore.EventWithBody> requireCut(WatermarkedEvents read, long through) {
     if (read.position() < through) {
       throw new RestanteException(
           ErrorCode.UNAVAILABLE,
@@ -189,9 +189,9 @@ public class LatestReader {
   }
 
   /** Returns the next latest events, and the deletions of keys between them. */
-  private Part removed(TopicCounters topic, Place place, int limit) {
+  private PartialPage removed(TopicCounters topic, CursorPosition place, int limit) {
     long lastRemoved = topic.firstPosition() - 1;
-    Part kept = latest(topic.topicId(), new Place(lastRemoved, place.after()), lastRemoved, limit);
+    PartialPage kept = latest(topic.topicId(), new CursorPosition(lastRemoved, place.after()), lastRemoved, limit);
     long end = (kept.hasMore() ? kept.last() : lastRemoved) + 1;
     EventStore.Slice cut = cutDuringPass(topic.topicId(), place, end);
 
@@ -199,21 +199,21 @@ public class LatestReader {
         Stream.concat(
                 kept.events().stream().filter(event -> event.position() < cut.end()),
                 cut.found().stream()
-                    .map(EventStore.Found::event)
+                    .map(EventStore.EventWithBody::event)
                     .filter(event -> event.nullPayload() && event.key() != null)
                     .map(LatestReader::deletion))
             .sorted(Comparator.comparingLong(PublishedEvent::position))
             .toList();
     return events.size() > limit
-        ? new Part(events.subList(0, limit), kept.bytes(), events.get(limit - 1).position(), true)
-        : new Part(events, kept.bytes(), cut.end() - 1, cut.end() <= lastRemoved);
+        ? new PartialPage(events.subList(0, limit), kept.bytes(), events.get(limit - 1).position(), true)
+        : new PartialPage(events, kept.bytes(), cut.end() - 1, cut.end() <= lastRemoved);
   }
 
   /**
    * Returns the next events that were removed after the pass began. Their rows outlive the cut
    * until their ids are forgotten.
    */
-  private EventStore.Slice cutDuringPass(long id, Place place, long end) {
+  private EventStore.Slice cutDuringPass(long id, CursorPosition place, long end) {
     long first = Math.max(place.after(), place.through()) + 1;
     EventStore.Slice slice =
         stored.read(new EventStore.Range(id, first, end, null, null), EventQuery.MAX_LIMIT, -1);
@@ -240,10 +240,10 @@ public class LatestReader {
   }
 
   /** Fills a page that covers all removed events with retained ones. */
-  private Part withRetained(TopicCounters topic, Part removed, int limit) {
+  private PartialPage withRetained(TopicCounters topic, PartialPage removed, int limit) {
     int room = limit - removed.events().size();
-    if (room == 0 || removed.bytes() > HALF_A_PAGE) {
-      return new Part(
+    if (room == 0 || removed.bytes() > HALF_PAGE_BYTES) {
+      return new PartialPage(
           removed.events(),
           removed.bytes(),
           removed.last(),
@@ -253,10 +253,10 @@ public class LatestReader {
     try {
       EventPage page =
           retained.pageAsOf(
-              topic, new EventQuery(removed.last(), null, null, null, room, null), HALF_A_PAGE);
-      return new Part(
+              topic, new EventQuery(removed.last(), null, null, null, room, null), HALF_PAGE_BYTES);
+      return new PartialPage(
           Stream.concat(removed.events().stream(), page.events().stream()).toList(),
-          PageMemory.LARGEST_PAGE,
+          PageMemory.MAX_PAGE_BYTES,
           page.position(),
           page.hasMore());
     } catch (RestanteException e) {
@@ -264,11 +264,11 @@ public class LatestReader {
         throw e;
       }
       // The next page finds removed events among the latest ones, or reports the failure.
-      return new Part(removed.events(), removed.bytes(), removed.last(), true);
+      return new PartialPage(removed.events(), removed.bytes(), removed.last(), true);
     }
   }
 
-  private PublishedEvent decrypt(EventStore.Found found) {
+  private PublishedEvent decrypt(EventStore.EventWithBody found) {
     try {
       return encryption.decrypt(found.event(), found.body());
     } catch (RestanteException e) {

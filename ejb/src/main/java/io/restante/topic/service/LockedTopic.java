@@ -1,15 +1,15 @@
 package io.restante.topic.service;
 
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.prepared.Reservations;
-import io.restante.resource.Amount;
+import io.restante.prepared.SendReservations;
+import io.restante.resource.MessageVolume;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
-import io.restante.topic.store.Cut;
+import io.restante.topic.store.TruncationPoint;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.FilterHeaders;
 import io.restante.topic.store.Topic;
@@ -25,7 +25,7 @@ final class LockedTopic {
   private final Topic topic;
   private final TopicSettings settings;
   private final FilterHeaders filterHeaders;
-  private final Reservations reservations;
+  private final SendReservations reservations;
 
   /** The position after the last event that was stored before this transaction. */
   private final long storedEnd;
@@ -33,7 +33,7 @@ final class LockedTopic {
   private TopicCounters counters;
 
   /** The cuts that may make room for a new event, the shortest first. */
-  private List<Cut> droppable = List.of();
+  private List<TruncationPoint> droppable = List.of();
 
   /** The first position as the database has it. */
   private long writtenFirst;
@@ -60,14 +60,14 @@ final class LockedTopic {
     return counters;
   }
 
-  Reservations reservations() {
+  SendReservations reservations() {
     return reservations;
   }
 
-  void mark(Mark mark) {
+  void addToSavepoint(UnitOfWorkSavepoint savepoint) {
     TopicCounters marked = counters;
     long markedFirst = writtenFirst;
-    mark.restore(
+    savepoint.onRollback(
         () -> {
           counters = marked;
           writtenFirst = markedFirst;
@@ -75,12 +75,12 @@ final class LockedTopic {
   }
 
   /** Allows these cuts if a new event needs their room. */
-  void allowToDrop(List<Cut> cuts) {
+  void allowToDrop(List<TruncationPoint> cuts) {
     droppable = cuts;
   }
 
   /** Removes stored events. Changes only the counters in memory, so a mark can undo it. */
-  Purged purge(Purge purge, Cuts cuts) {
+  Purged purge(TopicPurge purge, TopicTruncation truncation) {
     if (settings.latestPerKey()) {
       throw new RestanteException(
           ErrorCode.UNSUPPORTED_CAPABILITY,
@@ -88,7 +88,7 @@ final class LockedTopic {
     }
     TopicCounters before = counters;
     counters =
-        cuts.remove(before, settings, cuts.limit(before, settings, purge, storedEnd).through(), 0);
+        truncation.remove(before, settings, truncation.limit(before, settings, purge, storedEnd).through(), 0);
     return new Purged(
         before.storedEvents() - counters.storedEvents(),
         before.storedBytes() - counters.storedBytes(),
@@ -98,8 +98,8 @@ final class LockedTopic {
   }
 
   /** Keeps the latest of the events that were dropped since the last call. */
-  void keepLatest(Cuts cuts) {
-    cuts.keepLatest(writtenFirst, counters, settings);
+  void keepLatest(TopicTruncation truncation) {
+    truncation.keepLatest(writtenFirst, counters, settings);
     writtenFirst = counters.firstPosition();
   }
 
@@ -140,14 +140,14 @@ final class LockedTopic {
   }
 
   private TopicCounters withRoom(int events, int bytes) {
-    Amount reserved = reservations.all();
+    MessageVolume reserved = reservations.all();
     Predicate<TopicCounters> hasRoom =
         after -> after.hasRoom(reserved.messages() + events, reserved.bytes() + bytes, settings);
     if (hasRoom.test(counters)) {
       return counters;
     }
     return droppable.stream()
-        .map(counters::cut)
+        .map(counters::truncate)
         .filter(hasRoom)
         .findFirst()
         .orElseThrow(

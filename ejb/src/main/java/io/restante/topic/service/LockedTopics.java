@@ -2,12 +2,12 @@ package io.restante.topic.service;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.body.EncryptedBody;
-import io.restante.command.Mark;
-import io.restante.command.Participant;
+import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.command.UnitOfWorkParticipant;
 import io.restante.command.UnitOfWork;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.resource.Amount;
+import io.restante.resource.MessageVolume;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -37,13 +37,13 @@ import org.jboss.logging.Logger;
  * The topics that a transaction has locked, and the events that its commands publish. Later
  * commands of the transaction see the events of earlier ones.
  */
-public final class LockedTopics implements Participant {
+public final class LockedTopics implements UnitOfWorkParticipant {
 
   private static final Logger LOG = Logger.getLogger(LockedTopics.class);
 
   private final TopicStore store;
   private final EventStore events;
-  private final Cuts cuts;
+  private final TopicTruncation truncation;
   private final EventEncryption encryption;
   private final UnitOfWork work;
   private final Map<Long, LockedTopic> topics = new TreeMap<>();
@@ -60,11 +60,11 @@ public final class LockedTopics implements Participant {
   private long transaction;
 
   LockedTopics(
-      TopicStore store, EventStore events, Cuts cuts, EventEncryption encryption, UnitOfWork work) {
+      TopicStore store, EventStore events, TopicTruncation truncation, EventEncryption encryption, UnitOfWork work) {
     this.encryption = encryption;
     this.store = store;
     this.events = events;
-    this.cuts = cuts;
+    this.truncation = truncation;
     this.work = work;
   }
 
@@ -91,7 +91,7 @@ public final class LockedTopics implements Participant {
     transaction = locked.isEmpty() ? 0 : locked.get(locked.size() - 1).transaction();
     return waiting
         ? Set.of()
-        : Participant.skipped(
+        : UnitOfWorkParticipant.skipped(
             ids, locked.stream().map(topic -> topic.counters().topicId()), store::existing);
   }
 
@@ -123,11 +123,11 @@ public final class LockedTopics implements Participant {
     }
     List<EventDraft> expected =
         announced.stream().filter(event -> event.topic().id() == counters.topicId()).toList();
-    Amount reserved = topic.reservations().all();
+    MessageVolume reserved = topic.reservations().all();
     int number = expected.size() + (int) reserved.messages();
     long bytes = expected.stream().mapToLong(EventDraft::bytes).sum() + reserved.bytes();
     if (!counters.hasRoom(number, bytes, settings)) {
-      topic.allowToDrop(cuts.forRoom(counters, settings, number, bytes));
+      topic.allowToDrop(truncation.forRoom(counters, settings, number, bytes));
     }
   }
 
@@ -200,7 +200,7 @@ public final class LockedTopics implements Participant {
   /** Drops the events whose room the reserved ones need. At their finish, it could be too late. */
   void makeRoomForReserved(TopicEntry entry) {
     if (topic(entry).makeRoom(0, 0)) {
-      topic(entry).keepLatest(cuts);
+      topic(entry).keepLatest(truncation);
       purged.add(entry.id());
     }
   }
@@ -253,24 +253,24 @@ public final class LockedTopics implements Participant {
     return stored;
   }
 
-  Purged purge(TopicEntry entry, Purge purge) {
-    Purged result = topic(entry).purge(purge, cuts);
+  Purged purge(TopicEntry entry, TopicPurge purge) {
+    Purged result = topic(entry).purge(purge, truncation);
     purged.add(entry.id());
     return result;
   }
 
   @Override
-  public void mark(Mark mark, Set<Long> ids) {
-    mark.keep(purged);
-    mark.keep(published);
-    mark.keep(lastOfKeys);
-    mark.keep(added);
+  public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
+    savepoint.keep(purged);
+    savepoint.keep(published);
+    savepoint.keep(lastOfKeys);
+    savepoint.keep(added);
     boolean knew = knowsPublished;
-    mark.restore(() -> knowsPublished = knew);
+    savepoint.onRollback(() -> knowsPublished = knew);
     topics.forEach(
         (id, topic) -> {
           if (ids.contains(id)) {
-            topic.mark(mark);
+            topic.addToSavepoint(savepoint);
           }
         });
   }
@@ -279,7 +279,7 @@ public final class LockedTopics implements Participant {
   public void write() {
     events.insert(added);
     List<Long> changed = added.keySet().stream().map(StoredEvent::topicId).distinct().toList();
-    changed.forEach(id -> topics.get(id).keepLatest(cuts));
+    changed.forEach(id -> topics.get(id).keepLatest(truncation));
     store.save(
         Stream.concat(changed.stream(), purged.stream())
             .distinct()

@@ -14,7 +14,7 @@ import jakarta.inject.Inject;
 class LockedTopicsFactory implements ParticipantFactory {
   @Inject private TopicStore topics;
   @Inject private EventStore events;
-  @Inject private Cuts cuts;
+  @Inject private TopicTruncation truncation;
   @Inject private EventEncryption encryption;
 
   @Override
@@ -24,6 +24,6 @@ class LockedTopicsFactory implements ParticipantFactory {
 
   @Override
   public LockedTopics join(UnitOfWork work) {
-    return new LockedTopics(topics, events, cuts, encryption, work);
+    return new LockedTopics(topics, events, truncation, encryption, work);
   }
 }

@@ -1,13 +1,13 @@
 package io.restante.topic.service;
 
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReplay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.pipeline.RequestDecision;
 import io.restante.pipeline.RequestSize;
 import io.restante.resource.ResourceId;
 import io.restante.topic.PublishReceipt;
@@ -28,11 +28,11 @@ import java.util.Set;
  * @param items for each event, what is stored, or why it was refused before the transaction
  */
 record PublishCommand(
-    List<Decision<EventDraft>> items,
+    List<RequestDecision<EventDraft>> items,
     ItemOrder order,
-    Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay)
+    Optional<ReplayOptions<List<RequestDecision<PublishReceipt>>>> replay)
     implements ItemsCommand<PublishReceipt> {
-  private static final int OVERHEAD = 512;
+  private static final int ITEM_OVERHEAD_BYTES = 512;
 
   @Override
   public Collection<ResourceId> resources() {
@@ -43,12 +43,12 @@ record PublishCommand(
   public RequestSize size() {
     return new RequestSize(
         items.size(),
-        drafts().stream().mapToLong(event -> OVERHEAD + event.body().bytes().length).sum());
+        drafts().stream().mapToLong(event -> ITEM_OVERHEAD_BYTES + event.body().bytes().length).sum());
   }
 
   @Override
   public boolean isLarge() {
-    return drafts().stream().anyMatch(event -> LargeMessages.isLarge(event.bytes()));
+    return drafts().stream().anyMatch(event -> LargeMessageMemory.isLarge(event.bytes()));
   }
 
   @Override
@@ -57,12 +57,12 @@ record PublishCommand(
   }
 
   @Override
-  public List<Decision<PublishReceipt>> refusals() {
-    return order.decide(items, item -> Decision.refused(item.refusal()));
+  public List<RequestDecision<PublishReceipt>> refusals() {
+    return order.decide(items, item -> RequestDecision.refused(item.refusal()));
   }
 
   @Override
-  public List<Decision<PublishReceipt>> execute(UnitOfWork work) {
+  public List<RequestDecision<PublishReceipt>> execute(UnitOfWork work) {
     LockedTopics topics = LockedTopics.of(work);
     Set<EventId> refusedKeys = new HashSet<>();
     return order.decide(
@@ -70,24 +70,24 @@ record PublishCommand(
         item ->
             item.refusal() == null
                 ? decide(topics, item.result(), refusedKeys)
-                : Decision.refused(item.refusal()));
+                : RequestDecision.refused(item.refusal()));
   }
 
   @Override
-  public boolean isDecided(List<Decision<PublishReceipt>> outcome) {
-    return outcome.stream().allMatch(Decision::isFinal);
+  public boolean isDecided(List<RequestDecision<PublishReceipt>> outcome) {
+    return outcome.stream().allMatch(RequestDecision::isFinal);
   }
 
   private List<EventDraft> drafts() {
-    return items.stream().map(Decision::result).filter(Objects::nonNull).toList();
+    return items.stream().map(RequestDecision::result).filter(Objects::nonNull).toList();
   }
 
-  private static Decision<PublishReceipt> decide(
+  private static RequestDecision<PublishReceipt> decide(
       LockedTopics topics, EventDraft event, Set<EventId> refusedKeys) {
-    Decision<PublishReceipt> decision = Decision.from(() -> publish(topics, event, refusedKeys));
+    RequestDecision<PublishReceipt> decision = RequestDecision.from(() -> publish(topics, event, refusedKeys));
     if (decision.refusal() != null && topics.findDuplicates()) {
       // A repeated event is a duplicate, even if the topic would refuse a new one.
-      decision = Decision.from(() -> publish(topics, event, refusedKeys));
+      decision = RequestDecision.from(() -> publish(topics, event, refusedKeys));
     }
     if (decision.refusal() != null && event.key() != null) {
       refusedKeys.add(event.keyOfTopic());

@@ -1,7 +1,7 @@
 package io.restante.topic.service;
 
 import io.restante.audit.AuditEntry;
-import io.restante.command.SingleItem;
+import io.restante.command.SingleItemCommand;
 import io.restante.command.UnitOfWork;
 import io.restante.resource.ResourceId;
 import io.restante.topic.store.TopicEntry;
@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * The member of an atomic command that removes events. It sees the stored checkpoints of groups.
  */
-record PurgeCommand(TopicEntry topic, Purge purge, AuditEntry audit) implements SingleItem<Purged> {
+record PurgeCommand(TopicEntry topic, TopicPurge purge, AuditEntry audit) implements SingleItemCommand<Purged> {
   @Override
   public Collection<ResourceId> resources() {
     return List.of(topic.resource());

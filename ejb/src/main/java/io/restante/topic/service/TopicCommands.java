@@ -6,13 +6,13 @@ import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.body.ProtectedContent;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.StoredReplay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.ReplayOptions;
+import io.restante.pipeline.RequestDecision;
 import io.restante.topic.EventDetails;
 import io.restante.topic.EventPage;
 import io.restante.topic.OutgoingEvent;
@@ -42,7 +42,7 @@ public class TopicCommands {
 
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private TopicDirectory directory;
   @Inject private EventEncryption encryption;
   @Inject private TopicStore store;
@@ -54,27 +54,27 @@ public class TopicCommands {
    */
   public ItemsCommand<PublishReceipt> publish(
       Caller caller,
-      List<Decision<OutgoingEvent>> events,
-      Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay) {
+      List<RequestDecision<OutgoingEvent>> events,
+      Optional<ReplayOptions<List<RequestDecision<PublishReceipt>>>> replay) {
     return publish(caller, events, ItemOrder.NONE, replay);
   }
 
   PublishCommand publish(
       Caller caller,
-      List<Decision<OutgoingEvent>> events,
+      List<RequestDecision<OutgoingEvent>> events,
       ItemOrder order,
-      Optional<StoredReplay<List<Decision<PublishReceipt>>>> replay) {
+      Optional<ReplayOptions<List<RequestDecision<PublishReceipt>>>> replay) {
     if (events.size() > MAX_ITEMS) {
       throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
     }
-    Map<TopicAddress, Decision<TopicEntry>> topics = new HashMap<>();
+    Map<TopicAddress, RequestDecision<TopicEntry>> topics = new HashMap<>();
     return new PublishCommand(
         events.stream()
             .map(
                 event ->
                     event.refusal() == null
                         ? draft(caller, event.result(), topics)
-                        : Decision.<EventDraft>refused(event.refusal()))
+                        : RequestDecision.<EventDraft>refused(event.refusal()))
             .toList(),
         order,
         replay);
@@ -83,7 +83,7 @@ public class TopicCommands {
   /** Returns the member of an atomic command that removes the events up to a position. */
   public ItemsCommand<Purged> purge(
       Caller caller, TopicAddress topic, long through, Long expectedGeneration) {
-    Purge purge = new Purge(through, expectedGeneration, false, false);
+    TopicPurge purge = new TopicPurge(through, expectedGeneration, false, false);
     purge.authorization(topic).check(access, caller);
     return new PurgeCommand(
         directory.require(topic),
@@ -130,11 +130,11 @@ public class TopicCommands {
    * @param topics the results for the topics of the request. Each topic is looked up once, and each
    *     refusal is audited once
    */
-  private Decision<EventDraft> draft(
-      Caller caller, OutgoingEvent event, Map<TopicAddress, Decision<TopicEntry>> topics) {
+  private RequestDecision<EventDraft> draft(
+      Caller caller, OutgoingEvent event, Map<TopicAddress, RequestDecision<TopicEntry>> topics) {
     return topics
         .computeIfAbsent(
-            event.topic(), address -> Decision.from(() -> requireProducer(caller, address)))
+            event.topic(), address -> RequestDecision.from(() -> requireProducer(caller, address)))
         .then(topic -> draft(caller, event, topic));
   }
 

@@ -5,7 +5,7 @@ import io.restante.body.PageMemory;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
@@ -44,7 +44,7 @@ import java.util.function.Predicate;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 public class TopicReader {
-  private static final int ATTEMPTS = 3;
+  private static final int MAX_ATTEMPTS = 3;
 
   @Inject private TopicStore topics;
   @Inject private EventStore events;
@@ -58,13 +58,13 @@ public class TopicReader {
    * @throws RestanteException HISTORY_UNAVAILABLE if events after the given position were removed
    */
   public EventPage page(TopicEntry entry, EventQuery query) {
-    return page(entry, query, PageMemory.LARGEST_PAGE);
+    return page(entry, query, PageMemory.MAX_PAGE_BYTES);
   }
 
   /** Returns a page that has at most {@code maxBytes}, or a single larger event. */
   public EventPage page(TopicEntry entry, EventQuery query, int maxBytes) {
     // A read without a position begins with the events that are left, so it can try again.
-    for (int attempt = 1; query.after() == null && attempt < ATTEMPTS; attempt++) {
+    for (int attempt = 1; query.after() == null && attempt < MAX_ATTEMPTS; attempt++) {
       try {
         return pageAsOf(counters(entry.id()), query, maxBytes);
       } catch (RestanteException e) {
@@ -111,11 +111,11 @@ public class TopicReader {
         events.examined(
             new EventStore.Range(id, first, topic.nextPosition(), query.type(), query.key()));
     int rows = query.limit() + 1;
-    EventStore.Slice slice = events.read(range, rows, PageMemory.FREE / rows);
+    EventStore.Slice slice = events.read(range, rows, PageMemory.UNMETERED_BYTES / rows);
     if (slice.end() == first && first < range.end()) {
       throw unseen(id, first);
     }
-    List<EventStore.Found> found = slice.found();
+    List<EventStore.EventWithBody> found = slice.found();
     if (!found.isEmpty() && !mayRead.test(found.get(0).event().bytes())) {
       return new EventPage(
           List.of(),
@@ -151,7 +151,7 @@ public class TopicReader {
     TopicCounters topic = counters(entry.id());
     topic.requireEvent("position", position);
     EventStore.Range range = new EventStore.Range(entry.id(), position, position + 1, null, null);
-    EventStore.Slice slice = events.read(range, 1, PageMemory.FREE);
+    EventStore.Slice slice = events.read(range, 1, PageMemory.UNMETERED_BYTES);
     if (slice.end() == position) {
       throw unseen(entry.id(), position);
     }
@@ -216,11 +216,11 @@ public class TopicReader {
   }
 
   /** Returns the first events, as many as fit into a page. */
-  static List<EventStore.Found> cut(List<EventStore.Found> found) {
-    return cut(found, PageMemory.LARGEST_PAGE);
+  static List<EventStore.EventWithBody> cut(List<EventStore.EventWithBody> found) {
+    return cut(found, PageMemory.MAX_PAGE_BYTES);
   }
 
-  private static List<EventStore.Found> cut(List<EventStore.Found> found, int maxBytes) {
+  private static List<EventStore.EventWithBody> cut(List<EventStore.EventWithBody> found, int maxBytes) {
     long bytes = 0;
     for (int i = 0; i < found.size(); i++) {
       bytes += found.get(i).event().bytes();
@@ -237,19 +237,19 @@ public class TopicReader {
    *
    * @throws RestanteException STORAGE_DAMAGED if the first event is damaged
    */
-  private List<PublishedEvent> decrypt(long topicId, List<EventStore.Found> found) {
-    List<EventStore.Found> large = found.stream().filter(each -> each.body() == null).toList();
+  private List<PublishedEvent> decrypt(long topicId, List<EventStore.EventWithBody> found) {
+    List<EventStore.EventWithBody> large = found.stream().filter(each -> each.body() == null).toList();
     return memory.read(
         large.stream().mapToLong(each -> each.event().bytes()).sum(),
         () -> {
           Map<Long, EncryptedBody> bodies =
               events.bodies(topicId, large.stream().map(each -> each.event().position()).toList());
           List<PublishedEvent> decrypted = new ArrayList<>();
-          for (EventStore.Found each : found) {
+          for (EventStore.EventWithBody each : found) {
             EncryptedBody body =
                 each.body() == null ? bodies.get(each.event().position()) : each.body();
-            Decision<PublishedEvent> event =
-                Decision.from(() -> encryption.decrypt(each.event(), body));
+            RequestDecision<PublishedEvent> event =
+                RequestDecision.from(() -> encryption.decrypt(each.event(), body));
             if (event.refusal() != null && decrypted.isEmpty()) {
               requireRetained(topicId, each.event().position());
               throw event.refusal();

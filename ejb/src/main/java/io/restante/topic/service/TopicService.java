@@ -4,10 +4,10 @@ import io.restante.access.Caller;
 import io.restante.command.CommandBus;
 import io.restante.command.ItemOrder;
 import io.restante.command.ItemsCommand;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
-import io.restante.notification.LongPolls;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
+import io.restante.notification.LongPollRunner;
+import io.restante.pipeline.RequestDecision;
 import io.restante.resource.ResourceId;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
@@ -30,7 +30,7 @@ public class TopicService {
   @Inject private TopicCommands commands;
   @Inject private TopicReader reader;
   @Inject private CommandBus bus;
-  @Inject private LongPolls polls;
+  @Inject private LongPollRunner polls;
 
   /**
    * Publishes events. Each has its own result.
@@ -38,15 +38,15 @@ public class TopicService {
    * @param events the valid events, and the refusals of the others
    * @param replay how the answer is stored for retries
    */
-  public CompletionStage<Answer<List<Decision<PublishReceipt>>>> publish(
+  public CompletionStage<WriteAnswer<List<RequestDecision<PublishReceipt>>>> publish(
       Caller caller,
-      List<Decision<OutgoingEvent>> events,
+      List<RequestDecision<OutgoingEvent>> events,
       ItemOrder order,
-      Optional<Replay<List<Decision<PublishReceipt>>>> replay) {
+      Optional<ReplayableRequest<List<RequestDecision<PublishReceipt>>>> replay) {
     ItemsCommand<PublishReceipt> command =
         commands.publish(caller, events, order, replay.map(how -> how.on(resource(events), false)));
     return command.resources().isEmpty()
-        ? CompletableFuture.completedStage(Answer.fresh(command.refusals(), null))
+        ? CompletableFuture.completedStage(WriteAnswer.fresh(command.refusals(), null))
         : bus.run(command);
   }
 
@@ -81,7 +81,7 @@ public class TopicService {
   }
 
   /** A read that is repeated until the page has events. */
-  private final class Read implements LongPolls.Poll<EventPage> {
+  private final class Read implements LongPollRunner.Poll<EventPage> {
     private final Caller caller;
     private final TopicAddress address;
     private EventQuery query;
@@ -101,17 +101,17 @@ public class TopicService {
 
     /** Reads after the events that earlier attempts have examined, unless they began at a time. */
     @Override
-    public LongPolls.Attempt<EventPage> read(ResourceId resource) {
+    public LongPollRunner.Attempt<EventPage> read(ResourceId resource) {
       EventPage page = commands.shownTo(caller, topic, reader.page(topic, query));
       if (query.from() == null) {
         query = query.continueAfter(page.position());
       }
-      return new LongPolls.Attempt<>(
+      return new LongPollRunner.Attempt<>(
           page, !page.events().isEmpty() || page.hasMore(), page.lastPosition() + 1);
     }
   }
 
-  private static String resource(List<Decision<OutgoingEvent>> events) {
+  private static String resource(List<RequestDecision<OutgoingEvent>> events) {
     OutgoingEvent single = events.size() == 1 ? events.get(0).result() : null;
     return single == null ? "topics" : single.topic().resource();
   }

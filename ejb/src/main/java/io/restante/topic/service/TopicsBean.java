@@ -2,14 +2,14 @@ package io.restante.topic.service;
 
 import io.restante.access.Caller;
 import io.restante.body.JsonText;
-import io.restante.command.AllItems;
+import io.restante.command.AllOrNothingCommand;
 import io.restante.command.CommandTransaction;
 import io.restante.command.DeferredCommands;
-import io.restante.database.RefusedBeforeStart;
+import io.restante.database.StartupGateInterceptor;
 import io.restante.database.TransactionRetry;
-import io.restante.database.pool.OnCallersConnection;
+import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.installation.RefusedWhileRestored;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -39,7 +39,7 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({RefusedBeforeStart.class, RefusedWhileRestored.class, OnCallersConnection.class})
+@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
 public class TopicsBean implements Topics {
   @Inject private TopicCommands commands;
   @Inject private TopicReader reader;
@@ -50,7 +50,7 @@ public class TopicsBean implements Topics {
 
   @Override
   public List<PublishReceipt> publish(Caller caller, List<OutgoingEvent> events) {
-    AllItems<PublishReceipt> command = command(caller, events);
+    AllOrNothingCommand<PublishReceipt> command = command(caller, events);
     return events.isEmpty() ? List.of() : retry.call(() -> transaction.runWithCaller(command));
   }
 
@@ -88,11 +88,11 @@ public class TopicsBean implements Topics {
     return retry.call(() -> groups.settleWithCaller(caller, group, settlement, delivery));
   }
 
-  private AllItems<PublishReceipt> command(Caller caller, List<OutgoingEvent> events) {
+  private AllOrNothingCommand<PublishReceipt> command(Caller caller, List<OutgoingEvent> events) {
     events.forEach(event -> JsonText.requirePayload(event.payload(), event.amqp()));
-    AllItems<PublishReceipt> command =
-        new AllItems<>(
-            commands.publish(caller, events.stream().map(Decision::of).toList(), Optional.empty()));
+    AllOrNothingCommand<PublishReceipt> command =
+        new AllOrNothingCommand<>(
+            commands.publish(caller, events.stream().map(RequestDecision::of).toList(), Optional.empty()));
     command.requireNotRefused();
     return command;
   }

@@ -1,7 +1,7 @@
 package io.restante.topic.store;
 
 import io.restante.body.EncryptedBody;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.encryption.EncryptedTable;
 import io.restante.encryption.RowKey;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -54,7 +54,7 @@ abstract class EncryptedEvents implements EncryptedTable {
 
   @Override
   public int encryptAgain(RowKey row) {
-    return new Sql(
+    return new SqlStatement(
             "SELECT event_id, encryption_key, body FROM "
                 + tables()
                 + " WHERE topic_id = ? AND position = ?")
@@ -70,7 +70,7 @@ abstract class EncryptedEvents implements EncryptedTable {
   }
 
   private int store(RowKey row, EncryptedBody body) {
-    new Sql(
+    new SqlStatement(
             "UPDATE "
                 + name()
                 + " SET body = ?, encryption_key = ? WHERE topic_id = ? AND position = ?")

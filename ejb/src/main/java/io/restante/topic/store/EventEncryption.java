@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageHead;
-import io.restante.body.OwnMarks;
+import io.restante.body.InternalAnnotations;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.queue.QueuePolicy;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishedEvent;
@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class EventEncryption {
 
-  private Keys keys;
+  private KeyRing keys;
 
   /** For the container. */
   protected EventEncryption() {}
 
   @Inject
-  EventEncryption(Keys keys) {
+  EventEncryption(KeyRing keys) {
     this.keys = keys;
   }
 
@@ -53,9 +53,9 @@ public class EventEncryption {
     return new Encrypted(
         form > 0 && bytes.length > QueuePolicy.LARGEST_PAYLOAD_LIMIT
             ? bytes.length
-            : Math.max(OwnMarks.sizeWithout(message), form),
+            : Math.max(InternalAnnotations.sizeWithout(message), form),
         keys.shortDigest(
-            Keys.purpose(
+            KeyRing.purpose(
                 "event " + topicId + ' ',
                 event.eventId(),
                 event.type(),

@@ -3,8 +3,8 @@ package io.restante.topic.store;
 import io.restante.body.EncryptedBody;
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -33,7 +33,7 @@ public class EventStore {
   /** A read looks at this many events at most if it selects them by their type. */
   private static final int MAX_EXAMINED = 10_000;
 
-  private static final String EVENTS = "SELECT " + Sql.columns("e", StoredEvent.COLUMNS);
+  private static final String EVENTS = "SELECT " + SqlStatement.columns("e", StoredEvent.COLUMNS);
 
   private static final String IDS =
       """
@@ -42,16 +42,16 @@ public class EventStore {
         text VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[1]')) k
       """;
 
-  private static final Sql PUBLISHED =
-      new Sql(
+  private static final SqlStatement PUBLISHED =
+      new SqlStatement(
           EVENTS
               + " FROM "
               + IDS
               + " STRAIGHT_JOIN topic_event e FORCE INDEX (topic_event_id)"
               + " ON e.topic_id = k.topic_id AND e.event_id = k.text");
 
-  private static final Sql LAST_OF_KEYS =
-      new Sql(
+  private static final SqlStatement LAST_OF_KEYS =
+      new SqlStatement(
           "SELECT k.topic_id, k.text, (SELECT e.position"
               + " FROM topic_event e FORCE INDEX (topic_event_key)"
               + " WHERE e.topic_id = k.topic_id AND e.event_key = k.text"
@@ -62,19 +62,19 @@ public class EventStore {
       "SELECT x.position FROM topic_event x FORCE INDEX (PRIMARY)"
           + " WHERE x.topic_id = ? AND x.position < ? ORDER BY x.position DESC LIMIT 1";
 
-  private static final Sql IN_RANGE = new Sql("SELECT " + inRange("PRIMARY", ""));
+  private static final SqlStatement IN_RANGE = new SqlStatement("SELECT " + inRange("PRIMARY", ""));
 
-  private static final Sql OF_TYPE =
-      Witnessed.statement(LAST_BEFORE, inRange("PRIMARY", " AND e.type = ?"));
+  private static final SqlStatement OF_TYPE =
+      WatermarkedEvents.statement(LAST_BEFORE, inRange("PRIMARY", " AND e.type = ?"));
 
-  private static final Sql OF_KEY =
-      Witnessed.statement(
+  private static final SqlStatement OF_KEY =
+      WatermarkedEvents.statement(
           LAST_BEFORE,
           inRange("topic_event_key", " AND (? IS NULL OR e.type = ?) AND e.event_key = ?"));
 
   /** Compares the number of events before the end of a range with the number before its start. */
-  private static final Sql IS_GAP =
-      new Sql(
+  private static final SqlStatement IS_GAP =
+      new SqlStatement(
           """
           SELECT COALESCE((SELECT e.total_events - 1 FROM topic_event e FORCE INDEX (PRIMARY)
                 WHERE e.topic_id = ? AND e.position >= ? ORDER BY e.position LIMIT 1),
@@ -86,8 +86,8 @@ public class EventStore {
             WHERE c.topic_id = ? AND c.first_position <= ? AND c.next_position >= ?
           """);
 
-  private static final Sql EXAMINED =
-      new Sql(
+  private static final SqlStatement EXAMINED =
+      new SqlStatement(
           "SELECT e.position FROM topic_event e FORCE INDEX (PRIMARY) WHERE e.topic_id = ?"
               + " AND e.position >= ? AND e.position < ? ORDER BY e.position LIMIT 1 OFFSET ?");
 
@@ -95,26 +95,26 @@ public class EventStore {
       "SELECT e.position, e.total_events, e.total_bytes, e.published_at"
           + " FROM topic_event e FORCE INDEX (PRIMARY) WHERE e.topic_id = ?";
 
-  private static final Sql FIRST_FROM =
-      new Sql(TOTALS + " AND e.position >= ? ORDER BY e.position LIMIT 1");
+  private static final SqlStatement FIRST_FROM =
+      new SqlStatement(TOTALS + " AND e.position >= ? ORDER BY e.position LIMIT 1");
 
-  private static final Sql LAST_UP_TO =
-      new Sql(TOTALS + " AND e.position <= ? ORDER BY e.position DESC LIMIT 1");
+  private static final SqlStatement LAST_UP_TO =
+      new SqlStatement(TOTALS + " AND e.position <= ? ORDER BY e.position DESC LIMIT 1");
 
-  private static final Sql BODIES =
-      new Sql(
+  private static final SqlStatement BODIES =
+      new SqlStatement(
           "SELECT b.position, b.encryption_key, b.body"
               + " FROM JSON_TABLE(?, '$[*]' COLUMNS (position BIGINT PATH '$')) k"
               + " STRAIGHT_JOIN topic_body b FORCE INDEX (PRIMARY)"
               + " ON b.topic_id = ? AND b.position = k.position");
 
-  private static final Sql CONSECUTIVE_BODIES =
-      new Sql(
+  private static final SqlStatement CONSECUTIVE_BODIES =
+      new SqlStatement(
           "SELECT b.position, b.encryption_key, b.body FROM topic_body b FORCE INDEX (PRIMARY)"
               + " WHERE b.topic_id = ? AND b.position >= ? AND b.position <= ?");
 
-  private static final Sql AT =
-      new Sql(
+  private static final SqlStatement AT =
+      new SqlStatement(
           EVENTS
               + " FROM JSON_TABLE(?, '$[*]' COLUMNS (position BIGINT PATH '$')) k"
               + " STRAIGHT_JOIN topic_event e FORCE INDEX (PRIMARY)"
@@ -141,9 +141,9 @@ public class EventStore {
    *
    * @param body null if it does not exist, or is larger than the limit of the read
    */
-  public record Found(StoredEvent event, EncryptedBody body) {
-    static Found read(Row row) throws SQLException {
-      return new Found(StoredEvent.read(row), EncryptedBody.of(row));
+  public record EventWithBody(StoredEvent event, EncryptedBody body) {
+    static EventWithBody read(ResultRow row) throws SQLException {
+      return new EventWithBody(StoredEvent.read(row), EncryptedBody.of(row));
     }
   }
 
@@ -167,7 +167,7 @@ public class EventStore {
    * @param end the position up to which the read has seen the range, without this one. A reader
    *     must continue here
    */
-  public record Slice(List<Found> found, long end) {}
+  public record Slice(List<EventWithBody> found, long end) {}
 
   public void insert(Map<StoredEvent, EncryptedBody> events) {
     INSERT_EVENTS.run(entities, events.keySet());
@@ -201,7 +201,7 @@ public class EventStore {
     return range.type() == null || range.key() != null
         ? range
         : EXAMINED
-            .list(entities, Row::number, range.topicId(), range.first(), range.end(), MAX_EXAMINED)
+            .list(entities, ResultRow::number, range.topicId(), range.first(), range.end(), MAX_EXAMINED)
             .stream()
             .findFirst()
             .map(range::upTo)
@@ -224,9 +224,9 @@ public class EventStore {
   }
 
   private Slice all(Range range, int limit, long largest) {
-    List<Found> found =
+    List<EventWithBody> found =
         IN_RANGE.list(
-            entities, Found::read, largest, range.topicId(), range.first(), range.end(), limit);
+            entities, EventWithBody::read, largest, range.topicId(), range.first(), range.end(), limit);
     long next = range.first();
     for (int i = 0; i < found.size(); i++) {
       long position = found.get(i).event().position();
@@ -249,8 +249,8 @@ public class EventStore {
     }
     parameters.add(limit);
 
-    Witnessed read =
-        Witnessed.read(entities, range.key() == null ? OF_TYPE : OF_KEY, parameters.toArray());
+    WatermarkedEvents read =
+        WatermarkedEvents.read(entities, range.key() == null ? OF_TYPE : OF_KEY, parameters.toArray());
     return new Slice(
         read.found(),
         read.found().size() == limit
@@ -272,13 +272,13 @@ public class EventStore {
   public boolean isGap(long topicId, long first, long end) {
     return first == end
         || IS_GAP
-            .list(entities, Row::flag, topicId, end, topicId, first, topicId, first, end)
+            .list(entities, ResultRow::flag, topicId, end, topicId, first, topicId, first, end)
             .contains(true);
   }
 
   /** Returns the first events of a range, without their bodies. */
   public List<StoredEvent> withoutBodies(Range range, int limit) {
-    return read(range, limit, -1).found().stream().map(Found::event).toList();
+    return read(range, limit, -1).found().stream().map(EventWithBody::event).toList();
   }
 
   /** Returns the events at these positions, removed ones included, by position. */
@@ -300,7 +300,7 @@ public class EventStore {
     if (positions.isEmpty()) {
       return Map.of();
     }
-    Sql.Reader<Map.Entry<Long, EncryptedBody>> reader =
+    SqlStatement.RowMapper<Map.Entry<Long, EncryptedBody>> reader =
         row -> Map.entry(row.number(), EncryptedBody.of(row));
     long first = Collections.min(positions);
     long last = Collections.max(positions);
@@ -359,7 +359,7 @@ public class EventStore {
   }
 
   private static String inRange(String index, String condition) {
-    return Sql.columns("e", StoredEvent.COLUMNS)
+    return SqlStatement.columns("e", StoredEvent.COLUMNS)
         + ", b.encryption_key, b.body FROM topic_event e FORCE INDEX ("
         + index
         + ") LEFT JOIN topic_body b FORCE INDEX (PRIMARY)"

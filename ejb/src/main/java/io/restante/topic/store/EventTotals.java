@@ -1,6 +1,6 @@
 package io.restante.topic.store;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import java.sql.SQLException;
 import java.time.Instant;
 
@@ -13,7 +13,7 @@ import java.time.Instant;
  * @param publishedAt when this event was published
  */
 public record EventTotals(long position, long events, long bytes, Instant publishedAt) {
-  static EventTotals read(Row row) throws SQLException {
+  static EventTotals read(ResultRow row) throws SQLException {
     return new EventTotals(row.number(), row.number(), row.number(), row.instant());
   }
 }

@@ -2,7 +2,7 @@ package io.restante.topic.store;
 
 import io.restante.access.Protection;
 import io.restante.body.MessageBody;
-import io.restante.body.Redaction;
+import io.restante.body.ContentRedactor;
 import io.restante.topic.PublishedEvent;
 
 /** Events without their protected parts. */
@@ -15,7 +15,7 @@ public final class RedactedEvents {
       return event;
     }
     MessageBody content =
-        Redaction.apply(
+        ContentRedactor.apply(
             hidden,
             new MessageBody(event.payload(), event.headers(), event.contentType(), event.amqp()));
     return new PublishedEvent(

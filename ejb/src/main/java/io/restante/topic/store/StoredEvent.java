@@ -1,7 +1,7 @@
 package io.restante.topic.store;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.topic.EventFilter;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -46,7 +46,7 @@ public record StoredEvent(
           "null_payload",
           "filter_headers");
 
-  static StoredEvent read(Row row) throws SQLException {
+  static StoredEvent read(ResultRow row) throws SQLException {
     return new StoredEvent(
         row.number(),
         row.text(),

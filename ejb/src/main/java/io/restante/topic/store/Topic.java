@@ -2,7 +2,7 @@ package io.restante.topic.store;
 
 import io.restante.access.Protection;
 import io.restante.body.ProtectionColumn;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -104,7 +104,7 @@ public class Topic {
   }
 
   /** Reads a topic from the next columns of a row: {@link #COLUMNS}. */
-  public Topic(Row row) throws SQLException {
+  public Topic(ResultRow row) throws SQLException {
     id = row.number();
     domainId = row.number();
     name = row.text();

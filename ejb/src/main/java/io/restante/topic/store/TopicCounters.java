@@ -1,6 +1,6 @@
 package io.restante.topic.store;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -31,7 +31,7 @@ public record TopicCounters(
     long totalBytes,
     long removedEvents,
     long removedBytes,
-    LatestTotals latest,
+    LatestEventTotals latest,
     Instant lastPublishedAt,
     Instant inconsistentSince) {
   public static final List<String> COLUMNS =
@@ -52,7 +52,7 @@ public record TopicCounters(
   private static final Duration REPAIR_RETRY_AFTER = Duration.ofMinutes(1);
 
   /** Reads counters from the next columns of a row: {@link #COLUMNS}. */
-  public static TopicCounters read(Row row) throws SQLException {
+  public static TopicCounters read(ResultRow row) throws SQLException {
     return new TopicCounters(
         row.number(),
         row.number(),
@@ -62,7 +62,7 @@ public record TopicCounters(
         row.number(),
         row.number(),
         row.number(),
-        new LatestTotals(row.number(), row.number()),
+        new LatestEventTotals(row.number(), row.number()),
         row.instant(),
         row.instant());
   }
@@ -202,7 +202,7 @@ public record TopicCounters(
         inconsistentSince);
   }
 
-  public TopicCounters withLatest(LatestTotals changed) {
+  public TopicCounters withLatest(LatestEventTotals changed) {
     return new TopicCounters(
         topicId,
         generation,
@@ -218,8 +218,8 @@ public record TopicCounters(
   }
 
   /** Removes all events up to and including the last one of a cut. */
-  public TopicCounters cut(Cut cut) {
-    EventTotals last = cut.last();
+  public TopicCounters truncate(TruncationPoint point) {
+    EventTotals last = point.last();
     return new TopicCounters(
         topicId,
         generation,
@@ -229,7 +229,7 @@ public record TopicCounters(
         totalBytes,
         last.events(),
         last.bytes(),
-        cut.latest(),
+        point.latest(),
         lastPublishedAt,
         inconsistentSince);
   }

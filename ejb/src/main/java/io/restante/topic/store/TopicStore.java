@@ -1,10 +1,10 @@
 package io.restante.topic.store;
 
 import io.restante.database.BulkUpdate;
-import io.restante.database.Entities;
+import io.restante.database.EntityLookup;
 import io.restante.database.RowLock;
-import io.restante.database.Sql;
-import io.restante.prepared.Reservations;
+import io.restante.database.SqlStatement;
+import io.restante.prepared.SendReservations;
 import io.restante.topic.EventFilter;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
@@ -34,9 +34,9 @@ public class TopicStore {
    */
   private static final RowLock<Locked> LOCK =
       new RowLock<>(
-          Sql.columns("c", TopicCounters.COLUMNS)
+          SqlStatement.columns("c", TopicCounters.COLUMNS)
               + ", "
-              + Sql.columns("t", Topic.COLUMNS)
+              + SqlStatement.columns("t", Topic.COLUMNS)
               + ", NEXTVAL(topic_transaction), c.prepared",
           "topic_counter c",
           "c.topic_id",
@@ -46,16 +46,16 @@ public class TopicStore {
                   TopicCounters.read(row),
                   new Topic(row),
                   row.number(),
-                  new Reservations(row.text())));
+                  new SendReservations(row.text())));
 
-  private static final Sql COUNTERS =
-      new Sql(
+  private static final SqlStatement COUNTERS =
+      new SqlStatement(
           "SELECT "
               + String.join(", ", TopicCounters.COLUMNS)
               + " FROM topic_counter c JOIN topic t ON t.id = c.topic_id WHERE c.topic_id = ?");
 
-  private static final Sql CREATE_COUNTERS =
-      new Sql(
+  private static final SqlStatement CREATE_COUNTERS =
+      new SqlStatement(
           "INSERT INTO topic_counter (topic_id, generation, first_position, next_position,"
               + " total_events, total_bytes, removed_events, removed_bytes, last_published_at,"
               + " bodies_from, events_from, latest_events, latest_bytes)"
@@ -87,7 +87,7 @@ public class TopicStore {
    * @param transaction the number of the transaction, for the events that it publishes
    */
   public record Locked(
-      TopicCounters counters, Topic topic, long transaction, Reservations reservations) {}
+      TopicCounters counters, Topic topic, long transaction, SendReservations reservations) {}
 
   public void add(Topic topic, Instant now) {
     entities.persist(topic);
@@ -111,7 +111,7 @@ public class TopicStore {
 
   /** Returns a topic, read without a lock unless this transaction has locked it. */
   public Optional<Topic> topic(long id) {
-    return Optional.ofNullable(Entities.find(entities, Topic.class, id));
+    return Optional.ofNullable(EntityLookup.find(entities, Topic.class, id));
   }
 
   /** Returns the counters of a topic, read without a lock unless this transaction has locked it. */
@@ -133,7 +133,7 @@ public class TopicStore {
   public Optional<Topic> lockToChange(long id) {
     return lock(new TreeSet<>(List.of(id)), true).isEmpty()
         ? Optional.empty()
-        : Optional.of(Entities.find(entities, Topic.class, id));
+        : Optional.of(EntityLookup.find(entities, Topic.class, id));
   }
 
   /** Returns true if a prepared commit publishes to a locked topic. */
@@ -144,7 +144,7 @@ public class TopicStore {
 
   /** Returns the settings of a locked topic. */
   public TopicSettings settings(long id) {
-    return Entities.find(entities, Topic.class, id).settings();
+    return EntityLookup.find(entities, Topic.class, id).settings();
   }
 
   /**
@@ -155,7 +155,7 @@ public class TopicStore {
     if (!filter.headers().isEmpty()) {
       long first =
           events.firstFrom(id, checkpoint + 1).map(EventTotals::position).orElse(Long.MAX_VALUE);
-      Entities.find(entities, Topic.class, id).filterHeaders().requireStored(filter, first);
+      EntityLookup.find(entities, Topic.class, id).filterHeaders().requireStored(filter, first);
     }
   }
 

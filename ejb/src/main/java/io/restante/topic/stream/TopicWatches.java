@@ -1,7 +1,7 @@
 package io.restante.topic.stream;
 
 import io.restante.access.Caller;
-import io.restante.config.Own;
+import io.restante.config.DedicatedExecutor;
 import io.restante.error.NotFoundException;
 import io.restante.notification.StreamLimits;
 import io.restante.topic.EventPage;
@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The callers that follow topics by event streams. A watch reads its own pages until it reaches the
- * end of the topic, and then uses {@link SharedPages}. While it waits, it has no thread and no
+ * end of the topic, and then uses {@link TopicTailCache}. While it waits, it has no thread and no
  * connection to the database.
  */
 @ApplicationScoped
@@ -31,10 +31,10 @@ public class TopicWatches {
 
   @Inject private TopicService topics;
   @Inject private TopicReader reader;
-  @Inject private SharedPages shared;
+  @Inject private TopicTailCache shared;
   @Inject private StreamLimits limits;
 
-  @Inject @Own private ManagedExecutorService executor;
+  @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
   /** Begins to follow a topic. Fails if a read with this query would fail. */
   public Watch open(Caller caller, TopicAddress address, EventQuery query) {
@@ -80,7 +80,7 @@ public class TopicWatches {
     }
 
     private Step read() {
-      EventPage page = reader.page(topic, query, SharedPages.PAGE_BYTES);
+      EventPage page = reader.page(topic, query, TopicTailCache.PAGE_BYTES);
       atEnd = !page.hasMore();
       return advance(page.events(), page.position());
     }

@@ -12,14 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ApplicationDatabaseTest {
-  private record Refusing(String name, String state, boolean isUp) implements Datasource {
+  private record Refusing(String name, String state, boolean isUp) implements DecisionDatasource {
     @Override
     public Connection ofTransaction() throws SQLException {
       return open().connection();
     }
 
     @Override
-    public Opened open() throws SQLException {
+    public OpenedConnection open() throws SQLException {
       throw new SQLException("Refused", state);
     }
   }
@@ -31,7 +31,7 @@ class ApplicationDatabaseTest {
     ApplicationDatabase database =
         new ApplicationDatabase(
             new Refusing("Shop", state, true),
-            new ApplicationDatabase.Shared(
+            new ApplicationDatabase.NodeContext(
                 () -> "installation", Thread::new, Clock.systemUTC(), false));
     try {
       assertThatThrownBy(() -> database.marker("id", Instant.now()))

@@ -35,7 +35,7 @@ class DueBatchesTest {
         LongStream.rangeClosed(1, SAGAS)
             .mapToObj(
                 id ->
-                    new DueRows.Due(new DueRows.Position(Instant.EPOCH, id), "saga" + id, 1, null))
+                    new DueRows.DueEntry(new DueRows.Position(Instant.EPOCH, id), "saga" + id, 1, null))
             .toList());
 
     assertThat(started).hasSize(501).endsWith(TO_FREE);

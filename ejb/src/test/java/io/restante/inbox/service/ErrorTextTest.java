@@ -34,7 +34,7 @@ class ErrorTextTest {
     assertThat(ErrorText.of(new IllegalStateException(fits))).isEqualTo(name + fits);
     assertThat(ErrorText.of(new IllegalStateException(fits + "x")))
         .hasSize(ErrorText.MAX_BYTES)
-        .endsWith("x" + ErrorText.MARK);
+        .endsWith("x" + ErrorText.TRUNCATION_MARKER);
   }
 
   @Test
@@ -43,7 +43,7 @@ class ErrorTextTest {
 
     assertThat(text.getBytes(StandardCharsets.UTF_8).length)
         .isBetween(ErrorText.MAX_BYTES - 3, ErrorText.MAX_BYTES);
-    assertThat(text).endsWith("😀" + ErrorText.MARK);
+    assertThat(text).endsWith("😀" + ErrorText.TRUNCATION_MARKER);
   }
 
   @Test

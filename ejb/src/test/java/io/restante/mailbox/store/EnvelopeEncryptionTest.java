@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.keys.KeyedDigest;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.keys.MissingKeyException;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.MailboxAddress;
@@ -33,7 +33,7 @@ class EnvelopeEncryptionTest {
 
   @BeforeEach
   void makeKeys() {
-    encryption = new EnvelopeEncryption(Keys.at(directory.resolve("keys.json")));
+    encryption = new EnvelopeEncryption(KeyRing.at(directory.resolve("keys.json")));
   }
 
   @ParameterizedTest
@@ -112,7 +112,7 @@ class EnvelopeEncryptionTest {
   @Test
   void missingKeyIsReported() {
     StoredEnvelope stored = envelope("s", "m", store(BODY, true));
-    EnvelopeEncryption other = new EnvelopeEncryption(Keys.at(directory.resolve("others.json")));
+    EnvelopeEncryption other = new EnvelopeEncryption(KeyRing.at(directory.resolve("others.json")));
 
     assertThatThrownBy(() -> other.decrypt(BOB, stored)).isInstanceOf(MissingKeyException.class);
   }

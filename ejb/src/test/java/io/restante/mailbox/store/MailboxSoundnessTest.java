@@ -3,7 +3,7 @@ package io.restante.mailbox.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.consistency.Comparison;
+import io.restante.consistency.CounterComparison;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.keys.KeyedDigest;
@@ -61,8 +61,8 @@ class MailboxSoundnessTest {
     assertThat(rows.notBelow(new MailboxTotals(0, 0, 0, 4)).nextSequence()).isEqualTo(5);
   }
 
-  private static Comparison<MailboxTotals> count(MailboxTotals counters, MailboxTotals rows) {
-    return new Comparison<>("d", "m", null, counters, rows, 0, 0, 0, 0);
+  private static CounterComparison<MailboxTotals> count(MailboxTotals counters, MailboxTotals rows) {
+    return new CounterComparison<>("d", "m", null, counters, rows, 0, 0, 0, 0);
   }
 
   private void assertRecoveryRequired(EnvelopeHead envelope) {

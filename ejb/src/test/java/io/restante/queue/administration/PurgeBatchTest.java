@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PurgeBatchTest {
   private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
-  private static final int BATCH = MessageAdministration.BATCH;
+  private static final int BATCH = MessageAdministration.PURGE_BATCH_SIZE;
 
   private final QueueCounterRow counters = new QueueCounterRow(1);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.body.EncryptedBody;
 import io.restante.body.MessageBody;
 import io.restante.keys.KeyedDigest;
-import io.restante.keys.Keys;
+import io.restante.keys.KeyRing;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class MessageEncryptionTest {
 
   @BeforeEach
   void makeKeys() {
-    encryption = new MessageEncryption(Keys.at(directory.resolve("keys.json")));
+    encryption = new MessageEncryption(KeyRing.at(directory.resolve("keys.json")));
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.database.Rows;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.UnionAll;
+import io.restante.queue.store.UnionAllQuery;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,8 +50,8 @@ final class MemorySubqueueStore extends SubqueueStore {
   }
 
   @Override
-  public List<Placed> messages(long queueId, List<Range> ranges, long largest) {
-    assertThat(ranges).hasSizeBetween(1, UnionAll.MAX_PARTS);
+  public List<PlacedMessage> messages(long queueId, List<Range> ranges, long largest) {
+    assertThat(ranges).hasSizeBetween(1, UnionAllQuery.MAX_PARTS);
     return counted(
         ranges.stream()
             .flatMap(
@@ -61,7 +61,7 @@ final class MemorySubqueueStore extends SubqueueStore {
                         .filter(row -> row.place() >= range.first())
                         .limit(range.rows()))
             .sorted(Comparator.comparingLong(Place::place))
-            .map(row -> new Placed(row.place(), bySequence.apply(row.sequence()), null))
+            .map(row -> new PlacedMessage(row.place(), bySequence.apply(row.sequence()), null))
             .toList());
   }
 
@@ -106,7 +106,7 @@ final class MemorySubqueueStore extends SubqueueStore {
   void write(long queueId, List<SubqueueRow> kept, List<SubqueueRow> gone) {
     gone.forEach(row -> assertThat(rows.remove(row.name())).isNotNull());
     for (SubqueueRow row : kept) {
-      PartlyRead<QueueMessage> ready = row.ready();
+      LazySortedSet<QueueMessage> ready = row.ready();
       rows.put(
           row.name(),
           new Stored(row.name(), ready.size(), ready.first(), row.inFlight(), row.turn()));

@@ -2,7 +2,7 @@ package io.restante.queue.subqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.queue.Policies;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.Subqueue;
@@ -74,11 +74,11 @@ class TurnsModelTest {
 
   /** The model does not see this command. */
   private void undoCommand(String newId) {
-    Mark mark = queue.mark();
+    UnitOfWorkSavepoint savepoint = queue.mark();
     withOne(true, queue::ack, id -> {});
     withOne(false, queue::cancel, id -> {});
     queue.send(anySubqueue(), newId);
-    mark.returnTo();
+    savepoint.rollback();
   }
 
   private void withOne(boolean leased, Consumer<String> inQueue, Consumer<String> inModel) {

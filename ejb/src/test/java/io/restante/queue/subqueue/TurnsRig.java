@@ -3,22 +3,22 @@ package io.restante.queue.subqueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.body.EncryptedBody;
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.keys.KeyedDigest;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Subqueue;
-import io.restante.queue.message.LeaseRate;
+import io.restante.queue.message.LeaseRateLimiter;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.message.Turns;
-import io.restante.queue.store.MessageBodies;
-import io.restante.queue.store.ReadyMessages;
+import io.restante.queue.message.SubqueueTurns;
+import io.restante.queue.store.MessageBodyBuffer;
+import io.restante.queue.store.ReadyMessageCursor;
 import io.restante.queue.subqueue.MemorySubqueueStore.Place;
 import io.restante.queue.subqueue.MemorySubqueueStore.Stored;
-import io.restante.resource.Amount;
+import io.restante.resource.MessageVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,20 +48,20 @@ final class TurnsRig {
   private final Map<String, Long> sequences = new HashMap<>();
   private final QueueCounterRow counters = new QueueCounterRow(1);
   private final QueuePolicy policy;
-  private final LeaseRate rate;
-  private KnownSubqueues known = new KnownSubqueues();
-  private Subqueues subqueues;
+  private final LeaseRateLimiter rate;
+  private SubqueueCache known = new SubqueueCache();
+  private SubqueueScheduler subqueues;
 
   /** Null until the first receive of a transaction. */
-  private ReadyTurns turns;
+  private RoundRobinCursor turns;
 
   final MemorySubqueueStore store = new MemorySubqueueStore(messages::get);
   Instant now = START;
 
   TurnsRig(QueuePolicy policy) {
     this.policy = policy;
-    this.rate = new LeaseRate(policy, counters);
-    this.subqueues = new Subqueues(counters, policy, store, known);
+    this.rate = new LeaseRateLimiter(policy, counters);
+    this.subqueues = new SubqueueScheduler(counters, policy, store, known);
   }
 
   void send(Subqueue subqueue, String... ids) {
@@ -82,8 +82,8 @@ final class TurnsRig {
   List<String> receive(int most) {
     List<String> leased = new ArrayList<>();
     while (leased.size() < most) {
-      Amount wanted = new Amount(most - leased.size(), ReceiveRequest.MAX_BYTES);
-      Amount room = new Amount(rate.free(now), Long.MAX_VALUE);
+      MessageVolume wanted = new MessageVolume(most - leased.size(), ReceiveRequest.MAX_BYTES);
+      MessageVolume room = new MessageVolume(rate.free(now), Long.MAX_VALUE);
       Optional<QueueMessage> first = turns().first(wanted, room);
       if (first.isEmpty() || room.messages() == 0) {
         break;
@@ -99,7 +99,7 @@ final class TurnsRig {
 
   /** Parks the first message, as a receive does if its body is damaged. Returns its id. */
   String parkFirst() {
-    Amount one = new Amount(1, ReceiveRequest.MAX_BYTES);
+    MessageVolume one = new MessageVolume(1, ReceiveRequest.MAX_BYTES);
     QueueMessage first = turns().first(one, one).orElseThrow();
     turns.setAside();
     change(first, first.parkDamaged(policy, counters, now));
@@ -125,13 +125,13 @@ final class TurnsRig {
     change(id, message -> message.cancel(message.version(), counters, now));
   }
 
-  Mark mark() {
+  UnitOfWorkSavepoint mark() {
     endReceives();
-    Mark mark = new Mark();
-    counters.mark(mark);
-    subqueues.mark(mark);
-    mark.keep(messages);
-    return mark;
+    UnitOfWorkSavepoint savepoint = new UnitOfWorkSavepoint();
+    counters.addToSavepoint(savepoint);
+    subqueues.addToSavepoint(savepoint);
+    savepoint.keep(messages);
+    return savepoint;
   }
 
   /** Returns when the rate allows the next lease, or nothing if it allows one now. */
@@ -145,7 +145,7 @@ final class TurnsRig {
     subqueues.write();
     known.written();
     requireConsistentRows();
-    subqueues = new Subqueues(counters, policy, store, known);
+    subqueues = new SubqueueScheduler(counters, policy, store, known);
     turns = null;
     return more;
   }
@@ -153,8 +153,8 @@ final class TurnsRig {
   /** Commits, and continues on a node that remembers nothing of the queue. */
   void changeNode() {
     commit();
-    known = new KnownSubqueues();
-    subqueues = new Subqueues(counters, policy, store, known);
+    known = new SubqueueCache();
+    subqueues = new SubqueueScheduler(counters, policy, store, known);
   }
 
   /** A transaction runs its receives last. So a send or a settlement after them needs a new one. */
@@ -178,16 +178,16 @@ final class TurnsRig {
     }
   }
 
-  private ReadyTurns turns() {
+  private RoundRobinCursor turns() {
     if (turns == null) {
       subqueues.apply();
-      MessageBodies bodies =
-          new MessageBodies(keys -> keys.stream().collect(Collectors.toMap(k -> k, k -> BODY)));
-      ReadyMessages plain =
-          new ReadyMessages((first, limit, largest) -> List.of(), this::readPlain, bodies);
+      MessageBodyBuffer bodies =
+          new MessageBodyBuffer(keys -> keys.stream().collect(Collectors.toMap(k -> k, k -> BODY)));
+      ReadyMessageCursor plain =
+          new ReadyMessageCursor((first, limit, largest) -> List.of(), this::readPlain, bodies);
       plain.beginAt(List.of(), null, 0L);
       turns =
-          new ReadyTurns(
+          new RoundRobinCursor(
               plain,
               subqueues,
               bodies,
@@ -205,7 +205,7 @@ final class TurnsRig {
         .toList();
   }
 
-  /** Checks what {@link AllSubqueues#FAULTS} checks in a database, and also the places. */
+  /** Checks what {@link SubqueueBulkStore#FAULTS} checks in a database, and also the places. */
   private void requireConsistentRows() {
     Map<Subqueue, List<QueueMessage>> ready = bySubqueue(MessageState.READY);
     Map<Subqueue, List<QueueMessage>> leased = bySubqueue(MessageState.LEASED);
@@ -231,9 +231,9 @@ final class TurnsRig {
     requireRightSummary(counters.turns());
   }
 
-  private void requireRightSummary(Turns summary) {
+  private void requireRightSummary(SubqueueTurns summary) {
     assertThat(summary.subqueues()).isEqualTo(store.rows.size());
-    long[] counts = new long[Turns.PRIORITIES];
+    long[] counts = new long[SubqueueTurns.PRIORITIES];
     for (Stored row : store.rows.values()) {
       if (row.turn() != null) {
         counts[row.name().priority()]++;
@@ -241,7 +241,7 @@ final class TurnsRig {
             .isLessThanOrEqualTo(row.turn());
       }
     }
-    assertThat(summary.priorities().stream().mapToLong(Turns.OfPriority::count).toArray())
+    assertThat(summary.priorities().stream().mapToLong(SubqueueTurns.PriorityTurns::count).toArray())
         .isEqualTo(counts);
   }
 

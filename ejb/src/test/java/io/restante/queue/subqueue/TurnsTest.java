@@ -5,7 +5,7 @@ import static io.restante.queue.Subqueue.PLAIN;
 import static io.restante.queue.subqueue.TurnsRig.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.command.Mark;
+import io.restante.command.UnitOfWorkSavepoint;
 import io.restante.queue.Subqueue;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -175,11 +175,11 @@ class TurnsTest {
     assertThat(queue.receive(10)).containsExactly("a1");
     queue.send(B, "b1");
 
-    Mark mark = queue.mark();
+    UnitOfWorkSavepoint savepoint = queue.mark();
     queue.ack("a1");
     queue.cancel("b1");
     queue.send(new Subqueue(9, "c"), "undone");
-    mark.returnTo();
+    savepoint.rollback();
 
     queue.send(C, "c1");
     assertThat(queue.receive(10)).containsExactly("b1", "c1");

@@ -2,16 +2,16 @@ package io.restante.amqp.connection;
 
 import io.restante.access.Caller;
 import io.restante.amqp.AmqpConfig;
-import io.restante.amqp.Memory;
-import io.restante.amqp.link.Ending;
-import io.restante.amqp.link.Links;
-import io.restante.amqp.link.Peer;
-import io.restante.amqp.link.Shared;
+import io.restante.amqp.ConnectionMemory;
+import io.restante.amqp.link.LinkEndCause;
+import io.restante.amqp.link.ConnectionLinks;
+import io.restante.amqp.link.PeerConnection;
+import io.restante.amqp.link.LinkServices;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.Decision;
-import io.restante.protocol.Conditions;
-import io.restante.protocol.Strand;
+import io.restante.pipeline.RequestDecision;
+import io.restante.protocol.ErrorConditions;
+import io.restante.protocol.SerialExecutor;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,19 +32,19 @@ import org.jboss.logging.Logger;
 
 /**
  * One connection, from its login to the close of its socket. The socket calls the public methods
- * without {@code @Override}. All other work runs on the {@link Strand}.
+ * without {@code @Override}. All other work runs on the {@link SerialExecutor}.
  */
-public final class AmqpConnection implements Peer {
+public final class AmqpConnection implements PeerConnection {
   private static final Logger LOG = Logger.getLogger(AmqpConnection.class);
-  private static final Duration TICK = Duration.ofSeconds(1);
-  private static final Duration SHORTEST_SILENCE = Duration.ofMillis(100);
-  private static final Duration IDLE_TOKEN_CHECK = Duration.ofSeconds(10);
+  private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MIN_IDLE_TIMEOUT = Duration.ofMillis(100);
+  private static final Duration IDLE_TOKEN_CHECK_INTERVAL = Duration.ofSeconds(10);
 
   /** How long the answer to a detach, an end or a close waits for the commands of its links. */
-  private static final Duration LAST_COMMANDS = Duration.ofSeconds(5);
+  private static final Duration LINK_CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   /** How long the client has to read the last frames. */
-  private static final Duration LAST_FRAMES = Duration.ofSeconds(2);
+  private static final Duration SOCKET_CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private enum State {
     NEW,
@@ -57,21 +57,21 @@ public final class AmqpConnection implements Peer {
   }
 
   private final String id = UUID.randomUUID().toString();
-  private final Host host;
-  private final Wire wire;
+  private final ConnectionServices nodeServices;
+  private final AmqpTransport transport;
   private final String address;
-  private final Strand strand;
-  private final Memory memory;
+  private final SerialExecutor executor;
+  private final ConnectionMemory memory;
   private final FrameInput input;
-  private final Login login;
-  private final Links links;
-  private final Stall stall;
+  private final SaslLogin login;
+  private final ConnectionLinks links;
+  private final StallDetector stallDetector;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Instant openedAt;
   private final long begun;
 
   /** Null until the first task, because the threads of sockets must not do its work. */
-  private Engine engine;
+  private ProtonEngine engine;
 
   private State state = State.NEW;
   private String countedFor;
@@ -93,18 +93,18 @@ public final class AmqpConnection implements Peer {
   /** Whether the strand must run when bytes are written. */
   private volatile boolean needsRoom;
 
-  AmqpConnection(Host host, Wire wire, String address) {
-    this.host = host;
-    this.wire = wire;
+  AmqpConnection(ConnectionServices nodeServices, AmqpTransport transport, String address) {
+    this.nodeServices = nodeServices;
+    this.transport = transport;
     this.address = address;
-    this.strand = new Strand(host.threads(), this::step, this::onFailure);
-    this.memory = new Memory(host.memory());
+    this.executor = new SerialExecutor(nodeServices.threads(), this::step, this::onFailure);
+    this.memory = new ConnectionMemory(nodeServices.memory());
     this.input = new FrameInput(memory);
-    this.login = new Login(host.logins(), host.shared(), address);
-    this.links = new Links(this);
-    this.openedAt = host.shared().clock().instant();
+    this.login = new SaslLogin(nodeServices.logins(), nodeServices.shared(), address);
+    this.links = new ConnectionLinks(this);
+    this.openedAt = nodeServices.shared().clock().instant();
     this.begun = now();
-    this.stall = new Stall(memory, host.shared(), begun);
+    this.stallDetector = new StallDetector(memory, nodeServices.shared(), begun);
   }
 
   private final class Violations implements FrameRules.Listener {
@@ -128,7 +128,7 @@ public final class AmqpConnection implements Peer {
   }
 
   /**
-   * Takes bytes from the client. Returns false if the socket must pause until {@link Wire#resume}.
+   * Takes bytes from the client. Returns false if the socket must pause until {@link AmqpTransport#resume}.
    */
   public boolean received(ByteBuffer bytes) {
     input.add(bytes);
@@ -136,32 +136,32 @@ public final class AmqpConnection implements Peer {
     if (!more) {
       paused = true;
     }
-    strand.wake();
+    executor.wake();
     return more;
   }
 
   /** Notes that the socket has accepted bytes. */
   public void written(int bytes) {
-    memory.add(Memory.Use.OUTPUT, -bytes);
-    stall.progress(now());
+    memory.add(ConnectionMemory.Use.OUTPUT, -bytes);
+    stallDetector.progress(now());
     if (needsRoom || paused) {
-      strand.wake();
+      executor.wake();
     }
   }
 
   /** Notes that the socket has ended. The bytes that it has delivered still count. */
   public void disconnected() {
     disconnected = true;
-    strand.wake();
+    executor.wake();
   }
 
   @Override
-  public Shared shared() {
-    return host.shared();
+  public LinkServices shared() {
+    return nodeServices.shared();
   }
 
   @Override
-  public Memory memory() {
+  public ConnectionMemory memory() {
     return memory;
   }
 
@@ -171,7 +171,7 @@ public final class AmqpConnection implements Peer {
       return login.check();
     } catch (RestanteException refusal) {
       if (refusal.code() == ErrorCode.UNAUTHENTICATED) {
-        strand.execute(() -> end(Conditions.of(refusal), Ending.CLOSED));
+        executor.execute(() -> end(ErrorConditions.of(refusal), LinkEndCause.CLOSED));
       }
       throw refusal;
     }
@@ -188,19 +188,19 @@ public final class AmqpConnection implements Peer {
   }
 
   @Override
-  public Executor strand() {
-    return strand;
+  public Executor executor() {
+    return executor;
   }
 
   @Override
   public void later(Duration delay, Runnable task) {
     var unused =
-        host.timers().schedule(() -> strand.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        nodeServices.timers().schedule(() -> executor.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   @Override
   public void fail(ErrorCondition error) {
-    end(error, Ending.BROKEN);
+    end(error, LinkEndCause.BROKEN);
   }
 
   String id() {
@@ -208,11 +208,11 @@ public final class AmqpConnection implements Peer {
   }
 
   void start(Optional<String> tokenOfHeader) {
-    strand.execute(
+    executor.execute(
         () -> {
-          engine = new Engine(shared().config(), host.container(), new Violations());
+          engine = new ProtonEngine(shared().config(), nodeServices.container(), new Violations());
           login.offer(engine.sasl(), tokenOfHeader);
-          later(TICK, this::tick);
+          later(TICK_INTERVAL, this::tick);
         });
   }
 
@@ -222,17 +222,17 @@ public final class AmqpConnection implements Peer {
    * @param nodeStops whether the client should connect to another node
    */
   CompletableFuture<Void> force(String reason, boolean nodeStops) {
-    strand.execute(
+    executor.execute(
         () -> {
           goingAway = nodeStops;
-          end(Conditions.of(ConnectionError.CONNECTION_FORCED, reason), Ending.CLOSED);
+          end(ErrorConditions.of(ConnectionError.CONNECTION_FORCED, reason), LinkEndCause.CLOSED);
         });
     return ended;
   }
 
   /** Closes the socket at once, because the threads have ended. */
   void abort() {
-    wire.close();
+    transport.close();
   }
 
   /** Returns the state, or nothing if the connection is not open. */
@@ -246,12 +246,12 @@ public final class AmqpConnection implements Peer {
                         id,
                         countedFor,
                         address,
-                        wire.transport(),
+                        transport.transport(),
                         engine.container(),
                         engine.client(),
                         openedAt,
                         links.report())),
-        strand);
+        executor);
   }
 
   /** Runs after each group of tasks. */
@@ -262,16 +262,16 @@ public final class AmqpConnection implements Peer {
     if (links.written()) {
       write();
     }
-    stall.afterStep(now());
+    stallDetector.afterStep(now());
     if (disconnected && !holding && input.isEmpty()) {
-      end(null, Ending.BROKEN);
+      end(null, LinkEndCause.BROKEN);
     }
     if (state == State.CLOSING) {
       shutDown();
     }
     if (paused && state != State.CLOSED && memory.mayRead()) {
       paused = false;
-      wire.resume();
+      transport.resume();
     }
   }
 
@@ -283,7 +283,7 @@ public final class AmqpConnection implements Peer {
         links.afterFrame();
       } catch (RuntimeException malformed) {
         LOG.debugf("An AMQP client has sent a malformed frame: %s", malformed.getClass().getName());
-        fail(Conditions.of(AmqpError.DECODE_ERROR, "A frame is malformed, or not allowed here."));
+        fail(ErrorConditions.of(AmqpError.DECODE_ERROR, "A frame is malformed, or not allowed here."));
       }
       if (login.isRefused() || engine.hasFailed()) {
         fail(null);
@@ -311,7 +311,7 @@ public final class AmqpConnection implements Peer {
   }
 
   private boolean hasRoomForAnswers() {
-    return disconnected || memory.held(Memory.Use.OUTPUT) < Memory.LIMIT;
+    return disconnected || memory.held(ConnectionMemory.Use.OUTPUT) < ConnectionMemory.LIMIT_BYTES;
   }
 
   private void onEvent(Event event) {
@@ -320,7 +320,7 @@ public final class AmqpConnection implements Peer {
     }
     switch (event.getType()) {
       case CONNECTION_REMOTE_OPEN -> open();
-      case CONNECTION_REMOTE_CLOSE -> end(null, Ending.CLOSED);
+      case CONNECTION_REMOTE_CLOSE -> end(null, LinkEndCause.CLOSED);
       case SESSION_REMOTE_OPEN -> event.getSession().open();
       case SESSION_REMOTE_CLOSE -> endSession(event.getSession());
       case LINK_REMOTE_OPEN -> links.attach(event.getLink());
@@ -336,32 +336,32 @@ public final class AmqpConnection implements Peer {
     Duration silence = engine.silenceLimit();
     if (owner() == null) {
       fail(null);
-    } else if (!silence.isZero() && silence.compareTo(SHORTEST_SILENCE) < 0) {
-      fail(Conditions.of(AmqpError.INVALID_FIELD, "The idle-time-out must be at least 100 ms."));
-    } else if (host.admission().logIn(address, owner().principalId())) {
+    } else if (!silence.isZero() && silence.compareTo(MIN_IDLE_TIMEOUT) < 0) {
+      fail(ErrorConditions.of(AmqpError.INVALID_FIELD, "The idle-time-out must be at least 100 ms."));
+    } else if (nodeServices.admission().logIn(address, owner().principalId())) {
       countedFor = owner().principalId();
-      claimClientId().ifPresentOrElse(taken -> end(taken, Ending.CLOSED), this::admit);
+      claimClientId().ifPresentOrElse(taken -> end(taken, LinkEndCause.CLOSED), this::admit);
     } else {
       shared().metrics().refused(ErrorCode.RESOURCE_EXHAUSTED);
       end(
-          Conditions.of(
+          ErrorConditions.of(
               new RestanteException(
                   ErrorCode.RESOURCE_EXHAUSTED,
                   "This principal has too many connections to this node. Close one.")),
-          Ending.CLOSED);
+          LinkEndCause.CLOSED);
     }
   }
 
   private Optional<ErrorCondition> claimClientId() {
     return shared().config().strictIds() && engine.clientId() != null
-        ? host.clientIds().claim(engine.clientId(), id)
+        ? nodeServices.clientIds().claim(engine.clientId(), id)
         : Optional.empty();
   }
 
   private void admit() {
     state = State.OPEN;
     memory.loggedIn(countedFor);
-    engine.open(host.version());
+    engine.open(nodeServices.version());
     heartbeat();
   }
 
@@ -378,7 +378,7 @@ public final class AmqpConnection implements Peer {
   private void endLinks(Predicate<Link> which, Runnable answer, Runnable free) {
     holding = true;
     after(
-        links.end(which, Ending.CLOSED),
+        links.end(which, LinkEndCause.CLOSED),
         () -> {
           holding = false;
           answer.run();
@@ -392,9 +392,9 @@ public final class AmqpConnection implements Peer {
     if (!commands.isDone()) {
       // Unlike a task of later(), this one does not keep a closed connection in memory.
       Runnable giveUp = () -> commands.complete(null);
-      var unused = host.timers().schedule(giveUp, LAST_COMMANDS.toNanos(), TimeUnit.NANOSECONDS);
+      var unused = nodeServices.timers().schedule(giveUp, LINK_CLOSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     }
-    var unused = commands.thenRun(() -> strand.execute(then));
+    var unused = commands.thenRun(() -> executor.execute(then));
   }
 
   /**
@@ -402,24 +402,24 @@ public final class AmqpConnection implements Peer {
    *
    * @param error the error for the client, or null
    */
-  private void end(ErrorCondition error, Ending ending) {
+  private void end(ErrorCondition error, LinkEndCause cause) {
     if (!isReading()) {
       return;
     }
-    if (ending == Ending.BROKEN && state == State.OPEN) {
+    if (cause == LinkEndCause.BROKEN && state == State.OPEN) {
       shared().metrics().broken();
     }
     state = State.ENDING;
     // The links need a step for their last commands, and the current one may be past them.
-    strand.wake();
+    executor.wake();
     after(
-        links.end(link -> true, ending),
+        links.end(link -> true, cause),
         () -> {
-          later(LAST_FRAMES, this::close);
+          later(SOCKET_CLOSE_TIMEOUT, this::close);
           try {
             if (owner() != null) {
               // Before the answer, so that the client can connect again at once.
-              host.clientIds().release(engine.clientId(), id);
+              nodeServices.clientIds().release(engine.clientId(), id);
               engine.close(error);
             }
             write();
@@ -439,17 +439,17 @@ public final class AmqpConnection implements Peer {
         // The engine reads the frames after a login only when its answer was taken.
         continue;
       }
-      if (memory.held(Memory.Use.OUTPUT) == 0) {
-        stall.progress(now());
+      if (memory.held(ConnectionMemory.Use.OUTPUT) == 0) {
+        stallDetector.progress(now());
       }
-      memory.add(Memory.Use.OUTPUT, bytes.remaining());
+      memory.add(ConnectionMemory.Use.OUTPUT, bytes.remaining());
       needsRoom |= !memory.mayLease();
-      wire.write(bytes);
+      transport.write(bytes);
     }
     needsRoom |= !memory.mayWrite();
     if (needsRoom && memory.mayLease()) {
       needsRoom = false;
-      strand.wake();
+      executor.wake();
     }
   }
 
@@ -467,26 +467,26 @@ public final class AmqpConnection implements Peer {
     needsRoom = true;
     if (disconnected) {
       close();
-    } else if (!shutDown && memory.held(Memory.Use.OUTPUT) == 0) {
+    } else if (!shutDown && memory.held(ConnectionMemory.Use.OUTPUT) == 0) {
       shutDown = true;
-      wire.shutDown(goingAway);
+      transport.shutDown(goingAway);
     }
   }
 
   private void close() {
     if (state != State.CLOSED) {
       state = State.CLOSED;
-      wire.close();
+      transport.close();
       memory.close();
-      host.admission().leave(address, countedFor);
-      host.onClosed().accept(this);
+      nodeServices.admission().leave(address, countedFor);
+      nodeServices.onClosed().accept(this);
     }
   }
 
   private void heartbeat() {
     if (state == State.OPEN) {
       Duration quarter = engine.silenceLimit().dividedBy(4);
-      if (!quarter.isZero() && quarter.compareTo(TICK) < 0) {
+      if (!quarter.isZero() && quarter.compareTo(TICK_INTERVAL) < 0) {
         engine.tick(now());
         later(quarter, this::heartbeat);
       }
@@ -494,28 +494,28 @@ public final class AmqpConnection implements Peer {
   }
 
   private void tick() {
-    if (state == State.NEW && isOver(AmqpConfig.LOGIN_TIME, begun)) {
+    if (state == State.NEW && isOver(AmqpConfig.LOGIN_TIMEOUT, begun)) {
       fail(
-          Conditions.of(
+          ErrorConditions.of(
               AmqpError.RESOURCE_LIMIT_EXCEEDED,
               "The client has not opened the connection within 10 s."));
     } else if (state == State.OPEN) {
       engine.tick(now());
-      if (engine.hasFailed() || stall.isTooLong(now())) {
-        fail(Conditions.of(AmqpError.RESOURCE_LIMIT_EXCEEDED, "The client does not read."));
+      if (engine.hasFailed() || stallDetector.isTooLong(now())) {
+        fail(ErrorConditions.of(AmqpError.RESOURCE_LIMIT_EXCEEDED, "The client does not read."));
       } else {
         links.tick();
         checkToken();
       }
     }
     if (isReading()) {
-      later(TICK, this::tick);
+      later(TICK_INTERVAL, this::tick);
     }
   }
 
   private void checkToken() {
-    if (lastInput - login.checked() > 0 || isOver(IDLE_TOKEN_CHECK, login.checked())) {
-      Decision.from(this::caller);
+    if (lastInput - login.checked() > 0 || isOver(IDLE_TOKEN_CHECK_INTERVAL, login.checked())) {
+      RequestDecision.from(this::caller);
     }
   }
 
@@ -525,7 +525,7 @@ public final class AmqpConnection implements Peer {
       LOG.warn("An AMQP connection is closed because of an error.", failure);
     }
     fail(
-        Conditions.of(
+        ErrorConditions.of(
             AmqpError.INTERNAL_ERROR,
             "The connection has failed. The server's log has the cause."));
   }

@@ -2,34 +2,34 @@ package io.restante.amqp.connection;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
-import io.restante.access.service.Logins;
+import io.restante.access.service.TokenAuthenticator;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
-import io.restante.amqp.Memory;
-import io.restante.amqp.link.Shared;
+import io.restante.amqp.ConnectionMemory;
+import io.restante.amqp.link.LinkServices;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.body.LargeMessages;
-import io.restante.config.Budget;
+import io.restante.body.LargeMessageMemory;
+import io.restante.config.MemoryBudget;
 import io.restante.config.HeapShare;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.consumer.LocalConsumers;
 import io.restante.database.Start;
 import io.restante.database.TransactionRetry;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
-import io.restante.metrics.Meters;
+import io.restante.metrics.MeterFactory;
 import io.restante.node.ThisNode;
-import io.restante.notification.Suspension;
-import io.restante.protocol.resource.Feeds;
-import io.restante.protocol.resource.MissingResources;
-import io.restante.protocol.resource.Subscribers;
-import io.restante.protocol.resource.Targets;
+import io.restante.notification.ServerSuspension;
+import io.restante.protocol.resource.FeedFactory;
+import io.restante.protocol.resource.ResourceAutoCreator;
+import io.restante.protocol.resource.SubscriberRegistry;
+import io.restante.protocol.resource.SendTargets;
 import io.restante.protocol.resource.TemporaryResources;
-import io.restante.protocol.resource.Unsubscribes;
+import io.restante.protocol.resource.SubscriptionRemover;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
-import io.restante.time.StopLimit;
+import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.time.ShutdownTimeout;
 import io.restante.time.Ticker;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
@@ -58,26 +58,26 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class AmqpNode {
   private static final Logger LOG = Logger.getLogger(AmqpNode.class);
-  private static final Duration REPORT_TIME = Duration.ofSeconds(2);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
   @Inject private LocalConsumers consumers;
   @Inject private Start start;
   @Inject private ThisNode node;
-  @Inject private Logins logins;
+  @Inject private TokenAuthenticator authenticator;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private TransactionRetry retry;
-  @Inject private RateLimits rates;
-  @Inject private Targets targets;
-  @Inject private Feeds feeds;
-  @Inject private Subscribers subscribers;
-  @Inject private Unsubscribes unsubscribes;
+  @Inject private RequestRateLimiter rates;
+  @Inject private SendTargets targets;
+  @Inject private FeedFactory feeds;
+  @Inject private SubscriberRegistry subscribers;
+  @Inject private SubscriptionRemover subscriptionRemover;
   @Inject private TemporaryResources temporary;
-  @Inject private MissingResources missing;
-  @Inject private LargeMessages large;
+  @Inject private ResourceAutoCreator missing;
+  @Inject private LargeMessageMemory large;
   @Inject private ClientIds clientIds;
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
   @Inject private Clock clock;
   @Inject private Ticker ticker;
   @Resource private ManagedThreadFactory threadFactory;
@@ -85,7 +85,7 @@ public class AmqpNode {
   private final Map<String, AmqpConnection> connections = new ConcurrentHashMap<>();
   private ThreadPoolExecutor threads;
   private ScheduledThreadPoolExecutor timers;
-  private Host host;
+  private ConnectionServices nodeServices;
   private volatile boolean suspended;
   private volatile boolean stopped;
 
@@ -98,8 +98,8 @@ public class AmqpNode {
     consumers.register(
         LocalConsumers.Kind.LINK, () -> reports().join().stream().flatMap(AmqpNode::receiversOf));
     AmqpConfig config = AmqpConfig.read(settings);
-    Memory.OfNode memory = new Memory.OfNode(config.memory());
-    Budget transactions = HeapShare.waitingWrites().part(config.transactionMemory());
+    ConnectionMemory.NodeMemory memory = new ConnectionMemory.NodeMemory(config.memory());
+    MemoryBudget transactions = HeapShare.waitingWrites().part(config.transactionMemory());
     AmqpMetrics metrics =
         new AmqpMetrics(meters, connections::size, () -> memory.used() + transactions.used());
     ThreadPoolExecutor.DiscardPolicy afterStop = new ThreadPoolExecutor.DiscardPolicy();
@@ -113,14 +113,14 @@ public class AmqpNode {
             threadFactory,
             afterStop);
     timers = new ScheduledThreadPoolExecutor(1, threadFactory, afterStop);
-    host =
-        new Host(
-            new Shared(
+    nodeServices =
+        new ConnectionServices(
+            new LinkServices(
                 config,
                 targets,
                 feeds,
                 subscribers,
-                unsubscribes,
+                subscriptionRemover,
                 temporary,
                 missing,
                 large,
@@ -129,8 +129,8 @@ public class AmqpNode {
                 transactions,
                 clock,
                 ticker),
-            logins,
-            new Admission(config),
+            authenticator,
+            new ConnectionLimits(config),
             clientIds,
             memory,
             threads,
@@ -147,7 +147,7 @@ public class AmqpNode {
   }
 
   public AmqpConfig config() {
-    return host.shared().config();
+    return nodeServices.shared().config();
   }
 
   /** Returns true if the node takes connections. */
@@ -162,15 +162,15 @@ public class AmqpNode {
    * @param address the address of the client, as the rate limits count it
    * @param token the token of the WebSocket request
    */
-  public Optional<AmqpConnection> accept(Wire wire, String address, Optional<String> token) {
+  public Optional<AmqpConnection> accept(AmqpTransport transport, String address, Optional<String> token) {
     if (!isServing()) {
       return Optional.empty();
     }
-    if (!rates.spend(RateLimit.ADDRESS, address) || !host.admission().enter(address)) {
-      host.shared().metrics().refused(ErrorCode.RESOURCE_EXHAUSTED);
+    if (!rates.spend(RateLimit.ADDRESS, address) || !nodeServices.admission().enter(address)) {
+      nodeServices.shared().metrics().refused(ErrorCode.RESOURCE_EXHAUSTED);
       return Optional.empty();
     }
-    AmqpConnection connection = new AmqpConnection(host, wire, address);
+    AmqpConnection connection = new AmqpConnection(nodeServices, transport, address);
     connections.put(connection.id(), connection);
     connection.start(token);
     return Optional.of(connection);
@@ -184,10 +184,10 @@ public class AmqpNode {
     return reports();
   }
 
-  private static Stream<LocalConsumers.Attached> receiversOf(ConnectionReport connection) {
+  private static Stream<LocalConsumers.AttachedConsumer> receiversOf(ConnectionReport connection) {
     return connection.links().stream()
         .filter(link -> link.role().equals("RECEIVER"))
-        .map(link -> new LocalConsumers.Attached(link.address(), connection.container(), null));
+        .map(link -> new LocalConsumers.AttachedConsumer(link.address(), connection.container(), null));
   }
 
   private CompletableFuture<List<ConnectionReport>> reports() {
@@ -198,7 +198,7 @@ public class AmqpNode {
                     connection
                         .report()
                         .completeOnTimeout(
-                            Optional.empty(), REPORT_TIME.toMillis(), TimeUnit.MILLISECONDS))
+                            Optional.empty(), REPORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
             .toList();
     return CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new))
         .thenApply(
@@ -229,7 +229,7 @@ public class AmqpNode {
   public void stop() {
     stopped = true;
     try {
-      closeAll("The node stops.").get(StopLimit.AMQP.fromNow().millis(), TimeUnit.MILLISECONDS);
+      closeAll("The node stops.").get(ShutdownTimeout.AMQP.fromNow().millis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException late) {
       LOG.warn("Some AMQP connections did not end in time. Their leases will expire.");
     } catch (InterruptedException e) {
@@ -258,7 +258,7 @@ public class AmqpNode {
     if (connections.isEmpty() && !suspended) {
       return;
     }
-    suspended = Suspension.hasBegun();
+    suspended = ServerSuspension.hasBegun();
     if (suspended) {
       var unused = closeAll("The node is suspended.");
     }

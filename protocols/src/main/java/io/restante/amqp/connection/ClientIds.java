@@ -4,7 +4,7 @@ import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
 import io.restante.keys.Sha256;
 import io.restante.node.ClientClaims;
-import io.restante.protocol.Conditions;
+import io.restante.protocol.ErrorConditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -41,7 +41,7 @@ public class ClientIds {
       }
       holders.remove(clientId, connectionId);
       ErrorCondition taken =
-          Conditions.of(
+          ErrorConditions.of(
               AmqpError.INVALID_FIELD,
               "Another connection has this client id. Close it, or choose another id.");
       // By this entry, Qpid JMS throws an InvalidClientIDException.
@@ -50,7 +50,7 @@ public class ClientIds {
     } catch (RuntimeException failure) {
       holders.remove(clientId, connectionId);
       return Optional.of(
-          Conditions.of(ConnectionError.CONNECTION_FORCED, Conditions.refusal(failure)));
+          ErrorConditions.of(ConnectionError.CONNECTION_FORCED, ErrorConditions.refusal(failure)));
     }
   }
 

@@ -18,15 +18,15 @@ import org.apache.qpid.proton.amqp.transport.Transfer;
  * check.
  */
 final class FrameFields {
-  private static final int SMALLEST_FRAME = 512;
-  private static final int LONGEST_TAG = 32;
+  private static final int MIN_MAX_FRAME_SIZE = 512;
+  private static final int MAX_TAG_BYTES = 32;
 
   private FrameFields() {}
 
   /** Returns what is wrong with a frame, or null. */
   static String fault(FrameBody body) {
     if (body instanceof Open open) {
-      return open.getMaxFrameSize() != null && open.getMaxFrameSize().longValue() < SMALLEST_FRAME
+      return open.getMaxFrameSize() != null && open.getMaxFrameSize().longValue() < MIN_MAX_FRAME_SIZE
           ? "The max-frame-size must be at least 512."
           : missing("open", open.getContainerId());
     }
@@ -47,7 +47,7 @@ final class FrameFields {
     }
     if (body instanceof Transfer transfer) {
       return transfer.getDeliveryTag() != null
-              && transfer.getDeliveryTag().getLength() > LONGEST_TAG
+              && transfer.getDeliveryTag().getLength() > MAX_TAG_BYTES
           ? "The delivery-tag must have at most 32 bytes."
           : missing("transfer", transfer.getHandle());
     }

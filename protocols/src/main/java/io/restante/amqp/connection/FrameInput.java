@@ -1,6 +1,6 @@
 package io.restante.amqp.connection;
 
-import io.restante.amqp.Memory;
+import io.restante.amqp.ConnectionMemory;
 import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -11,25 +11,25 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class FrameInput {
   /** The first bytes of a protocol header, in the place of a frame's size: "AMQP". */
-  private static final int HEADER = 0x414d5150;
+  private static final int PROTOCOL_HEADER = 0x414d5150;
 
-  private static final int SMALLEST = 8;
+  private static final int MIN_FRAME_BYTES = 8;
 
   private final Queue<ByteBuffer> chunks = new ConcurrentLinkedQueue<>();
-  private final Memory memory;
+  private final ConnectionMemory memory;
 
   /** The bytes of the current frame that have passed, and its size as far as it is known. */
   private int passed;
 
   private int size;
 
-  FrameInput(Memory memory) {
+  FrameInput(ConnectionMemory memory) {
     this.memory = memory;
   }
 
   /** Adds bytes. Only this method may be called outside the strand. */
   void add(ByteBuffer chunk) {
-    memory.add(Memory.Use.INPUT, chunk.remaining());
+    memory.add(ConnectionMemory.Use.INPUT, chunk.remaining());
     chunks.add(chunk.slice());
   }
 
@@ -47,7 +47,7 @@ final class FrameInput {
       passed++;
     }
     if (passed >= Integer.BYTES) {
-      int end = size == HEADER ? SMALLEST : Math.max(SMALLEST, size);
+      int end = size == PROTOCOL_HEADER ? MIN_FRAME_BYTES : Math.max(MIN_FRAME_BYTES, size);
       int length = Math.min(end - passed, Math.min(chunk.remaining(), into.remaining()));
       into.put(chunk.slice(chunk.position(), length));
       chunk.position(chunk.position() + length);
@@ -69,6 +69,6 @@ final class FrameInput {
   }
 
   private void dropFirst() {
-    memory.add(Memory.Use.INPUT, -chunks.remove().limit());
+    memory.add(ConnectionMemory.Use.INPUT, -chunks.remove().limit());
   }
 }

@@ -1,6 +1,6 @@
 package io.restante.amqp.connection;
 
-import io.restante.protocol.Conditions;
+import io.restante.protocol.ErrorConditions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +34,7 @@ final class FrameRules implements FrameHandler {
   private static final Symbol TRANSACTION = Symbol.valueOf("txn-id");
 
   private final TransportImpl engine;
-  private final Echoes echoes;
+  private final FlowEchoes echoes;
   private final int sessions;
   private final Listener listener;
 
@@ -67,7 +67,7 @@ final class FrameRules implements FrameHandler {
     }
   }
 
-  FrameRules(TransportImpl engine, Echoes echoes, int sessions, Listener listener) {
+  FrameRules(TransportImpl engine, FlowEchoes echoes, int sessions, Listener listener) {
     this.engine = engine;
     this.echoes = echoes;
     this.sessions = sessions;
@@ -129,21 +129,21 @@ final class FrameRules implements FrameHandler {
   /** Returns the error of a frame, or null. */
   private ErrorCondition check(FrameBody body) {
     if ((channelMax >= 0) == (body instanceof Open)) {
-      return Conditions.of(AmqpError.ILLEGAL_STATE, "A connection begins with one open frame.");
+      return ErrorConditions.of(AmqpError.ILLEGAL_STATE, "A connection begins with one open frame.");
     }
     String fault = FrameFields.fault(body);
     if (fault != null) {
-      return Conditions.of(AmqpError.INVALID_FIELD, fault);
+      return ErrorConditions.of(AmqpError.INVALID_FIELD, fault);
     }
     if (body instanceof Open open) {
       channelMax =
           open.getChannelMax() == null ? Integer.MAX_VALUE : open.getChannelMax().intValue();
       return lastChannel == 0
           ? null
-          : Conditions.of(ConnectionError.FRAMING_ERROR, "The open frame must be on channel 0.");
+          : ErrorConditions.of(ConnectionError.FRAMING_ERROR, "The open frame must be on channel 0.");
     }
     if (lastChannel < 0 || lastChannel >= sessions) {
-      return Conditions.of(
+      return ErrorConditions.of(
           ConnectionError.FRAMING_ERROR,
           "A connection may have at most " + sessions + " sessions.");
     }
@@ -156,17 +156,17 @@ final class FrameRules implements FrameHandler {
     Channel channel =
         body instanceof End ? channels.remove(lastChannel) : channels.get(lastChannel);
     return channel == null
-        ? Conditions.of(AmqpError.ILLEGAL_STATE, "The channel has no session.")
+        ? ErrorConditions.of(AmqpError.ILLEGAL_STATE, "The channel has no session.")
         : checkLink(channel, body);
   }
 
   private ErrorCondition begin(Begin begin) {
     if (begin.getRemoteChannel() != null
         || channels.putIfAbsent(lastChannel, new Channel(begin)) != null) {
-      return Conditions.of(AmqpError.ILLEGAL_STATE, "The channel has a session.");
+      return ErrorConditions.of(AmqpError.ILLEGAL_STATE, "The channel has a session.");
     }
     return channels.size() - 1 > channelMax
-        ? Conditions.of(
+        ? ErrorConditions.of(
             ConnectionError.FRAMING_ERROR, "Your channel-max leaves no channel for the answer.")
         : null;
   }
@@ -175,17 +175,17 @@ final class FrameRules implements FrameHandler {
     Map<UnsignedInteger, TransferRules> links = channel.links;
     if (body instanceof Attach attach) {
       if (links.putIfAbsent(attach.getHandle(), new TransferRules(attach)) != null) {
-        return Conditions.of(SessionError.HANDLE_IN_USE, "Another link has this handle.");
+        return ErrorConditions.of(SessionError.HANDLE_IN_USE, "Another link has this handle.");
       }
       return links.size() - 1 > channel.handleMax
-          ? Conditions.of(
+          ? ErrorConditions.of(
               ConnectionError.FRAMING_ERROR, "Your handle-max leaves no handle for the answer.")
           : null;
     }
     if (body instanceof Flow flow
         && flow.getProperties() != null
         && flow.getProperties().containsKey(TRANSACTION)) {
-      return Conditions.of(
+      return ErrorConditions.of(
           AmqpError.NOT_IMPLEMENTED, "Transactional acquisition is not supported.");
     }
     if (body instanceof Transfer transfer && links.containsKey(transfer.getHandle())) {
@@ -198,7 +198,7 @@ final class FrameRules implements FrameHandler {
                 && flow.getHandle() != null
                 && !links.containsKey(flow.getHandle()));
     return unattached
-        ? Conditions.of(SessionError.UNATTACHED_HANDLE, "No link has this handle.")
+        ? ErrorConditions.of(SessionError.UNATTACHED_HANDLE, "No link has this handle.")
         : null;
   }
 }

@@ -1,6 +1,6 @@
 package io.restante.amqp.connection;
 
-import io.restante.protocol.Conditions;
+import io.restante.protocol.ErrorConditions;
 import java.util.Objects;
 import org.apache.qpid.proton.amqp.UnsignedInteger;
 import org.apache.qpid.proton.amqp.transport.AmqpError;
@@ -26,10 +26,10 @@ final class TransferRules {
   /** Returns the error of the next transfer, or null. */
   ErrorCondition check(Transfer transfer) {
     if (role != Role.SENDER) {
-      return Conditions.of(AmqpError.NOT_ALLOWED, "Only the sender of a link transfers.");
+      return ErrorConditions.of(AmqpError.NOT_ALLOWED, "Only the sender of a link transfers.");
     }
     if (transfer.getResume()) {
-      return Conditions.of(AmqpError.NOT_IMPLEMENTED, "Link recovery is not supported.");
+      return ErrorConditions.of(AmqpError.NOT_IMPLEMENTED, "Link recovery is not supported.");
     }
     String fault = fault(transfer);
     if (!transfer.getMore() || transfer.getAborted()) {
@@ -37,7 +37,7 @@ final class TransferRules {
     } else if (first == null) {
       first = transfer;
     }
-    return fault == null ? null : Conditions.of(AmqpError.INVALID_FIELD, fault);
+    return fault == null ? null : ErrorConditions.of(AmqpError.INVALID_FIELD, fault);
   }
 
   private String fault(Transfer transfer) {

@@ -2,7 +2,7 @@ package io.restante.amqp.link;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.protocol.Conditions;
+import io.restante.protocol.ErrorConditions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -14,15 +14,15 @@ import org.apache.qpid.proton.engine.Link;
 /** An attached link. It may outlive its connection, until its commands are done. */
 abstract class AmqpLink {
   /** How long a send or a commit is repeated. */
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
-  final Peer peer;
+  final PeerConnection peer;
   private final Link link;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private Runnable afterEnd = () -> {};
   private boolean ended;
 
-  AmqpLink(Peer peer, Link link) {
+  AmqpLink(PeerConnection peer, Link link) {
     this.peer = peer;
     this.link = link;
   }
@@ -43,7 +43,7 @@ abstract class AmqpLink {
   void tick() {}
 
   /** Gives back what the link holds. */
-  abstract void stop(Ending ending);
+  abstract void stop(LinkEndCause cause);
 
   /** Returns true if no command runs or waits. */
   abstract boolean isIdle();
@@ -68,11 +68,11 @@ abstract class AmqpLink {
   }
 
   /** Ends the link. The stage completes on the strand, when its commands are done. */
-  final CompletableFuture<Void> end(Ending ending) {
+  final CompletableFuture<Void> end(LinkEndCause cause) {
     if (!ended) {
       ended = true;
       peer.shared().metrics().addLinks(-1);
-      stop(ending);
+      stop(cause);
     }
     return done;
   }
@@ -91,7 +91,7 @@ abstract class AmqpLink {
   final void detach(ErrorCondition error) {
     if (!ended) {
       link.setCondition(error);
-      var unused = end(Ending.CLOSED).thenRun(link::close);
+      var unused = end(LinkEndCause.CLOSED).thenRun(link::close);
     }
   }
 
@@ -103,15 +103,15 @@ abstract class AmqpLink {
   final void detach(RestanteException refusal, BooleanSupplier isAllowed) {
     peer.shared().metrics().refused(refusal.code());
     if (refusal.code() != ErrorCode.NOT_FOUND) {
-      detach(Conditions.of(refusal));
+      detach(ErrorConditions.of(refusal));
     } else if (holds(isAllowed)) {
       detach(
-          Conditions.of(
+          ErrorConditions.of(
               AmqpError.RESOURCE_DELETED,
               new RestanteException(ErrorCode.NOT_FOUND, "The resource was deleted.")));
     } else {
       detach(
-          Conditions.of(
+          ErrorConditions.of(
               new RestanteException(ErrorCode.FORBIDDEN, "The grant for this link has ended.")));
     }
   }
@@ -122,7 +122,7 @@ abstract class AmqpLink {
       check.run();
       return null;
     } catch (RuntimeException failure) {
-      return Conditions.refusal(failure);
+      return ErrorConditions.refusal(failure);
     }
   }
 

@@ -1,16 +1,16 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Memory;
+import io.restante.amqp.ConnectionMemory;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.notification.WaitingClient;
-import io.restante.pipeline.Decision;
-import io.restante.prefetch.Reserve;
-import io.restante.protocol.Conditions;
-import io.restante.protocol.lease.Leases;
-import io.restante.protocol.resource.Addresses;
-import io.restante.protocol.resource.Feed;
-import io.restante.protocol.resource.Outgoing;
+import io.restante.pipeline.RequestDecision;
+import io.restante.prefetch.PrefetchBuffer;
+import io.restante.protocol.ErrorConditions;
+import io.restante.protocol.lease.ConsumerLeases;
+import io.restante.protocol.resource.AmqpAddresses;
+import io.restante.protocol.resource.MessageFeed;
+import io.restante.protocol.resource.OutboundDelivery;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import java.nio.ByteBuffer;
@@ -28,37 +28,37 @@ import org.apache.qpid.proton.engine.Sender;
  * A link on which the client receives. While it has credit and room, it has one receive, which
  * waits for messages. A message is transferred after the commit of its lease.
  *
- * <p>The strand of the connection owns all fields. Only a {@link Receive} is also used by other
+ * <p>The strand of the connection owns all fields. Only a {@link PendingReceive} is also used by other
  * threads. The sections that comments name are those of AMQP 1.0.
  */
 final class ConsumerLink extends AmqpLink {
   /** After this time, a new receive checks the token and the grant again. */
-  private static final Duration WAIT = Duration.ofSeconds(10);
+  private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final Duration RESERVE_PERIOD = Duration.ofMillis(20);
-  private static final Duration RESERVE_HOLD = Duration.ofMillis(100);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration PREFETCH_RATE_INTERVAL = Duration.ofMillis(20);
+  private static final Duration PREFETCH_HOLD_TIMEOUT = Duration.ofMillis(100);
 
   /** How often a link without a receive checks its source and its grant. */
-  private static final Duration CHECK = Duration.ofSeconds(2);
+  private static final Duration ACCESS_CHECK_INTERVAL = Duration.ofSeconds(2);
 
   private final Sender sender;
-  private final Feed feed;
-  private final Leases leases;
-  private final Unsettled unsettled;
-  private final Reserve<Outgoing> reserve;
-  private final Unwritten unwritten;
-  private final Transactions transactions;
+  private final MessageFeed feed;
+  private final ConsumerLeases leases;
+  private final UnsettledDeliveries unsettled;
+  private final PrefetchBuffer<OutboundDelivery> prefetchBuffer;
+  private final UnwrittenDeliveries unwritten;
+  private final ConnectionTransactions transactions;
   private long tags;
-  private boolean watchesReserve;
+  private boolean watchesPrefetchBuffer;
 
   /** When the source and the grant were last checked. */
   private long checked;
 
   /** The receive that has no answer yet, or null. */
-  private Receive receive;
+  private PendingReceive receive;
 
-  /** Whether the last receive was refused, and the next one waits for {@link #RETRY}. */
+  /** Whether the last receive was refused, and the next one waits for {@link #RETRY_DELAY}. */
   private boolean pausing;
 
   /** Whether the receiver has had credit for several messages. Only then it gets a reserve. */
@@ -68,23 +68,23 @@ final class ConsumerLink extends AmqpLink {
   private boolean exhausted;
 
   ConsumerLink(
-      Peer peer, Sender sender, Feed feed, Transactions transactions, boolean showsTokens) {
+      PeerConnection peer, Sender sender, MessageFeed feed, ConnectionTransactions transactions, boolean showsTokens) {
     super(peer, sender);
     this.sender = sender;
     this.feed = feed;
     this.transactions = transactions;
-    this.unwritten = new Unwritten(peer.memory());
+    this.unwritten = new UnwrittenDeliveries(peer.memory());
     this.checked = peer.now();
-    this.leases = new Leases(peer, feed);
-    this.unsettled = new Unsettled(peer, feed, leases, transactions, showsTokens);
-    this.reserve = new Reserve<>(RESERVE_PERIOD, RESERVE_HOLD, peer::now, this::releaseReserved);
+    this.leases = new ConsumerLeases(peer, feed);
+    this.unsettled = new UnsettledDeliveries(peer, feed, leases, transactions, showsTokens);
+    this.prefetchBuffer = new PrefetchBuffer<>(PREFETCH_RATE_INTERVAL, PREFETCH_HOLD_TIMEOUT, peer::now, this::releasePrefetched);
   }
 
   /**
    * One request for messages. The worker that runs it uses the volatile fields, and the strand owns
    * the others.
    */
-  private final class Receive implements WaitingClient {
+  private final class PendingReceive implements WaitingClient {
     private volatile boolean cancelled;
     private volatile Runnable wake = () -> {};
 
@@ -109,7 +109,7 @@ final class ConsumerLink extends AmqpLink {
 
     @Override
     public Executor executor(Executor usual) {
-      return peer.strand();
+      return peer.executor();
     }
 
     @Override
@@ -126,10 +126,10 @@ final class ConsumerLink extends AmqpLink {
     }
 
     /** Counts the bytes of its page, or frees them again. A large page has memory of its own. */
-    List<Outgoing> count(List<Outgoing> page, int sign) {
+    List<OutboundDelivery> count(List<OutboundDelivery> page, int sign) {
       long bytes = page.stream().mapToLong(message -> message.sections().capacity()).sum();
       peer.memory()
-          .add(freeLarge == null ? Memory.Use.LEASED : Memory.Use.LARGE_LEASED, sign * bytes);
+          .add(freeLarge == null ? ConnectionMemory.Use.LEASED : ConnectionMemory.Use.LARGE_LEASED, sign * bytes);
       return page;
     }
 
@@ -162,8 +162,8 @@ final class ConsumerLink extends AmqpLink {
   @Override
   void work() {
     leases.submit();
-    while (reserve.size() > 0 && sender.getCredit() > 0 && unsettled.room() > 0) {
-      transfer(countReserved(reserve.take().orElseThrow(), -1));
+    while (prefetchBuffer.size() > 0 && sender.getCredit() > 0 && unsettled.room() > 0) {
+      transfer(countPrefetched(prefetchBuffer.take().orElseThrow(), -1));
     }
     if (!needsReceive()) {
       return;
@@ -184,9 +184,9 @@ final class ConsumerLink extends AmqpLink {
 
   /** Returns the size of the next receive. The messages of the reserve count as received. */
   private int wanted() {
-    int asked = Math.min(credit(), UnsettledLimit.LEAST) + prefetch();
+    int asked = Math.min(credit(), UnsettledLimit.MIN_MESSAGES) + prefetch();
     int allowed = Math.min(asked, unsettled.room());
-    return Math.min(allowed - reserve.size(), ReceiveRequest.MAX_MESSAGES);
+    return Math.min(allowed - prefetchBuffer.size(), ReceiveRequest.MAX_MESSAGES);
   }
 
   /** A receiver may take credit back while transfers are in flight, so it can be negative. */
@@ -195,11 +195,11 @@ final class ConsumerLink extends AmqpLink {
   }
 
   private void startReceive(int wanted) {
-    Receive next = new Receive();
+    PendingReceive next = new PendingReceive();
     next.reserves = wanted > credit();
     // A drain asks only for the messages that are available now (section 2.6.7).
-    Duration patience = sender.getDrain() ? Duration.ZERO : next.reserves ? RESERVE_HOLD : WAIT;
-    Feed.Demand demand = new Feed.Demand(wanted, patience, next);
+    Duration patience = sender.getDrain() ? Duration.ZERO : next.reserves ? PREFETCH_HOLD_TIMEOUT : RECEIVE_TIMEOUT;
+    MessageFeed.Demand demand = new MessageFeed.Demand(wanted, patience, next);
     Optional<Duration> lease = feed.lease();
     receive = next;
     // The page is counted before it waits for the strand, so that other receives see its bytes.
@@ -221,7 +221,7 @@ final class ConsumerLink extends AmqpLink {
     if (sender.getCredit() > 0) {
       unsettled.limit().growIfStuck();
     }
-    if (receive == null && peer.isOver(CHECK, checked)) {
+    if (receive == null && peer.isOver(ACCESS_CHECK_INTERVAL, checked)) {
       checked = peer.now();
       RestanteException refusal =
           refusalOf(() -> peer.shared().feeds().require(peer.caller(), feed));
@@ -233,13 +233,13 @@ final class ConsumerLink extends AmqpLink {
   }
 
   @Override
-  void stop(Ending ending) {
+  void stop(LinkEndCause cause) {
     if (receive != null) {
       receive.cancel();
     }
     peer.shared().subscribers().leave(sender);
-    reserve.releaseAll();
-    unsettled.end(ending);
+    prefetchBuffer.releaseAll();
+    unsettled.end(cause);
     unwritten.clear();
   }
 
@@ -251,7 +251,7 @@ final class ConsumerLink extends AmqpLink {
   @Override
   LinkReport report() {
     return new LinkReport(
-        "RECEIVER", Addresses.of(feed.address()), sender.getCredit(), unsettled.size());
+        "RECEIVER", AmqpAddresses.of(feed.address()), sender.getCredit(), unsettled.size());
   }
 
   /** Returns how many messages the link may lease beyond its credit. */
@@ -260,23 +260,23 @@ final class ConsumerLink extends AmqpLink {
             && !sender.getDrain()
             && feed.address() instanceof QueueAddress
             && feed.lease().isPresent()
-        ? reserve.target()
+        ? prefetchBuffer.target()
         : 0;
   }
 
-  private void watchReserve() {
-    Optional<Duration> left = reserve.releaseIfLate();
-    watchesReserve = left.isPresent();
-    left.ifPresent(time -> peer.later(time, this::watchReserve));
+  private void watchPrefetchBuffer() {
+    Optional<Duration> left = prefetchBuffer.releaseIfLate();
+    watchesPrefetchBuffer = left.isPresent();
+    left.ifPresent(time -> peer.later(time, this::watchPrefetchBuffer));
   }
 
-  private Outgoing countReserved(Outgoing message, long sign) {
-    peer.memory().add(Memory.Use.LEASED, sign * message.sections().capacity());
+  private OutboundDelivery countPrefetched(OutboundDelivery message, long sign) {
+    peer.memory().add(ConnectionMemory.Use.LEASED, sign * message.sections().capacity());
     return message;
   }
 
-  private void releaseReserved(Outgoing message) {
-    leases.release(leases.add(countReserved(message, -1).token()));
+  private void releasePrefetched(OutboundDelivery message) {
+    leases.release(leases.add(countPrefetched(message, -1).token()));
     if (receive != null && !receive.overtaken) {
       receive.overtaken = true;
       receive.cancel();
@@ -287,8 +287,8 @@ final class ConsumerLink extends AmqpLink {
     return exhausted && sender.getDrain();
   }
 
-  private void onPage(Feed.Demand demand, Optional<Duration> lease, Decision<List<Outgoing>> page) {
-    Receive ended = receive;
+  private void onPage(MessageFeed.Demand demand, Optional<Duration> lease, RequestDecision<List<OutboundDelivery>> page) {
+    PendingReceive ended = receive;
     boolean complete = ended.isThere();
     receive = null;
     checked = peer.now();
@@ -304,20 +304,20 @@ final class ConsumerLink extends AmqpLink {
     }
     ended.count(page.result(), -1);
     exhausted = complete && demand.patience().isZero() && page.result().isEmpty();
-    for (Outgoing message : page.result()) {
+    for (OutboundDelivery message : page.result()) {
       requireSmallEnough(message);
       boolean keeps = !hasEnded() && !ended.overtaken;
-      if (keeps && reserve.size() == 0 && sender.getCredit() > 0) {
+      if (keeps && prefetchBuffer.size() == 0 && sender.getCredit() > 0) {
         transfer(message);
-      } else if (keeps && ended.freeLarge == null && (ended.reserves || reserve.size() > 0)) {
-        reserve.add(countReserved(message, 1));
+      } else if (keeps && ended.freeLarge == null && (ended.reserves || prefetchBuffer.size() > 0)) {
+        prefetchBuffer.add(countPrefetched(message, 1));
       } else {
         leases.release(leases.add(message.token()));
         feed.rewind(message);
       }
     }
-    if (!watchesReserve) {
-      watchReserve();
+    if (!watchesPrefetchBuffer) {
+      watchPrefetchBuffer();
     }
   }
 
@@ -328,25 +328,25 @@ final class ConsumerLink extends AmqpLink {
                 && lease.filter(leases::isShorterThan).isPresent());
     if (mayPass) {
       pausing = true;
-      peer.later(RETRY, () -> pausing = false);
+      peer.later(RETRY_DELAY, () -> pausing = false);
     } else if (!hasEnded()) {
       detach(refusal, () -> peer.shared().feeds().allows(peer.owner(), feed));
     }
   }
 
-  private void requireSmallEnough(Outgoing message) {
+  private void requireSmallEnough(OutboundDelivery message) {
     long limit =
         sender.getRemoteMaxMessageSize() == null ? 0 : sender.getRemoteMaxMessageSize().longValue();
     if (limit > 0 && message.sections().capacity() > limit) {
       detach(
-          Conditions.of(
+          ErrorConditions.of(
               LinkError.MESSAGE_SIZE_EXCEEDED,
               "The next message has %d bytes. Attach with a larger max-message-size."
                   .formatted(message.sections().capacity())));
     }
   }
 
-  private void transfer(Outgoing message) {
+  private void transfer(OutboundDelivery message) {
     Delivery delivery = sender.delivery(ByteBuffer.allocate(Long.BYTES).putLong(tags++).array());
     sender.sendNoCopy(ReadableBuffer.ByteBufferReader.wrap(message.sections()));
     sender.advance();
@@ -356,7 +356,7 @@ final class ConsumerLink extends AmqpLink {
       unsettled.add(delivery, message);
     }
     unwritten.add(delivery, message.sections().capacity());
-    reserve.countDelivery();
+    prefetchBuffer.countDelivery();
     peer.shared().metrics().delivered();
   }
 }

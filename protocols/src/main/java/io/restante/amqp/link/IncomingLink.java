@@ -1,12 +1,12 @@
 package io.restante.amqp.link;
 
-import io.restante.body.Allowance;
+import io.restante.body.ByteSemaphore;
 import io.restante.body.AmqpMessage;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.pipeline.Decision;
-import io.restante.protocol.Conditions;
-import io.restante.protocol.resource.Targets;
+import io.restante.pipeline.RequestDecision;
+import io.restante.protocol.ErrorConditions;
+import io.restante.protocol.resource.SendTargets;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.apache.qpid.proton.amqp.messaging.Rejected;
@@ -26,7 +26,7 @@ abstract class IncomingLink extends AmqpLink {
   static final int CREDIT = 300;
 
   /** How long the rest of a message that is too large may take to continue. */
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+  private static final Duration OVERSIZE_IDLE_TIMEOUT = Duration.ofSeconds(1);
 
   private final Receiver receiver;
   private final int largest;
@@ -40,18 +40,18 @@ abstract class IncomingLink extends AmqpLink {
    *
    * @param share the memory of a large message, which the link must release; or null
    */
-  record Arrived(
-      Delivery delivery, Decision<AmqpMessage> message, int bytes, Allowance.Share share) {}
+  record ArrivedMessage(
+      Delivery delivery, RequestDecision<AmqpMessage> message, int bytes, ByteSemaphore.Share share) {}
 
   /** The last two arguments are those of a {@link PartialMessage}. */
-  IncomingLink(Peer peer, Receiver receiver, int largest, boolean mayBeLarge) {
+  IncomingLink(PeerConnection peer, Receiver receiver, int largest, boolean mayBeLarge) {
     super(peer, receiver);
     this.receiver = receiver;
     this.largest = largest;
     this.mayBeLarge = mayBeLarge;
   }
 
-  abstract void onMessage(Arrived arrived);
+  abstract void onMessage(ArrivedMessage arrived);
 
   @Override
   final void onDelivery(Delivery delivery) {
@@ -60,7 +60,7 @@ abstract class IncomingLink extends AmqpLink {
     }
     if (partial == null) {
       if (receiver.getCredit() <= 0) {
-        peer.fail(Conditions.of(LinkError.TRANSFER_LIMIT_EXCEEDED, "The link has no credit."));
+        peer.fail(ErrorConditions.of(LinkError.TRANSFER_LIMIT_EXCEEDED, "The link has no credit."));
         return;
       }
       partial = new PartialMessage(peer, largest, mayBeLarge);
@@ -88,17 +88,17 @@ abstract class IncomingLink extends AmqpLink {
     }
     boolean isLate = partial.isOlderThan(peer.shared().config().idle());
     if (partial.size() > receiver.getMaxMessageSize().longValue()
-        && (isLate || partial.hasPausedFor(LONGEST_PAUSE))) {
-      detach(Conditions.of(LinkError.MESSAGE_SIZE_EXCEEDED, tooLarge()));
+        && (isLate || partial.hasPausedFor(OVERSIZE_IDLE_TIMEOUT))) {
+      detach(ErrorConditions.of(LinkError.MESSAGE_SIZE_EXCEEDED, tooLarge()));
     } else if (isLate) {
       peer.fail(
-          Conditions.of(
+          ErrorConditions.of(
               AmqpError.RESOURCE_LIMIT_EXCEEDED, "A message has stayed incomplete for too long."));
     }
   }
 
   @Override
-  void stop(Ending ending) {
+  void stop(LinkEndCause cause) {
     reset();
   }
 
@@ -117,7 +117,7 @@ abstract class IncomingLink extends AmqpLink {
 
   /** Rejects a transfer. If the sender does not take this outcome, detaches with the error. */
   final void reject(Delivery delivery, ErrorCondition error) {
-    if (Termini.takesRejections(receiver)) {
+    if (TerminusFields.takesRejections(receiver)) {
       answer(delivery, rejected(error));
     } else {
       detach(error);
@@ -143,29 +143,29 @@ abstract class IncomingLink extends AmqpLink {
   private void complete(Delivery delivery, byte[] last) {
     byte[] bytes = partial.complete(last).orElse(null);
     boolean fits = partial.size() <= largest;
-    Allowance.Share share = bytes == null ? null : partial.takeShare();
+    ByteSemaphore.Share share = bytes == null ? null : partial.takeShare();
     reset();
     receiver.advance();
     onMessage(
-        new Arrived(
+        new ArrivedMessage(
             delivery,
             bytes == null
-                ? Decision.refused(fits ? Allowance.overloaded() : tooLarge())
-                : Decision.from(() -> read(delivery, bytes)),
+                ? RequestDecision.refused(fits ? ByteSemaphore.overloaded() : tooLarge())
+                : RequestDecision.from(() -> read(delivery, bytes)),
             bytes == null ? 0 : bytes.length,
             share));
   }
 
   private static AmqpMessage read(Delivery delivery, byte[] bytes) {
     if (delivery.getMessageFormat() != 0) {
-      throw Conditions.unsupported("Only the message-format 0 is supported.");
+      throw ErrorConditions.unsupported("Only the message-format 0 is supported.");
     }
     return AmqpMessage.read(bytes);
   }
 
   private RestanteException tooLarge() {
     String advice =
-        mayBeLarge && largest < Targets.LARGEST
+        mayBeLarge && largest < SendTargets.MAX_MESSAGE_BYTES
             ? ". For more, raise payloadLimitBytes of its target, and attach again"
             : "";
     return new ValidationFailedException(

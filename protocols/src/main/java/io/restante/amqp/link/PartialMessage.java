@@ -1,11 +1,11 @@
 package io.restante.amqp.link;
 
-import io.restante.amqp.Memory;
-import io.restante.body.Allowance;
-import io.restante.body.LargeMessages;
-import io.restante.pipeline.Decision;
-import io.restante.protocol.Conditions;
-import io.restante.protocol.resource.Targets;
+import io.restante.amqp.ConnectionMemory;
+import io.restante.body.ByteSemaphore;
+import io.restante.body.LargeMessageMemory;
+import io.restante.pipeline.RequestDecision;
+import io.restante.protocol.ErrorConditions;
+import io.restante.protocol.resource.SendTargets;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -18,17 +18,17 @@ import org.apache.qpid.proton.amqp.transport.AmqpError;
  */
 final class PartialMessage {
   /** The limit of a connection for incomplete messages that are not large. An envelope fits. */
-  private static final int MOST_PARTIAL = Targets.LARGEST_ENVELOPE + Memory.LIMIT;
+  private static final int MAX_PARTIAL_BYTES = SendTargets.MAX_ENVELOPE_BYTES + ConnectionMemory.LIMIT_BYTES;
 
-  private final Peer peer;
+  private final PeerConnection peer;
   private final int largest;
   private final boolean mayBeLarge;
   private ByteArrayOutputStream parts = new ByteArrayOutputStream(0);
-  private Memory.Use use = Memory.Use.PARTIAL;
+  private ConnectionMemory.Use use = ConnectionMemory.Use.PARTIAL;
   private long size;
   private long begun;
   private long lastPart;
-  private Allowance.Share share;
+  private ByteSemaphore.Share share;
   private boolean waits;
   private boolean isShortOfMemory;
 
@@ -38,7 +38,7 @@ final class PartialMessage {
    * @param largest the bytes of a larger message are dropped as they arrive
    * @param mayBeLarge false for an envelope, which counts as a usual message
    */
-  PartialMessage(Peer peer, int largest, boolean mayBeLarge) {
+  PartialMessage(PeerConnection peer, int largest, boolean mayBeLarge) {
     this.mayBeLarge = mayBeLarge;
     this.peer = peer;
     this.largest = largest;
@@ -70,13 +70,13 @@ final class PartialMessage {
     }
     parts.writeBytes(part);
     peer.memory().add(use, part.length);
-    if (share == null && LargeMessages.isLarge(size) && mayBeLarge) {
+    if (share == null && LargeMessageMemory.isLarge(size) && mayBeLarge) {
       becomeLarge();
     } else if (share != null && !waits && !share.atLeast(size)) {
       onNoMemory();
-    } else if (peer.memory().held(Memory.Use.PARTIAL) > MOST_PARTIAL) {
+    } else if (peer.memory().held(ConnectionMemory.Use.PARTIAL) > MAX_PARTIAL_BYTES) {
       peer.fail(
-          Conditions.of(
+          ErrorConditions.of(
               AmqpError.RESOURCE_LIMIT_EXCEEDED,
               "The incomplete messages of a connection may have at most 5 MiB."));
     }
@@ -95,8 +95,8 @@ final class PartialMessage {
   }
 
   /** Returns the share of a complete large message, which the caller must release; or null. */
-  Allowance.Share takeShare() {
-    Allowance.Share taken = share != null && !waits && share.resize(size) ? share : null;
+  ByteSemaphore.Share takeShare() {
+    ByteSemaphore.Share taken = share != null && !waits && share.resize(size) ? share : null;
     share = taken == null ? share : null;
     return taken;
   }
@@ -117,11 +117,11 @@ final class PartialMessage {
    * connection is read. So it takes memory as it grows, and is refused if there is none.
    */
   private void becomeLarge() {
-    boolean isSecond = peer.memory().held(Memory.Use.LARGE_PARTIAL) > 0;
+    boolean isSecond = peer.memory().held(ConnectionMemory.Use.LARGE_PARTIAL) > 0;
     peer.memory().add(use, -parts.size());
-    use = Memory.Use.LARGE_PARTIAL;
+    use = ConnectionMemory.Use.LARGE_PARTIAL;
     peer.memory().add(use, parts.size());
-    Allowance memory = peer.shared().large().incoming();
+    ByteSemaphore memory = peer.shared().large().incoming();
     share = isSecond ? memory.withoutWait() : memory.ask(largest);
     if (!isSecond) {
       setWaiting(true);
@@ -129,7 +129,7 @@ final class PartialMessage {
     }
   }
 
-  private void onAnswer(Decision<Void> answer) {
+  private void onAnswer(RequestDecision<Void> answer) {
     if (waits) {
       setWaiting(false);
       begun = peer.now();

@@ -1,23 +1,23 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.AmqpMetrics;
-import io.restante.amqp.Memory;
-import io.restante.body.Allowance;
+import io.restante.amqp.ConnectionMemory;
+import io.restante.body.ByteSemaphore;
 import io.restante.body.AmqpMessage;
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.pipeline.Decision;
-import io.restante.protocol.Conditions;
-import io.restante.protocol.lease.Holder;
-import io.restante.protocol.resource.Addresses;
-import io.restante.protocol.resource.Item;
-import io.restante.protocol.resource.Targets;
+import io.restante.pipeline.RequestDecision;
+import io.restante.protocol.ErrorConditions;
+import io.restante.protocol.lease.LeaseOwner;
+import io.restante.protocol.resource.AmqpAddresses;
+import io.restante.protocol.resource.InboundMessage;
+import io.restante.protocol.resource.SendTargets;
 import io.restante.ratelimit.RateLimit;
-import io.restante.selector.Publisher;
+import io.restante.selector.PublisherIdentity;
 import io.restante.topic.TopicAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -50,25 +50,25 @@ final class ProducerLink extends IncomingLink {
   /** The values of {@link #JMS_DESTINATION} for a topic and a temporary topic. */
   private static final Set<Object> JMS_TOPICS = Set.of((byte) 1, (byte) 3);
 
-  private static final Duration CHECK = Duration.ofSeconds(10);
+  private static final Duration ACCESS_CHECK_INTERVAL = Duration.ofSeconds(10);
 
   /** The memory of a transfer beside its bytes. */
-  private static final int OVERHEAD = 512;
+  private static final int TRANSFER_OVERHEAD_BYTES = 512;
 
   /** A command waits for more transfers as long as the last one took, but at most this time. */
-  private static final Duration LONGEST_GATHERING = Duration.ofMillis(4);
+  private static final Duration MAX_LINGER_DELAY = Duration.ofMillis(4);
 
   /** The most items that the services take in one command. */
-  private static final int MOST_ITEMS = 100;
+  private static final int MAX_BATCH_SIZE = 100;
 
   /** With so much in a command, a larger one saves little. */
-  private static final int MOST_GATHERED = 32;
+  private static final int LINGER_BATCH_SIZE = 32;
 
   private final Address target;
-  private final Transactions transactions;
-  private final LocalEvents local;
+  private final ConnectionTransactions transactions;
+  private final NoLocalFilter local;
   private final boolean needsGrant;
-  private final Deque<Sent> waiting = new ArrayDeque<>();
+  private final Deque<PendingTransfer> waiting = new ArrayDeque<>();
   private int running;
   private boolean pausing;
   private long checked;
@@ -87,15 +87,15 @@ final class ProducerLink extends IncomingLink {
    * @param share null unless the message is large
    * @param mayBeStored whether an earlier command had an unknown outcome
    */
-  private record Sent(
+  private record PendingTransfer(
       Delivery delivery,
-      Item item,
+      InboundMessage item,
       int bytes,
-      Allowance.Share share,
+      ByteSemaphore.Share share,
       long arrived,
       boolean mayBeStored) {
-    Sent after(RestanteException failure) {
-      return new Sent(
+    PendingTransfer after(RestanteException failure) {
+      return new PendingTransfer(
           delivery,
           item,
           bytes,
@@ -104,8 +104,8 @@ final class ProducerLink extends IncomingLink {
           mayBeStored || failure.code() == ErrorCode.UNKNOWN_OUTCOME);
     }
 
-    Memory.Use use() {
-      return share == null ? Memory.Use.INPUT : Memory.Use.LARGE_INPUT;
+    ConnectionMemory.Use use() {
+      return share == null ? ConnectionMemory.Use.INPUT : ConnectionMemory.Use.LARGE_INPUT;
     }
   }
 
@@ -114,16 +114,16 @@ final class ProducerLink extends IncomingLink {
    * @param needsGrant false for the link that only holds a temporary queue or topic
    */
   ProducerLink(
-      Peer peer,
+      PeerConnection peer,
       Receiver receiver,
       Address target,
-      Transactions transactions,
-      LocalEvents local,
+      ConnectionTransactions transactions,
+      NoLocalFilter local,
       boolean needsGrant) {
     super(
         peer,
         receiver,
-        Math.max(LargeMessages.USUAL_BYTES, receiver.getMaxMessageSize().intValue()),
+        Math.max(LargeMessageMemory.THRESHOLD_BYTES, receiver.getMaxMessageSize().intValue()),
         !(target instanceof MailboxAddress));
     this.target = target;
     this.transactions = transactions;
@@ -133,20 +133,20 @@ final class ProducerLink extends IncomingLink {
   }
 
   @Override
-  void onMessage(Arrived arrived) {
+  void onMessage(ArrivedMessage arrived) {
     Delivery delivery = arrived.delivery();
     peer.shared().rates().takeMore(RateLimit.SUBMIT, peer.owner().principalId(), 1);
-    Decision<Item> item = arrived.message().then(this::itemOf);
+    RequestDecision<InboundMessage> item = arrived.message().then(this::itemOf);
     if (delivery.getRemoteState() instanceof TransactionalState state) {
       addToTransaction(arrived, state, item.then(this::routable));
     } else if (item.refusal() != null) {
       refuse(delivery, item.refusal());
     } else {
-      Sent sent =
-          new Sent(
+      PendingTransfer sent =
+          new PendingTransfer(
               delivery,
               item.result(),
-              OVERHEAD + arrived.bytes(),
+              TRANSFER_OVERHEAD_BYTES + arrived.bytes(),
               arrived.share(),
               peer.now(),
               false);
@@ -160,11 +160,11 @@ final class ProducerLink extends IncomingLink {
   @Override
   void work() {
     if (running == 0 && !pausing && !waiting.isEmpty() && !awaitsMore()) {
-      List<Sent> batch = nextBatch();
+      List<PendingTransfer> batch = nextBatch();
       running = batch.size();
       long begun = peer.now();
       peer.call(
-          () -> send(batch.stream().map(Sent::item).toList()),
+          () -> send(batch.stream().map(PendingTransfer::item).toList()),
           results -> onResults(batch, begun, results));
     }
     replenish(
@@ -176,7 +176,7 @@ final class ProducerLink extends IncomingLink {
   @Override
   void tick() {
     super.tick();
-    if (target != null && needsGrant && peer.isOver(CHECK, checked)) {
+    if (target != null && needsGrant && peer.isOver(ACCESS_CHECK_INTERVAL, checked)) {
       checked = peer.now();
       peer.call(
           () -> {
@@ -196,15 +196,15 @@ final class ProducerLink extends IncomingLink {
   LinkReport report() {
     return new LinkReport(
         "SENDER",
-        target == null ? null : Addresses.of(target),
+        target == null ? null : AmqpAddresses.of(target),
         endpoint().getCredit(),
         running + waiting.size());
   }
 
-  private Item itemOf(AmqpMessage sent) {
-    Shared node = peer.shared();
+  private InboundMessage itemOf(AmqpMessage sent) {
+    LinkServices node = peer.shared();
     Address named = target(sent);
-    Publisher publisher = Publisher.UNKNOWN;
+    PublisherIdentity publisher = PublisherIdentity.UNKNOWN;
     if (named instanceof TopicAddress) {
       publisher = local.publisherOf(endpoint(), sent);
       if (target == null) {
@@ -212,11 +212,11 @@ final class ProducerLink extends IncomingLink {
         createIfMissing(named);
       }
     }
-    return Item.of(
+    return InboundMessage.of(
         named,
         sent,
         node.clock().instant(),
-        new Item.Sender(peer.owner(), publisher, node.config().strictIds(), node.targets()));
+        new InboundMessage.Sender(peer.owner(), publisher, node.config().strictIds(), node.targets()));
   }
 
   private Address target(AmqpMessage sent) {
@@ -227,49 +227,49 @@ final class ProducerLink extends IncomingLink {
             Stream.ofNullable(sent.annotation(JMS_DESTINATION)).anyMatch(JMS_TOPICS::contains));
   }
 
-  private CompletionStage<List<? extends Decision<?>>> send(List<Item> items) {
+  private CompletionStage<List<? extends RequestDecision<?>>> send(List<InboundMessage> items) {
     if (target == null && peer.shared().config().autoCreate()) {
-      items.stream().map(Item::target).distinct().forEach(this::createIfMissing);
+      items.stream().map(InboundMessage::target).distinct().forEach(this::createIfMissing);
     }
     return peer.shared().targets().send(peer.caller(), items);
   }
 
   /** After a failure, the send reports the missing target, for its own messages only. */
   private void createIfMissing(Address named) {
-    var unused = refusalOf(() -> peer.createIfMissing(named, Targets.capability(named)));
+    var unused = refusalOf(() -> peer.createIfMissing(named, SendTargets.capability(named)));
   }
 
   /**
    * Checks the address that a message names itself, because a transaction answers before its
    * commit.
    */
-  private Item routable(Item item) {
+  private InboundMessage routable(InboundMessage item) {
     if (target == null && !item.isDelayedEvent()) {
       createIfMissing(item.target());
       RestanteException refusal =
           refusalOf(() -> peer.shared().targets().require(peer.caller(), item.target()));
       if (refusal != null && isOfRouting(refusal)) {
-        throw Addresses.named(refusal, List.of(item.address()));
+        throw AmqpAddresses.named(refusal, List.of(item.address()));
       }
     }
     return item;
   }
 
-  private void addToTransaction(Arrived arrived, TransactionalState state, Decision<Item> item) {
+  private void addToTransaction(ArrivedMessage arrived, TransactionalState state, RequestDecision<InboundMessage> item) {
     Delivery delivery = arrived.delivery();
-    Transaction transaction = transactions.find(state.getTxnId()).orElse(null);
+    AmqpTransaction transaction = transactions.find(state.getTxnId()).orElse(null);
     if (transaction == null) {
-      reject(delivery, Transactions.unknown());
+      reject(delivery, ConnectionTransactions.unknown());
       return;
     }
     RestanteException refusal = transaction.send(item, arrived.bytes());
     if (refusal != null) {
-      peer.shared().metrics().transfer(AmqpMetrics.Transfer.REJECTED);
+      peer.shared().metrics().transfer(AmqpMetrics.TransferOutcome.REJECTED);
     }
     // The commit reports the refusal of a settled transfer.
     if (refusal != null
         && !delivery.remotelySettled()
-        && !Termini.takesRejections((Receiver) endpoint())) {
+        && !TerminusFields.takesRejections((Receiver) endpoint())) {
       detach(error(delivery, refusal));
       return;
     }
@@ -288,7 +288,7 @@ final class ProducerLink extends IncomingLink {
 
   /** An error of routing names its transfer (Anonymous Terminus 2.2.2). */
   private ErrorCondition error(Delivery delivery, RestanteException refusal) {
-    ErrorCondition error = Conditions.of(inAmqpWords(refusal));
+    ErrorCondition error = ErrorConditions.of(inAmqpWords(refusal));
     if (isOfRouting(refusal)) {
       Map<?, ?> before = error.getInfo();
       Map<Object, Object> info = new LinkedHashMap<>(before);
@@ -298,7 +298,7 @@ final class ProducerLink extends IncomingLink {
     return error;
   }
 
-  private static void release(Allowance.Share share) {
+  private static void release(ByteSemaphore.Share share) {
     if (share != null) {
       share.release();
     }
@@ -320,32 +320,32 @@ final class ProducerLink extends IncomingLink {
     return true;
   }
 
-  private List<Sent> nextBatch() {
-    List<Sent> batch = new ArrayList<>();
-    while (!waiting.isEmpty() && batch.size() < MOST_ITEMS && fits(waiting.peek().item(), batch)) {
+  private List<PendingTransfer> nextBatch() {
+    List<PendingTransfer> batch = new ArrayList<>();
+    while (!waiting.isEmpty() && batch.size() < MAX_BATCH_SIZE && fits(waiting.peek().item(), batch)) {
       batch.add(waiting.remove());
     }
     return batch;
   }
 
-  private static boolean fits(Item next, List<Sent> batch) {
+  private static boolean fits(InboundMessage next, List<PendingTransfer> batch) {
     return batch.stream().allMatch(earlier -> earlier.item().fitsWith(next));
   }
 
   private void onResults(
-      List<Sent> batch, long begun, Decision<List<? extends Decision<?>>> results) {
-    window = Math.min(running + waiting.size(), MOST_GATHERED);
+      List<PendingTransfer> batch, long begun, RequestDecision<List<? extends RequestDecision<?>>> results) {
+    window = Math.min(running + waiting.size(), LINGER_BATCH_SIZE);
     running = 0;
     checked = peer.now();
-    gathersUntil = checked + Math.min(checked - begun, LONGEST_GATHERING.toNanos());
-    Deque<Sent> repeated = new ArrayDeque<>();
+    gathersUntil = checked + Math.min(checked - begun, MAX_LINGER_DELAY.toNanos());
+    Deque<PendingTransfer> repeated = new ArrayDeque<>();
     for (int i = 0; i < batch.size(); i++) {
-      Sent sent = batch.get(i);
+      PendingTransfer sent = batch.get(i);
       RestanteException refusal =
           results.refusal() != null ? results.refusal() : results.result().get(i).refusal();
       if (refusal != null
-          && Conditions.mayPass(refusal)
-          && !peer.isOver(PATIENCE, sent.arrived())) {
+          && ErrorConditions.mayPass(refusal)
+          && !peer.isOver(RETRY_TIMEOUT, sent.arrived())) {
         repeated.addFirst(sent.after(refusal));
       } else {
         peer.memory().add(sent.use(), -sent.bytes());
@@ -356,32 +356,32 @@ final class ProducerLink extends IncomingLink {
     if (!repeated.isEmpty()) {
       repeated.forEach(waiting::addFirst);
       pausing = true;
-      peer.later(Holder.PAUSE, () -> pausing = false);
+      peer.later(LeaseOwner.RETRY_DELAY, () -> pausing = false);
     }
   }
 
-  private void answer(Sent sent, RestanteException refusal) {
+  private void answer(PendingTransfer sent, RestanteException refusal) {
     AmqpMetrics metrics = peer.shared().metrics();
     if (refusal == null || isLate(sent.item(), refusal, peer)) {
       metrics.transfer(
-          refusal == null ? AmqpMetrics.Transfer.ACCEPTED : AmqpMetrics.Transfer.EXPIRED);
+          refusal == null ? AmqpMetrics.TransferOutcome.ACCEPTED : AmqpMetrics.TransferOutcome.EXPIRED);
       answer(sent.delivery(), Accepted.getInstance());
     } else if (sent.mayBeStored()) {
       // No outcome would be true.
-      metrics.transfer(AmqpMetrics.Transfer.UNKNOWN);
+      metrics.transfer(AmqpMetrics.TransferOutcome.UNKNOWN);
       detach(
-          Conditions.of(
+          ErrorConditions.of(
               new RestanteException(
                   ErrorCode.UNKNOWN_OUTCOME,
                   "The database did not confirm a commit. Send the unanswered messages again.")));
     } else {
-      refuse(sent.delivery(), Addresses.named(refusal, List.of(sent.item().address())));
+      refuse(sent.delivery(), AmqpAddresses.named(refusal, List.of(sent.item().address())));
       detachIfLost(refusal);
     }
   }
 
   /** Returns true if a message was refused only because it has expired since its arrival. */
-  static boolean isLate(Item item, RestanteException refusal, Peer peer) {
+  static boolean isLate(InboundMessage item, RestanteException refusal, PeerConnection peer) {
     return refusal instanceof ValidationFailedException invalid
         && invalid.field().equals("expiresAt")
         && item.isExpired(peer.shared().clock().instant());
@@ -391,7 +391,7 @@ final class ProducerLink extends IncomingLink {
     peer.shared()
         .metrics()
         .transfer(
-            delivery.remotelySettled() ? AmqpMetrics.Transfer.LOST : AmqpMetrics.Transfer.REJECTED);
+            delivery.remotelySettled() ? AmqpMetrics.TransferOutcome.LOST : AmqpMetrics.TransferOutcome.REJECTED);
     peer.shared().metrics().refused(refusal.code());
     if (delivery.remotelySettled() && isOfRouting(refusal)) {
       detach(error(delivery, refusal));

@@ -3,7 +3,7 @@ package io.restante.amqp.link;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.protocol.Conditions;
+import io.restante.protocol.ErrorConditions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -23,19 +23,19 @@ import org.apache.qpid.proton.engine.Receiver;
 
 /** A link to the coordinator. If it ends, its open transactions roll back. */
 final class TransactionLink extends IncomingLink {
-  static final int LARGEST = 4 << 10;
+  static final int MAX_MESSAGE_BYTES = 4 << 10;
 
-  private final Transactions transactions;
+  private final ConnectionTransactions transactions;
   private final Set<Binary> declared = new HashSet<>();
   private int committing;
 
-  TransactionLink(Peer peer, Receiver receiver, Transactions transactions) {
-    super(peer, receiver, LARGEST, false);
+  TransactionLink(PeerConnection peer, Receiver receiver, ConnectionTransactions transactions) {
+    super(peer, receiver, MAX_MESSAGE_BYTES, false);
     this.transactions = transactions;
   }
 
   @Override
-  void onMessage(Arrived arrived) {
+  void onMessage(ArrivedMessage arrived) {
     Delivery delivery = arrived.delivery();
     try {
       List<Object> body = arrived.message().require().body();
@@ -50,7 +50,7 @@ final class TransactionLink extends IncomingLink {
       }
     } catch (RestanteException refusal) {
       peer.shared().metrics().refused(refusal.code());
-      reject(delivery, Conditions.of(refusal));
+      reject(delivery, ErrorConditions.of(refusal));
     }
   }
 
@@ -60,9 +60,9 @@ final class TransactionLink extends IncomingLink {
   }
 
   @Override
-  void stop(Ending ending) {
-    super.stop(ending);
-    declared.forEach(id -> transactions.discharge(id).ifPresent(Transaction::rollBack));
+  void stop(LinkEndCause cause) {
+    super.stop(cause);
+    declared.forEach(id -> transactions.discharge(id).ifPresent(AmqpTransaction::rollBack));
   }
 
   @Override
@@ -77,7 +77,7 @@ final class TransactionLink extends IncomingLink {
 
   private void declare(Delivery delivery, Declare request) {
     if (request.getGlobalId() != null) {
-      throw Conditions.unsupported(
+      throw ErrorConditions.unsupported(
           "Distributed transactions are not supported. Use the session beans.");
     }
     Declared answer = new Declared();
@@ -87,12 +87,12 @@ final class TransactionLink extends IncomingLink {
   }
 
   private void discharge(Delivery delivery, Discharge request) {
-    Optional<Transaction> transaction =
+    Optional<AmqpTransaction> transaction =
         declared.remove(request.getTxnId())
             ? transactions.discharge(request.getTxnId())
             : Optional.empty();
     if (transaction.isEmpty()) {
-      reject(delivery, Transactions.unknown());
+      reject(delivery, ConnectionTransactions.unknown());
     } else if (Objects.requireNonNullElse(request.getFail(), false)) {
       transactions.rolledBack();
       transaction.get().rollBack();
@@ -113,7 +113,7 @@ final class TransactionLink extends IncomingLink {
     peer.shared().metrics().refused(refusal.code());
     if (refusal.code() == ErrorCode.UNKNOWN_OUTCOME) {
       // Clients take each rejection for a rollback, but a lost connection for doubt.
-      peer.fail(Conditions.of(ConnectionError.CONNECTION_FORCED, refusal));
+      peer.fail(ErrorConditions.of(ConnectionError.CONNECTION_FORCED, refusal));
     } else {
       reject(delivery, rollback(refusal));
     }
@@ -125,7 +125,7 @@ final class TransactionLink extends IncomingLink {
    */
   private ErrorCondition rollback(RestanteException refusal) {
     return Objects.toString(peer.client(), "").startsWith("QpidJMS")
-        ? Conditions.of(refusal)
-        : Conditions.of(TransactionErrors.TRANSACTION_ROLLBACK, refusal);
+        ? ErrorConditions.of(refusal)
+        : ErrorConditions.of(TransactionErrors.TRANSACTION_ROLLBACK, refusal);
   }
 }

@@ -1,8 +1,8 @@
 package io.restante.amqp.link;
 
-import io.restante.protocol.Conditions;
-import io.restante.protocol.resource.Addresses;
-import io.restante.protocol.resource.Unsubscribes;
+import io.restante.protocol.ErrorConditions;
+import io.restante.protocol.resource.AmqpAddresses;
+import io.restante.protocol.resource.SubscriptionRemover;
 import io.restante.topic.GroupAddress;
 import org.apache.qpid.proton.engine.Delivery;
 import org.apache.qpid.proton.engine.EndpointState;
@@ -13,10 +13,10 @@ import org.apache.qpid.proton.engine.Sender;
  * subscription.
  */
 final class UnsubscribeLink extends AmqpLink {
-  private final Unsubscribes.Name name;
+  private final SubscriptionRemover.Name name;
   private final GroupAddress group;
 
-  UnsubscribeLink(Peer peer, Sender sender, Unsubscribes.Name name, GroupAddress group) {
+  UnsubscribeLink(PeerConnection peer, Sender sender, SubscriptionRemover.Name name, GroupAddress group) {
     super(peer, sender);
     this.name = name;
     this.group = group;
@@ -28,8 +28,8 @@ final class UnsubscribeLink extends AmqpLink {
   @Override
   void onFlow() {
     detach(
-        Conditions.of(
-            Conditions.unsupported(
+        ErrorConditions.of(
+            ErrorConditions.unsupported(
                 "A receiver needs a source. A link without one can only unsubscribe.")));
   }
 
@@ -38,12 +38,12 @@ final class UnsubscribeLink extends AmqpLink {
 
   /** A detach without {@code closed}, and the end of the session, keep the subscription. */
   @Override
-  void stop(Ending ending) {
+  void stop(LinkEndCause cause) {
     if (endpoint().getRemoteState() == EndpointState.CLOSED) {
       try {
         peer.shared().unsubscribes().delete(peer.caller(), name);
       } catch (RuntimeException failure) {
-        endpoint().setCondition(Conditions.of(Conditions.refusal(failure)));
+        endpoint().setCondition(ErrorConditions.of(ErrorConditions.refusal(failure)));
       }
     }
   }
@@ -55,6 +55,6 @@ final class UnsubscribeLink extends AmqpLink {
 
   @Override
   LinkReport report() {
-    return new LinkReport("RECEIVER", Addresses.of(group), 0, 0);
+    return new LinkReport("RECEIVER", AmqpAddresses.of(group), 0, 0);
   }
 }

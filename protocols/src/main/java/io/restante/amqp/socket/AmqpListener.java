@@ -3,7 +3,7 @@ package io.restante.amqp.socket;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.connection.AmqpNode;
 import io.restante.config.ConfigurationException;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.ratelimit.ClientAddresses;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletContextEvent;
@@ -28,7 +28,7 @@ public class AmqpListener implements ServletContextListener {
 
   @Inject private AmqpNode node;
   @Inject private ClientAddresses addresses;
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
 
   private AmqpPorts ports;
   private boolean started;
@@ -77,7 +77,7 @@ public class AmqpListener implements ServletContextListener {
     }
   }
 
-  private void listen(String setting, int port, String usualAddress, Certificate certificate) {
+  private void listen(String setting, int port, String usualAddress, ReloadingCertificate certificate) {
     String address = settings.text(ADDRESS).orElse(usualAddress);
     try {
       ports = ports == null ? new AmqpPorts(node, addresses) : ports;
@@ -88,10 +88,10 @@ public class AmqpListener implements ServletContextListener {
     }
   }
 
-  private Certificate certificate() {
+  private ReloadingCertificate certificate() {
     String file = settings.text(KEY_STORE).orElse("");
     try {
-      return new Certificate(Path.of(file), settings.text("restante.tls.password").orElse(""));
+      return new ReloadingCertificate(Path.of(file), settings.text("restante.tls.password").orElse(""));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException failure) {
       throw new ConfigurationException(
           KEY_STORE,

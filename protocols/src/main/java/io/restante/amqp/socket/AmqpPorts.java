@@ -62,7 +62,7 @@ final class AmqpPorts implements AutoCloseable {
    *
    * @param certificate null for TCP
    */
-  void listen(InetSocketAddress address, Certificate certificate) throws IOException {
+  void listen(InetSocketAddress address, ReloadingCertificate certificate) throws IOException {
     AcceptingChannel<StreamConnection> server =
         worker.createStreamConnectionServer(
             address,
@@ -82,7 +82,7 @@ final class AmqpPorts implements AutoCloseable {
     buffers.close();
   }
 
-  private void accept(StreamConnection socket, Certificate certificate) {
+  private void accept(StreamConnection socket, ReloadingCertificate certificate) {
     String address =
         addresses.of(socket.getPeerAddress(InetSocketAddress.class), name -> List.of());
     StreamConnection stream =
@@ -90,7 +90,7 @@ final class AmqpPorts implements AutoCloseable {
             ? socket
             : new UndertowXnioSsl(worker.getXnio(), TLS, buffers, certificate.current())
                 .wrapExistingConnection(socket, TLS, false);
-    SocketWire wire = new SocketWire(stream, certificate != null);
+    TcpTransport wire = new TcpTransport(stream, certificate != null);
     node.accept(wire, address, Optional.empty())
         .ifPresentOrElse(wire::serve, () -> IoUtils.safeClose(socket));
   }

@@ -1,6 +1,6 @@
 package io.restante.amqp.socket;
 
-import io.restante.access.service.Logins;
+import io.restante.access.service.TokenAuthenticator;
 import io.restante.amqp.connection.AmqpNode;
 import io.restante.ratelimit.ClientAddresses;
 import io.undertow.server.HttpServerExchange;
@@ -60,7 +60,7 @@ public final class AmqpWebSocket implements ServletExtension {
     }
     String address = address(exchange, endpoint.addresses());
     Optional<String> token =
-        Logins.bearer(exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION));
+        TokenAuthenticator.bearer(exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION));
     WebSocketConnectionCallback onUpgrade =
         (request, channel) -> accept(channel, endpoint.node(), address, token);
     new WebSocketProtocolHandshakeHandler(
@@ -76,7 +76,7 @@ public final class AmqpWebSocket implements ServletExtension {
 
   private static void accept(
       WebSocketChannel channel, AmqpNode node, String address, Optional<String> token) {
-    WebSocketWire wire = new WebSocketWire(channel);
+    WebSocketTransport wire = new WebSocketTransport(channel);
     node.accept(wire, address, token)
         .ifPresentOrElse(wire::serve, () -> IoUtils.safeClose(channel));
   }

@@ -3,9 +3,9 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.identifier.Address;
-import io.restante.notification.LargeReceives;
+import io.restante.notification.LargeReceiveRetry;
 import io.restante.notification.WaitingClient;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
@@ -21,13 +21,13 @@ import java.util.concurrent.TimeUnit;
  * The ready messages of a queue, without leases. It ends at the last message that the queue had at
  * its start.
  */
-final class BrowserFeed implements Feed {
-  private final Feeds.Services services;
+final class BrowserFeed implements MessageFeed {
+  private final FeedFactory.Services services;
   private final QueueBrowsers.Browser browser;
   private long position;
 
   /** One read. */
-  private record Read(QueueBrowsers.Page page) implements LargeReceives.Result {
+  private record Read(QueueBrowsers.Page page) implements LargeReceiveRetry.Result {
     @Override
     public int neededMemory() {
       return page.neededMemory();
@@ -39,7 +39,7 @@ final class BrowserFeed implements Feed {
     }
   }
 
-  BrowserFeed(Feeds.Services services, QueueBrowsers.Browser browser) {
+  BrowserFeed(FeedFactory.Services services, QueueBrowsers.Browser browser) {
     this.services = services;
     this.browser = browser;
   }
@@ -56,13 +56,13 @@ final class BrowserFeed implements Feed {
 
   /** Continues after pages without a match, because an empty one would end a drain. */
   @Override
-  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+  public CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand) {
     WaitingClient client = demand.client();
     if (!client.isThere()) {
       return CompletableFuture.completedStage(List.of());
     }
     if (position >= browser.last()) {
-      CompletableFuture<List<Outgoing>> nothing = new CompletableFuture<>();
+      CompletableFuture<List<OutboundDelivery>> nothing = new CompletableFuture<>();
       client.waits(() -> nothing.complete(List.of()));
       return nothing.completeOnTimeout(
           List.of(), demand.patience().toMillis(), TimeUnit.MILLISECONDS);
@@ -83,12 +83,12 @@ final class BrowserFeed implements Feed {
   }
 
   @Override
-  public void rewind(Outgoing message) {
+  public void rewind(OutboundDelivery message) {
     position = Math.min(position, message.position() - 1);
   }
 
   @Override
-  public CompletionStage<List<? extends Decision<?>>> settle(
+  public CompletionStage<List<? extends RequestDecision<?>>> settle(
       Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
     return CursorFeed.withoutEffect(deliveries);
   }
@@ -101,9 +101,9 @@ final class BrowserFeed implements Feed {
     return new Read(page);
   }
 
-  private Outgoing outgoing(QueueBrowsers.Shown shown) {
+  private OutboundDelivery outgoing(QueueBrowsers.BrowsedMessage shown) {
     QueueMessage message = shown.message();
-    Outgoing.Builder copy = new Outgoing.Builder(message.messageId(), message.enqueuedAt());
+    OutboundDelivery.Builder copy = new OutboundDelivery.Builder(message.messageId(), message.enqueuedAt());
     copy.properties().setGroupId(message.orderingKey());
     return copy.attempt(message.attempts() + 1)
         .priority(message.subqueue().priority())

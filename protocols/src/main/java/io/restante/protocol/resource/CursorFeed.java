@@ -2,9 +2,9 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.error.NotFoundException;
-import io.restante.notification.Arrivals;
-import io.restante.notification.LargeReceives;
-import io.restante.pipeline.Decision;
+import io.restante.notification.ArrivalNotifier;
+import io.restante.notification.LargeReceiveRetry;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.resource.ResourceId;
 import java.util.List;
@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A source that is read from a position on, without leases: a topic or a mailbox. */
-abstract class CursorFeed implements Feed {
-  final Feeds.Services services;
+abstract class CursorFeed implements MessageFeed {
+  final FeedFactory.Services services;
   private final ResourceId resource;
   private long position;
   private Runnable endOfWait = () -> {};
@@ -22,18 +22,18 @@ abstract class CursorFeed implements Feed {
    * The result of a read.
    *
    * @param position the next read continues after it
-   * @param sequence the sequence of the resource before the read: see {@link Arrivals.Waiter#await}
+   * @param sequence the sequence of the resource before the read: see {@link ArrivalNotifier.Waiter#await}
    */
   record Page(
-      List<Outgoing> messages, long position, boolean hasMore, long sequence, int neededMemory)
-      implements LargeReceives.Result {
+      List<OutboundDelivery> messages, long position, boolean hasMore, long sequence, int neededMemory)
+      implements LargeReceiveRetry.Result {
     @Override
     public boolean hasMessages() {
       return !messages.isEmpty();
     }
   }
 
-  CursorFeed(Feeds.Services services, ResourceId resource, long position) {
+  CursorFeed(FeedFactory.Services services, ResourceId resource, long position) {
     this.services = services;
     this.resource = resource;
     this.position = position;
@@ -66,8 +66,8 @@ abstract class CursorFeed implements Feed {
 
   /** After a wait, this returns nothing, and the link asks again. */
   @Override
-  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
-    Arrivals.Waiter waiter = services.arrivals().listen(resource);
+  public CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand) {
+    ArrivalNotifier.Waiter waiter = services.arrivals().listen(resource);
     return CompletableFuture.completedStage(position)
         .thenCompose(after -> read(caller, after, demand))
         .thenCompose(page -> continueAfter(caller, demand, page, waiter))
@@ -75,8 +75,8 @@ abstract class CursorFeed implements Feed {
   }
 
   /** Continues after an empty page that has more, because an empty result would end a drain. */
-  private CompletionStage<List<Outgoing>> continueAfter(
-      Caller caller, Demand demand, Page page, Arrivals.Waiter waiter) {
+  private CompletionStage<List<OutboundDelivery>> continueAfter(
+      Caller caller, Demand demand, Page page, ArrivalNotifier.Waiter waiter) {
     position = Math.max(position, page.position());
     if (!page.hasMessages() && page.hasMore() && demand.client().isThere()) {
       waiter.leave();
@@ -92,7 +92,7 @@ abstract class CursorFeed implements Feed {
   }
 
   @Override
-  public void rewind(Outgoing message) {
+  public void rewind(OutboundDelivery message) {
     position = Math.min(position, message.position() - 1);
   }
 
@@ -101,8 +101,8 @@ abstract class CursorFeed implements Feed {
     endOfWait.run();
   }
 
-  static CompletionStage<List<? extends Decision<?>>> withoutEffect(
+  static CompletionStage<List<? extends RequestDecision<?>>> withoutEffect(
       List<DeliverySettlement> deliveries) {
-    return CompletableFuture.completedStage(deliveries.stream().map(Decision::of).toList());
+    return CompletableFuture.completedStage(deliveries.stream().map(RequestDecision::of).toList());
   }
 }

@@ -4,15 +4,15 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.config.WarningOnce;
 import io.restante.database.TransactionRetry;
 import io.restante.identifier.Address;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.administration.QueueAdministration;
-import io.restante.queue.route.Route;
+import io.restante.queue.route.DeadLetterRoute;
 import io.restante.queue.service.QueueReader;
 import io.restante.time.Ticker;
 import io.restante.topic.GroupAddress;
@@ -32,7 +32,7 @@ public class DeadLetterDefaults {
   private static final String DEAD_LETTERS = "DLQ";
   private static final String EXPIRED = "ExpiryQueue";
 
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
   @Inject private Ticker ticker;
   @Inject private AccessControl access;
   @Inject private QueueAdministration queues;
@@ -84,12 +84,12 @@ public class DeadLetterDefaults {
         || !List.of(DEAD_LETTERS, EXPIRED).contains(queue.queue())) {
       return Optional.empty();
     }
-    Decision<Boolean> isFed = Decision.from(() -> retry.call(() -> reader.getsDeadLetters(queue)));
+    RequestDecision<Boolean> isFed = RequestDecision.from(() -> retry.call(() -> reader.getsDeadLetters(queue)));
     return isFed.refusal() != null || isFed.result()
         ? Optional.empty()
         : Optional.of(
             "No queue or group moves messages to %s. Name it in their %s. For new ones, set restante.jms.dead-letter-queues."
-                .formatted(queue.queue(), Route.setting(queue.queue().equals(EXPIRED))));
+                .formatted(queue.queue(), DeadLetterRoute.setting(queue.queue().equals(EXPIRED))));
   }
 
   private String target(Caller caller, Capability consumer, Address source, String name) {

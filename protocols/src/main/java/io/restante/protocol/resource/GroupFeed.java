@@ -2,9 +2,9 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.idempotency.Answer;
+import io.restante.idempotency.WriteAnswer;
 import io.restante.identifier.Address;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
@@ -49,11 +49,11 @@ final class GroupFeed extends LeasedFeed {
   }
 
   @Override
-  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+  public CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand) {
     return next(caller, demand, demand.messages());
   }
 
-  private CompletionStage<List<Outgoing>> next(Caller caller, Demand demand, int limit) {
+  private CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand, int limit) {
     return groups
         .receive(caller, group, request(limit), demand.patience(), demand.client())
         .thenApply(received -> received.page().deliveries().stream().map(this::outgoing).toList())
@@ -64,13 +64,13 @@ final class GroupFeed extends LeasedFeed {
    * Continues after a page of expired events, because an empty one would end a drain. It then asks
    * for a full page, and releases the events beyond the demand.
    */
-  private CompletionStage<List<Outgoing>> withoutExpired(
-      Caller caller, Demand demand, List<Outgoing> page) {
+  private CompletionStage<List<OutboundDelivery>> withoutExpired(
+      Caller caller, Demand demand, List<OutboundDelivery> page) {
     Instant now = clock.instant();
-    List<Outgoing> expired = new ArrayList<>();
-    List<Outgoing> wanted = new ArrayList<>();
-    List<Outgoing> surplus = new ArrayList<>();
-    for (Outgoing event : page) {
+    List<OutboundDelivery> expired = new ArrayList<>();
+    List<OutboundDelivery> wanted = new ArrayList<>();
+    List<OutboundDelivery> surplus = new ArrayList<>();
+    for (OutboundDelivery event : page) {
       (event.isExpired(now) ? expired : wanted.size() < demand.messages() ? wanted : surplus)
           .add(event);
     }
@@ -90,8 +90,8 @@ final class GroupFeed extends LeasedFeed {
         : settled.handle((done, failure) -> wanted);
   }
 
-  private CompletionStage<List<? extends Decision<?>>> settleAll(
-      Caller caller, Settlement how, List<Outgoing> events) {
+  private CompletionStage<List<? extends RequestDecision<?>>> settleAll(
+      Caller caller, Settlement how, List<OutboundDelivery> events) {
     return events.isEmpty()
         ? CompletableFuture.completedStage(List.of())
         : settle(
@@ -101,11 +101,11 @@ final class GroupFeed extends LeasedFeed {
   }
 
   @Override
-  public CompletionStage<List<? extends Decision<?>>> settle(
+  public CompletionStage<List<? extends RequestDecision<?>>> settle(
       Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
     return groups
         .settle(caller, group, how, items(deliveries), Optional.empty())
-        .thenApply(Answer::outcome);
+        .thenApply(WriteAnswer::outcome);
   }
 
   @Override
@@ -113,10 +113,10 @@ final class GroupFeed extends LeasedFeed {
     return groups.postpone(caller, group, delivery).thenApply(answer -> null);
   }
 
-  private Outgoing outgoing(EventDelivery delivery) {
-    return Outgoing.of(delivery.event(), clock.instant())
+  private OutboundDelivery outgoing(EventDelivery delivery) {
+    return OutboundDelivery.of(delivery.event(), clock.instant())
         .leased(delivery.attempt(), delivery.fence())
         .annotate("token", shown(delivery.token()))
-        .build(Outgoing.content(delivery.event()), delivery.token(), 0);
+        .build(OutboundDelivery.content(delivery.event()), delivery.token(), 0);
   }
 }

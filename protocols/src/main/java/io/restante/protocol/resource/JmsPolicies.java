@@ -1,6 +1,6 @@
 package io.restante.protocol.resource;
 
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
@@ -14,24 +14,24 @@ import io.restante.topic.WhenFull;
  */
 public final class JmsPolicies {
 
-  static final int ATTEMPTS = 10;
+  static final int MAX_ATTEMPTS = 10;
 
   /** Subscribers without a group, and readers over REST, have this time for a finished event. */
   private static final int RETAIN_SECONDS = 600;
 
   /** Two transactions can each receive as many messages as AMQP allows. */
-  private static final int IN_FLIGHT = 20_000;
+  private static final int MAX_IN_FLIGHT = 20_000;
 
-  private static final RetryPolicy AT_ONCE =
+  private static final RetryPolicy IMMEDIATE_RETRY =
       new RetryPolicy(
           0, RetryPolicy.DEFAULT.maxMillis(), RetryPolicy.DEFAULT.factor(), RetryJitter.NONE);
 
   public static final QueuePolicy QUEUE =
       QueuePolicy.builder()
-          .maxAttempts(ATTEMPTS)
-          .maxInFlightMessages(IN_FLIGHT)
-          .retry(AT_ONCE)
-          .payloadLimitBytes(LargeMessages.USUAL_BYTES)
+          .maxAttempts(MAX_ATTEMPTS)
+          .maxInFlightMessages(MAX_IN_FLIGHT)
+          .retry(IMMEDIATE_RETRY)
+          .payloadLimitBytes(LargeMessageMemory.THRESHOLD_BYTES)
           .build();
   public static final TopicSettings TOPIC = topic(TopicSettings.DEFAULT);
   public static final GroupSettings GROUP = group(GroupSettings.DEFAULT);
@@ -42,7 +42,7 @@ public final class JmsPolicies {
     return new TopicSettings(
         usual.maxEvents(),
         usual.maxBytes(),
-        LargeMessages.USUAL_BYTES,
+        LargeMessageMemory.THRESHOLD_BYTES,
         WhenFull.DROP_FINISHED,
         RETAIN_SECONDS,
         usual.pinSeconds(),
@@ -56,10 +56,10 @@ public final class JmsPolicies {
         usual.filter(),
         usual.ordering(),
         usual.parkedHead(),
-        IN_FLIGHT,
+        MAX_IN_FLIGHT,
         usual.maxDeadLetters(),
-        ATTEMPTS,
+        MAX_ATTEMPTS,
         usual.maxLeaseSeconds(),
-        AT_ONCE);
+        IMMEDIATE_RETRY);
   }
 }

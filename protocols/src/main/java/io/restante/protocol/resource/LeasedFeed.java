@@ -1,6 +1,6 @@
 package io.restante.protocol.resource;
 
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import java.time.Duration;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A source whose messages are leased: a queue or a group. */
-abstract class LeasedFeed implements Feed {
+abstract class LeasedFeed implements MessageFeed {
   private static final int LEASE_SECONDS = 60;
 
   private final boolean showsTokens;
@@ -42,7 +42,7 @@ abstract class LeasedFeed implements Feed {
     return showsTokens ? token : null;
   }
 
-  static List<Decision<DeliverySettlement>> items(List<DeliverySettlement> deliveries) {
-    return deliveries.stream().map(Decision::of).toList();
+  static List<RequestDecision<DeliverySettlement>> items(List<DeliverySettlement> deliveries) {
+    return deliveries.stream().map(RequestDecision::of).toList();
   }
 }

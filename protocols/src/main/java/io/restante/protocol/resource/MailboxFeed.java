@@ -13,7 +13,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.service.SequenceRange;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.resource.ResourceKind;
@@ -34,7 +34,7 @@ final class MailboxFeed extends CursorFeed {
 
   private final MailboxAddress mailbox;
 
-  MailboxFeed(Feeds.Services services, MailboxAddress mailbox, long id) {
+  MailboxFeed(FeedFactory.Services services, MailboxAddress mailbox, long id) {
     super(services, ResourceKind.MAILBOX.resource(id), 0);
     this.mailbox = mailbox;
   }
@@ -55,7 +55,7 @@ final class MailboxFeed extends CursorFeed {
     requireSame(id);
     SequenceRange range = services.mail().range(id);
     EnvelopePage page = services.mail().page(id, new PullQuery(mailbox, after, limit, null), range);
-    List<Outgoing> envelopes = new ArrayList<>();
+    List<OutboundDelivery> envelopes = new ArrayList<>();
     long bytes = 0;
     for (PendingEnvelope envelope : page.envelopes()) {
       if (bytes >= PAGE_BYTES) {
@@ -68,7 +68,7 @@ final class MailboxFeed extends CursorFeed {
   }
 
   @Override
-  public CompletionStage<List<? extends Decision<?>>> settle(
+  public CompletionStage<List<? extends RequestDecision<?>>> settle(
       Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
     if (how == Settlement.ACK) {
       return services
@@ -99,9 +99,9 @@ final class MailboxFeed extends CursorFeed {
   }
 
   /** A damaged envelope has no body. */
-  private Outgoing outgoing(PendingEnvelope envelope) {
-    Outgoing.Builder message =
-        new Outgoing.Builder(envelope.messageId(), envelope.acceptedAt())
+  private OutboundDelivery outgoing(PendingEnvelope envelope) {
+    OutboundDelivery.Builder message =
+        new OutboundDelivery.Builder(envelope.messageId(), envelope.acceptedAt())
             .expires(envelope.expiresAt(), services.clock().instant())
             .annotate("kind", envelope.kind().name())
             .annotate("protocol-version", envelope.protocolVersion())

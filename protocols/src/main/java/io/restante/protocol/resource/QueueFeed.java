@@ -3,10 +3,10 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.body.MessageBody;
-import io.restante.command.Lull;
-import io.restante.idempotency.Answer;
+import io.restante.command.ConsumerIdleState;
+import io.restante.idempotency.WriteAnswer;
 import io.restante.identifier.Address;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
@@ -14,8 +14,8 @@ import io.restante.queue.Settlement;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.message.TimedDelivery;
-import io.restante.queue.selection.SelectedReceives;
-import io.restante.queue.selection.Selection;
+import io.restante.queue.selection.SelectorReceiveService;
+import io.restante.queue.selection.SelectorSearchState;
 import io.restante.selector.MessageFields;
 import java.util.HashMap;
 import java.util.List;
@@ -25,17 +25,17 @@ import java.util.concurrent.CompletionStage;
 
 /** The messages of a queue. */
 final class QueueFeed extends LeasedFeed {
-  private final Feeds.Services services;
+  private final FeedFactory.Services services;
   private final QueueAddress queue;
 
   /** Null without a selector. */
-  private final Selection selection;
+  private final SelectorSearchState selection;
 
-  private Lull lull = new Lull();
+  private ConsumerIdleState idleState = new ConsumerIdleState();
 
-  QueueFeed(Feeds.Services services, QueueAddress queue, FeedRequest request) {
+  QueueFeed(FeedFactory.Services services, QueueAddress queue, FeedRequest request) {
     super(request.showsTokens());
-    this.selection = request.selector() == null ? null : new Selection(request.selector());
+    this.selection = request.selector() == null ? null : new SelectorSearchState(request.selector());
     this.services = services;
     this.queue = queue;
   }
@@ -56,31 +56,31 @@ final class QueueFeed extends LeasedFeed {
   }
 
   @Override
-  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+  public CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand) {
     ReceiveRequest request = request(demand.messages());
     CompletionStage<ReceivedPage> received =
         selection == null
             ? services
                 .queues()
-                .receive(caller, queue, request, demand.patience(), demand.client(), lull)
+                .receive(caller, queue, request, demand.patience(), demand.client(), idleState)
             : services
                 .selected()
                 .receive(
-                    new SelectedReceives.Asked(caller, queue, request, selection),
+                    new SelectorReceiveService.SelectorRequest(caller, queue, request, selection),
                     demand.patience(),
                     demand.client());
     return received.thenApply(page -> page.timed().stream().map(this::outgoing).toList());
   }
 
   @Override
-  public CompletionStage<List<? extends Decision<?>>> settle(
+  public CompletionStage<List<? extends RequestDecision<?>>> settle(
       Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
     // Only an acknowledgement may wait. The others free a message or extend its lease.
-    Lull mayWait = how == Settlement.ACK ? lull : Lull.NONE;
+    ConsumerIdleState mayWait = how == Settlement.ACK ? idleState : ConsumerIdleState.NONE;
     return services
         .queues()
         .settle(caller, queue, how, items(deliveries), Optional.empty(), mayWait)
-        .thenApply(Answer::outcome);
+        .thenApply(WriteAnswer::outcome);
   }
 
   @Override
@@ -90,12 +90,12 @@ final class QueueFeed extends LeasedFeed {
 
   @Override
   public void neverLinger() {
-    lull = Lull.NONE;
+    idleState = ConsumerIdleState.NONE;
   }
 
-  private Outgoing outgoing(TimedDelivery timed) {
+  private OutboundDelivery outgoing(TimedDelivery timed) {
     var delivery = timed.delivery();
-    Outgoing.Builder message = new Outgoing.Builder(delivery.messageId(), timed.enqueuedAt());
+    OutboundDelivery.Builder message = new OutboundDelivery.Builder(delivery.messageId(), timed.enqueuedAt());
     message.properties().setGroupId(delivery.orderingKey());
     return message
         .leased(delivery.attempt(), delivery.fence())

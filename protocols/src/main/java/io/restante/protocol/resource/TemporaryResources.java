@@ -11,7 +11,7 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.TemporaryQueues;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.Temporary;
+import io.restante.resource.TemporaryResource;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -38,13 +38,13 @@ public class TemporaryResources {
    *
    * @param consumer null, unless the resource is a group
    */
-  public record Held(Address address, UUID consumer) {}
+  public record Handle(Address address, UUID consumer) {}
 
   /** Returns true if a resource has the name of a temporary one. */
   public static boolean hasTemporaryName(Address resource) {
     String path = resource.resource();
     return !(resource instanceof MailboxAddress)
-        && path.startsWith(Temporary.PREFIX, path.lastIndexOf('/') + 1);
+        && path.startsWith(TemporaryResource.PREFIX, path.lastIndexOf('/') + 1);
   }
 
   /** Returns the refusal of a consumer of a temporary queue or topic that is not its own. */
@@ -55,19 +55,19 @@ public class TemporaryResources {
   }
 
   /** Creates a queue or a topic in the domain {@code main}. */
-  public Held create(Caller caller, boolean isTopic) {
-    return new Held(
+  public Handle create(Caller caller, boolean isTopic) {
+    return new Handle(
         retry.call(() -> isTopic ? topics.create(caller) : queues.create(caller).address()), null);
   }
 
   /** Adds a consumer to a temporary group. The first one creates it. */
-  public Held join(Caller caller, GroupAddress group, String selector, UUID consumer) {
+  public Handle join(Caller caller, GroupAddress group, String selector, UUID consumer) {
     GroupSettings settings =
         JmsPolicies.GROUP
             .withFilter(EventFilter.ALL.withSelector(selector))
             .withDeadLetterQueue(defaults.ofGroup(caller, group));
     retry.run(() -> groups.join(caller, group, settings, consumer));
-    return new Held(group, consumer);
+    return new Handle(group, consumer);
   }
 
   /** Returns true if a source is a temporary queue or topic. */
@@ -78,7 +78,7 @@ public class TemporaryResources {
   }
 
   /** Extends a resource, if it still exists. */
-  public void extend(Held held) {
+  public void extend(Handle held) {
     retry.run(
         () -> {
           if (held.address() instanceof GroupAddress group) {
@@ -92,7 +92,7 @@ public class TemporaryResources {
   }
 
   /** Deletes a resource, unless it is a group with another consumer. */
-  public void end(Caller owner, Held held) {
+  public void end(Caller owner, Handle held) {
     retry.run(
         () -> {
           if (held.address() instanceof GroupAddress group) {

@@ -3,10 +3,10 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.body.MessageHead;
 import io.restante.identifier.Address;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class TopicFeed extends CursorFeed {
   /** The most pages without a wanted event that one read passes. */
-  private static final int EMPTY_PAGES = 4;
+  private static final int MAX_EMPTY_PAGES = 4;
 
   private final TopicAddress topic;
 
@@ -42,7 +42,7 @@ final class TopicFeed extends CursorFeed {
   /** The next attempt of each event that comes again, by its position. */
   private final NavigableMap<Long, Integer> repeated = new TreeMap<>();
 
-  TopicFeed(Feeds.Services services, TopicEntry entry, Selector selector) {
+  TopicFeed(FeedFactory.Services services, TopicEntry entry, Selector selector) {
     super(services, entry.resource(), services.events().lastPosition(entry));
     this.selector = selector;
     this.topic = entry.address();
@@ -59,7 +59,7 @@ final class TopicFeed extends CursorFeed {
   }
 
   @Override
-  public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+  public CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand) {
     if (repeated.isEmpty()) {
       return super.next(caller, demand);
     }
@@ -67,7 +67,7 @@ final class TopicFeed extends CursorFeed {
     return read(caller, first - 1, demand)
         .thenCompose(
             page -> {
-              List<Outgoing> again =
+              List<OutboundDelivery> again =
                   page.messages().stream()
                       .filter(event -> repeated.containsKey(event.position()))
                       .toList();
@@ -84,13 +84,13 @@ final class TopicFeed extends CursorFeed {
   }
 
   @Override
-  public void rewind(Outgoing event) {
+  public void rewind(OutboundDelivery event) {
     repeat(event.position(), event.attempt());
   }
 
   @Override
   public void repeat(long position, int attempt) {
-    if (attempt <= JmsPolicies.ATTEMPTS) {
+    if (attempt <= JmsPolicies.MAX_ATTEMPTS) {
       repeated.put(position, attempt);
       wake();
     }
@@ -104,7 +104,7 @@ final class TopicFeed extends CursorFeed {
   Page read(Caller caller, long after, int limit, int memory) {
     Page page = readOnce(caller, after, limit, memory);
     for (int i = 0;
-        i < EMPTY_PAGES && !page.hasMessages() && page.hasMore() && page.neededMemory() == 0;
+        i < MAX_EMPTY_PAGES && !page.hasMessages() && page.hasMore() && page.neededMemory() == 0;
         i++) {
       page = readOnce(caller, page.position(), ReceiveRequest.MAX_MESSAGES, memory);
     }
@@ -123,19 +123,19 @@ final class TopicFeed extends CursorFeed {
                 new EventQuery(after, null, null, null, limit, null),
                 PAGE_BYTES,
                 bytes -> {
-                  needed.set(LargeMessages.isLarge(bytes) && bytes > memory ? bytes : 0);
+                  needed.set(LargeMessageMemory.isLarge(bytes) && bytes > memory ? bytes : 0);
                   return needed.get() == 0;
                 });
     Instant now = services.clock().instant();
-    List<Outgoing> events =
+    List<OutboundDelivery> events =
         services.topics().shownTo(caller, entry, page.events()).stream()
             .filter(this::selects)
             .map(
                 event ->
-                    Outgoing.of(event, now)
+                    OutboundDelivery.of(event, now)
                         .attempt(repeated.getOrDefault(event.position(), 1))
                         .build(
-                            Outgoing.content(event),
+                            OutboundDelivery.content(event),
                             Long.toString(event.position()),
                             event.position()))
             .filter(event -> !event.isExpired(now))
@@ -149,13 +149,13 @@ final class TopicFeed extends CursorFeed {
         || selector.matches(
             new MessageFields(
                 MessageHead.of(event.headers(), event.amqp()),
-                MessageFields.OfRow.ofEvent(
+                MessageFields.RowFields.ofEvent(
                     event.eventId(), event.publishedAt(), event.type(), event.key()),
                 Protection.NONE));
   }
 
   @Override
-  public CompletionStage<List<? extends Decision<?>>> settle(
+  public CompletionStage<List<? extends RequestDecision<?>>> settle(
       Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
     return withoutEffect(deliveries);
   }

@@ -34,12 +34,12 @@ public final class MemoryPeer extends RawPeer {
   private boolean goingAway;
   private boolean closedByNode;
 
-  MemoryPeer(ManualThreads threads, Function<Wire, AmqpConnection> accept) {
+  MemoryPeer(ManualThreads threads, Function<AmqpTransport, AmqpConnection> accept) {
     this.threads = threads;
     this.connection = accept.apply(new MemoryWire());
   }
 
-  private final class MemoryWire implements Wire {
+  private final class MemoryWire implements AmqpTransport {
     @Override
     public String transport() {
       return "tcp";

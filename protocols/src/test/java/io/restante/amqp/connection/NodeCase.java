@@ -6,29 +6,29 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.access.Caller;
-import io.restante.access.service.Logins;
+import io.restante.access.service.TokenAuthenticator;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
 import io.restante.amqp.ManualThreads;
-import io.restante.amqp.Memory;
+import io.restante.amqp.ConnectionMemory;
 import io.restante.amqp.Warnings;
-import io.restante.amqp.link.Shared;
+import io.restante.amqp.link.LinkServices;
 import io.restante.amqp.peer.Frames;
-import io.restante.body.Allowance;
-import io.restante.body.LargeMessages;
-import io.restante.config.Budget;
-import io.restante.config.Settings;
+import io.restante.body.ByteSemaphore;
+import io.restante.body.LargeMessageMemory;
+import io.restante.config.MemoryBudget;
+import io.restante.config.SettingsReader;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.metrics.Meters;
+import io.restante.metrics.MeterFactory;
 import io.restante.protocol.resource.Commands;
 import io.restante.protocol.resource.FakeQueue;
 import io.restante.protocol.resource.FakeServices;
-import io.restante.protocol.resource.MissingResources;
-import io.restante.protocol.resource.Subscribers;
+import io.restante.protocol.resource.ResourceAutoCreator;
+import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.TemporaryResources;
-import io.restante.protocol.resource.Unsubscribes;
-import io.restante.ratelimit.RateLimits;
+import io.restante.protocol.resource.SubscriptionRemover;
+import io.restante.ratelimit.RequestRateLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,12 +71,12 @@ public abstract class NodeCase {
   protected boolean loginsFail;
 
   /** The memory for large messages of senders: two of the largest. */
-  protected final Allowance largeInput = new Allowance(32 * MIB, 100, Duration.ofMinutes(5));
+  protected final ByteSemaphore largeInput = new ByteSemaphore(32 * MIB, 100, Duration.ofMinutes(5));
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final Set<AmqpConnection> connections = new HashSet<>();
   private final List<MemoryPeer> peers = new ArrayList<>();
-  private Host host;
+  private ConnectionServices nodeServices;
 
   /** Returns a peer that has sent nothing yet. */
   protected final MemoryPeer connect() {
@@ -84,9 +84,9 @@ public abstract class NodeCase {
   }
 
   protected final MemoryPeer connect(Optional<String> tokenOfHeader) {
-    host = host == null ? createHost() : host;
-    assertThat(host.admission().enter(ADDRESS)).as("room for a connection").isTrue();
-    MemoryPeer peer = new MemoryPeer(threads, wire -> new AmqpConnection(host, wire, ADDRESS));
+    nodeServices = nodeServices == null ? createHost() : nodeServices;
+    assertThat(nodeServices.admission().enter(ADDRESS)).as("room for a connection").isTrue();
+    MemoryPeer peer = new MemoryPeer(threads, transport -> new AmqpConnection(nodeServices, transport, ADDRESS));
     peers.add(peer);
     connections.add(peer.connection());
     peer.connection().start(tokenOfHeader);
@@ -138,7 +138,7 @@ public abstract class NodeCase {
     assertThat(Stream.of("connections", "memory_bytes", "links", "unsettled").map(this::meter))
         .as("connections, bytes, links and unsettled messages")
         .containsOnly(0L);
-    Allowance.Share all = largeInput.ask(32 * MIB);
+    ByteSemaphore.Share all = largeInput.ask(32 * MIB);
     assertThat(all.granted().toCompletableFuture())
         .as("all memory for large messages")
         .isCompleted();
@@ -148,36 +148,36 @@ public abstract class NodeCase {
         .isEqualTo(expired);
   }
 
-  private Host createHost() {
-    Settings ofTest =
-        new Settings() {
+  private ConnectionServices createHost() {
+    SettingsReader ofTest =
+        new SettingsReader() {
           @Override
           public Optional<String> text(String key) {
             return Optional.ofNullable(settings.get(key));
           }
         };
     AmqpConfig config = AmqpConfig.read(ofTest);
-    Meters meters = new Meters(registry);
-    Memory.OfNode memory = new Memory.OfNode(config.memory());
-    Budget transactions = new Budget(config.transactionMemory());
+    MeterFactory meters = new MeterFactory(registry);
+    ConnectionMemory.NodeMemory memory = new ConnectionMemory.NodeMemory(config.memory());
+    MemoryBudget transactions = new MemoryBudget(config.transactionMemory());
     Supplier<Number> bytes = () -> memory.used() + transactions.used();
-    return new Host(
-        new Shared(
+    return new ConnectionServices(
+        new LinkServices(
             config,
             services.targets(),
             services.feeds(),
-            new Subscribers(),
-            new Unsubscribes(),
+            new SubscriberRegistry(),
+            new SubscriptionRemover(),
             new TemporaryResources(),
-            new MissingResources(),
+            new ResourceAutoCreator(),
             large(),
-            new RateLimits(ofTest, threads.ticker(), meters),
+            new RequestRateLimiter(ofTest, threads.ticker(), meters),
             new AmqpMetrics(meters, connections::size, bytes),
             transactions,
             threads.clock(),
             threads.ticker()),
         new FakeLogins(),
-        new Admission(config),
+        new ConnectionLimits(config),
         new ClientIds(),
         memory,
         threads,
@@ -187,23 +187,23 @@ public abstract class NodeCase {
         connections::remove);
   }
 
-  private LargeMessages large() {
-    return new LargeMessages() {
+  private LargeMessageMemory large() {
+    return new LargeMessageMemory() {
       @Override
-      public Allowance incoming() {
+      public ByteSemaphore incoming() {
         return largeInput;
       }
     };
   }
 
-  private final class FakeLogins extends Logins {
+  private final class FakeLogins extends TokenAuthenticator {
     @Override
-    public Optional<Caller> first(String address, Optional<String> token) {
-      return token.flatMap(this::again);
+    public Optional<Caller> authenticate(String address, Optional<String> token) {
+      return token.flatMap(this::reauthenticate);
     }
 
     @Override
-    public Optional<Caller> again(String token) {
+    public Optional<Caller> reauthenticate(String token) {
       if (loginsFail) {
         throw new RestanteException(ErrorCode.UNAVAILABLE, "The database is unavailable.");
       }

@@ -9,7 +9,7 @@ import io.restante.amqp.connection.Farewell;
 import io.restante.amqp.connection.MemoryPeer;
 import io.restante.amqp.connection.NodeCase;
 import io.restante.error.ErrorCode;
-import io.restante.protocol.lease.Holder;
+import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.Commands;
 import io.restante.protocol.resource.Commands.Command;
 import io.restante.protocol.resource.FakeQueue;
@@ -88,7 +88,7 @@ class InterleavingsTest extends NodeCase {
       IntStream.range(0, 5).forEach(i -> actAsDatabase());
       commands.resume();
       // A failed settlement is repeated after this pause.
-      threads.pass(Holder.PAUSE);
+      threads.pass(LeaseOwner.RETRY_DELAY);
 
       List<String> ids = source.ids();
       List<String> states = source.states();

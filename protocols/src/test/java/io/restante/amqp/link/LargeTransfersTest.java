@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.amqp.connection.MemoryPeer;
 import io.restante.amqp.connection.NodeCase;
-import io.restante.body.Allowance;
+import io.restante.body.ByteSemaphore;
 import java.time.Duration;
 import java.util.Arrays;
 import org.apache.qpid.proton.amqp.Binary;
@@ -34,7 +34,7 @@ class LargeTransfersTest extends NodeCase {
 
   @Test
   void largeMessageWaitsForMemoryWhileOthersGoOn() {
-    Allowance.Share all = largeInput.ask(32 * MIB);
+    ByteSemaphore.Share all = largeInput.ask(32 * MIB);
 
     send(3 * MIB, true);
     assertThat(peer.isPaused()).isTrue();
@@ -68,7 +68,7 @@ class LargeTransfersTest extends NodeCase {
   @Test
   void senderThatIsLostFreesTheMemoryOfItsMessage() {
     send(3 * MIB, false);
-    Allowance.Share all = largeInput.ask(32 * MIB);
+    ByteSemaphore.Share all = largeInput.ask(32 * MIB);
     assertThat(all.granted().toCompletableFuture()).isNotDone();
 
     peer.close();

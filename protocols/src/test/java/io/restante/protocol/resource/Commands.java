@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.amqp.ManualThreads;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -39,8 +39,8 @@ public final class Commands {
   public final class Command<T> {
     private final Kind kind;
     private final Supplier<T> work;
-    private final CompletableFuture<Decision<T>> answered = new CompletableFuture<>();
-    private Decision<T> decision;
+    private final CompletableFuture<RequestDecision<T>> answered = new CompletableFuture<>();
+    private RequestDecision<T> decision;
 
     private Command(Kind kind, Supplier<T> work) {
       this.kind = kind;
@@ -50,7 +50,7 @@ public final class Commands {
     /** Applies the command, unless that has happened. The connection does not learn of it. */
     public void commit() {
       if (decision == null) {
-        decision = Decision.from(work);
+        decision = RequestDecision.from(work);
       }
     }
 
@@ -66,7 +66,7 @@ public final class Commands {
 
     /** Answers with an error. After {@link #commit}, the effect stays. */
     public void fail(ErrorCode code) {
-      decision = Decision.refused(new RestanteException(code, "The test refuses the command."));
+      decision = RequestDecision.refused(new RestanteException(code, "The test refuses the command."));
       answer();
     }
 
@@ -107,6 +107,6 @@ public final class Commands {
     } else {
       threads.execute(command::finish);
     }
-    return command.answered.thenApply(Decision::require);
+    return command.answered.thenApply(RequestDecision::require);
   }
 }

@@ -3,7 +3,7 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.amqp.ManualThreads;
-import io.restante.body.LargeMessages;
+import io.restante.body.LargeMessageMemory;
 import io.restante.body.MessageBody;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -11,7 +11,7 @@ import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.notification.WaitingClient;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
@@ -38,7 +38,7 @@ public final class FakeQueue {
   private final Map<String, Stored> messages = new LinkedHashMap<>();
   private final List<CompletableFuture<Void>> waiters = new ArrayList<>();
   private int maxLeaseSeconds = 60;
-  private int payloadLimit = LargeMessages.USUAL_BYTES;
+  private int payloadLimit = LargeMessageMemory.THRESHOLD_BYTES;
   private int fence;
   private boolean deleted;
   private boolean granted = true;
@@ -73,7 +73,7 @@ public final class FakeQueue {
   }
 
   public String path() {
-    return Addresses.of(address);
+    return AmqpAddresses.of(address);
   }
 
   /** Adds small messages, which are named m1, m2 and so on. */
@@ -173,8 +173,8 @@ public final class FakeQueue {
     };
   }
 
-  Feed feed(boolean showsTokens) {
-    Feed feed = new Source(showsTokens);
+  MessageFeed feed(boolean showsTokens) {
+    MessageFeed feed = new Source(showsTokens);
     feed.readSettings();
     return feed;
   }
@@ -201,19 +201,19 @@ public final class FakeQueue {
     }
 
     @Override
-    public CompletionStage<List<Outgoing>> next(Caller caller, Demand demand) {
+    public CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand) {
       return poll(demand, lease().orElseThrow(), threads.now().plus(demand.patience()));
     }
 
     @Override
-    public CompletionStage<List<? extends Decision<?>>> settle(
+    public CompletionStage<List<? extends RequestDecision<?>>> settle(
         Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
       return commands.run(
           Commands.Kind.valueOf(how.name()),
-          () -> deliveries.stream().map(one -> Decision.from(() -> apply(how, one))).toList());
+          () -> deliveries.stream().map(one -> RequestDecision.from(() -> apply(how, one))).toList());
     }
 
-    private CompletionStage<List<Outgoing>> poll(Demand demand, Duration lease, Instant deadline) {
+    private CompletionStage<List<OutboundDelivery>> poll(Demand demand, Duration lease, Instant deadline) {
       WaitingClient client = demand.client();
       client.authenticate();
       if (!client.isThere()) {
@@ -226,7 +226,7 @@ public final class FakeQueue {
       return commands
           .run(
               Commands.Kind.RECEIVE,
-              () -> client.isThere() ? take(demand, lease) : List.<Outgoing>of())
+              () -> client.isThere() ? take(demand, lease) : List.<OutboundDelivery>of())
           .thenCompose(
               page -> {
                 if (!page.isEmpty() || left.compareTo(Duration.ZERO) <= 0) {
@@ -239,9 +239,9 @@ public final class FakeQueue {
               });
     }
 
-    private List<Outgoing> take(Demand demand, Duration lease) {
+    private List<OutboundDelivery> take(Demand demand, Duration lease) {
       Instant until = leaseEnd(lease);
-      List<Outgoing> page = new ArrayList<>();
+      List<OutboundDelivery> page = new ArrayList<>();
       int bytes = 0;
       for (Stored message : messages.values()) {
         if (message.state.equals("READY")) {
@@ -253,7 +253,7 @@ public final class FakeQueue {
           message.token = "token-" + ++fence;
           message.leaseUntil = until;
           page.add(
-              new Outgoing.Builder(message.id, threads.now())
+              new OutboundDelivery.Builder(message.id, threads.now())
                   .leased(++message.deliveries, fence)
                   .expires(message.expiresAt, threads.now())
                   .annotate("token", shown(message.token))

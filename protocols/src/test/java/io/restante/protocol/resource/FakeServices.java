@@ -5,7 +5,7 @@ import io.restante.amqp.ManualThreads;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.QueueAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,8 +35,8 @@ public final class FakeServices {
     return queues.values().stream().mapToInt(queue -> queue.count(state)).sum();
   }
 
-  public Targets targets() {
-    return new Targets() {
+  public SendTargets targets() {
+    return new SendTargets() {
       @Override
       public void require(Caller caller, Address target) {
         find(target);
@@ -53,16 +53,16 @@ public final class FakeServices {
       }
 
       @Override
-      public CompletionStage<List<? extends Decision<?>>> send(Caller caller, List<Item> items) {
+      public CompletionStage<List<? extends RequestDecision<?>>> send(Caller caller, List<InboundMessage> items) {
         return commands.run(
             Commands.Kind.SEND,
-            () -> items.stream().map(item -> Decision.from(() -> store(item))).toList());
+            () -> items.stream().map(item -> RequestDecision.from(() -> store(item))).toList());
       }
 
       @Override
       public CompletionStage<Void> commit(
-          Caller caller, byte[] id, List<Acknowledgement> acks, List<Item> items) {
-        List<Item> sent = List.copyOf(items);
+          Caller caller, byte[] id, List<Acknowledgement> acks, List<InboundMessage> items) {
+        List<InboundMessage> sent = List.copyOf(items);
         return commands
             .run(Commands.Kind.COMMIT, () -> applyAllOrNothing(id, acks, sent))
             .thenAccept(stored -> {});
@@ -70,27 +70,27 @@ public final class FakeServices {
     };
   }
 
-  public Feeds feeds() {
-    return new Feeds() {
+  public FeedFactory feeds() {
+    return new FeedFactory() {
       @Override
-      public Feed open(Caller caller, FeedRequest request) {
+      public MessageFeed open(Caller caller, FeedRequest request) {
         return find(request.source()).feed(request.showsTokens());
       }
 
       @Override
-      public boolean allows(Caller caller, Feed feed) {
+      public boolean allows(Caller caller, MessageFeed feed) {
         return queues.get(feed.address()).isGranted();
       }
 
       @Override
-      public void require(Caller caller, Feed feed) {
+      public void require(Caller caller, MessageFeed feed) {
         find(feed.address());
       }
     };
   }
 
   private List<String> applyAllOrNothing(
-      byte[] transaction, List<Targets.Acknowledgement> acks, List<Item> items) {
+      byte[] transaction, List<SendTargets.Acknowledgement> acks, List<InboundMessage> items) {
     List<Runnable> prepared =
         acks.stream().map(ack -> find(ack.source()).prepareAck(ack.token(), transaction)).toList();
     items.forEach(this::requireStorable);
@@ -98,11 +98,11 @@ public final class FakeServices {
     return items.stream().map(this::store).toList();
   }
 
-  private String store(Item item) {
+  private String store(InboundMessage item) {
     return requireStorable(item).enqueue(item.message());
   }
 
-  private FakeQueue requireStorable(Item item) {
+  private FakeQueue requireStorable(InboundMessage item) {
     if (item.isExpired(threads.now())) {
       throw new ValidationFailedException("expiresAt", "must be in the future");
     }

@@ -1,14 +1,14 @@
 package io.restante.web.access;
 
 import io.restante.access.Caller;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.access.service.PrincipalFilter;
 import io.restante.access.service.PrincipalService;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
 import io.restante.error.ValidationFailedException;
 import io.restante.ratelimit.RateLimit;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
@@ -53,7 +53,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Administration")
 public class PrincipalResource {
   @Inject private PrincipalService principals;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Writes writes;
   @Inject private LongLists lists;
 
@@ -72,7 +72,7 @@ public class PrincipalResource {
     return writes.run(
         facts,
         request,
-        Authorization.administrator("principal.create"),
+        AuthorizationCheck.administrator("principal.create"),
         () ->
             Responses.json(
                 201,
@@ -152,7 +152,7 @@ public class PrincipalResource {
     RequestFacts facts = RequestFacts.of(http);
     return writes.run(
         facts,
-        Authorization.administrator("principal.disable"),
+        AuthorizationCheck.administrator("principal.disable"),
         () -> principals.disable(facts.caller(), principal));
   }
 
@@ -176,7 +176,7 @@ public class PrincipalResource {
     return writes.run(
         facts,
         request,
-        Authorization.administrator("principal.subject"),
+        AuthorizationCheck.administrator("principal.subject"),
         () ->
             Responses.json(
                 200,
@@ -196,7 +196,7 @@ public class PrincipalResource {
     RequestFacts facts = RequestFacts.of(http);
     return writes.run(
         facts,
-        Authorization.administrator("principal.subject.remove"),
+        AuthorizationCheck.administrator("principal.subject.remove"),
         () -> principals.removeSubject(facts.caller(), principal));
   }
 
@@ -234,7 +234,7 @@ public class PrincipalResource {
     return writes.run(
         facts,
         new Replacement(epoch, request),
-        Authorization.administrator("principal.grants"),
+        AuthorizationCheck.administrator("principal.grants"),
         () ->
             Responses.json(
                 200,
@@ -277,7 +277,7 @@ public class PrincipalResource {
     return writes.runSecret(
         facts,
         request,
-        Authorization.administrator("token.issue"),
+        AuthorizationCheck.administrator("token.issue"),
         () ->
             Responses.json(
                 201,
@@ -301,7 +301,7 @@ public class PrincipalResource {
     RequestFacts facts = RequestFacts.of(http);
     return writes.run(
         facts,
-        Authorization.administrator("token.revoke"),
+        AuthorizationCheck.administrator("token.revoke"),
         () -> principals.revokeToken(facts.caller(), principal, token));
   }
 

@@ -1,7 +1,7 @@
 package io.restante.web.access;
 
 import io.restante.access.service.IssuedToken;
-import io.restante.access.service.Policy;
+import io.restante.access.service.PrincipalPolicy;
 import io.restante.access.service.PrincipalKind;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
@@ -41,7 +41,7 @@ public record PrincipalView(
 
   /** The grants of a principal, with the policy epoch that a change must name. */
   public record Grants(long policyEpoch, List<GrantsRequest.Item> grants, List<String> warnings) {
-    static Grants of(Policy policy) {
+    static Grants of(PrincipalPolicy policy) {
       List<String> warnings =
           policy.grants().stream()
               .map(GrantWarnings::of)
@@ -72,7 +72,7 @@ public record PrincipalView(
       String version,
       String commit,
       DispatchState dispatch) {
-    static Self of(Policy policy, ThisNode node, DispatchState dispatch) {
+    static Self of(PrincipalPolicy policy, ThisNode node, DispatchState dispatch) {
       PrincipalState principal = policy.principal();
       return new Self(
           principal.principalId(),

@@ -6,7 +6,7 @@ import io.restante.audit.AuditPage;
 import io.restante.audit.AuditQuery;
 import io.restante.audit.AuditReader;
 import io.restante.ratelimit.RateLimit;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.web.request.Limited;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;
@@ -35,7 +35,7 @@ public class AuditResource {
 
   @Inject private AuditReader audit;
   @Inject private AccessControl access;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
 
   @GET
   @Operation(

@@ -1,18 +1,18 @@
 package io.restante.web.admin;
 
 import io.restante.access.Caller;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.consistency.ConsistencyCheck;
 import io.restante.consistency.ConsistencyTransaction;
 import io.restante.consistency.CountStore;
-import io.restante.consistency.Repair;
+import io.restante.consistency.CounterRepair;
 import io.restante.consistency.ResourceTotals;
 import io.restante.identifier.Identifiers;
 import io.restante.mailbox.administration.MailboxTotals;
 import io.restante.queue.administration.QueueTotals;
 import io.restante.ratelimit.RateLimit;
 import io.restante.record.store.CollectionTotals;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.administration.TopicTotals;
 import io.restante.topic.group.administration.GroupTotals;
@@ -55,7 +55,7 @@ public class CheckResource {
   @Inject private CountStore<TopicTotals> topics;
   @Inject private CountStore<GroupTotals> groups;
   @Inject private CountStore<CollectionTotals> collections;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Writes writes;
 
   @POST
@@ -133,7 +133,7 @@ public class CheckResource {
     return writes.runInBatches(
         facts,
         request,
-        Authorization.administrator(kind.label() + ".check"),
+        AuthorizationCheck.administrator(kind.label() + ".check"),
         () ->
             check.run(
                 resources, request.domainOrAll(), request.names(), after(request, facts.caller())),
@@ -155,12 +155,12 @@ public class CheckResource {
       HttpServletRequest http,
       CheckRequest.Repair request,
       CountStore<F> resources,
-      Function<Repair<F>, Record> view) {
+      Function<CounterRepair<F>, Record> view) {
     RequestFacts facts = RequestFacts.of(http);
     return writes.run(
         facts,
         request,
-        Authorization.administrator(resources.kind().label() + ".repair"),
+        AuthorizationCheck.administrator(resources.kind().label() + ".repair"),
         () ->
             Responses.json(
                 200,

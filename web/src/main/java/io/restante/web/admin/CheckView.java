@@ -1,8 +1,8 @@
 package io.restante.web.admin;
 
-import io.restante.consistency.Comparison;
+import io.restante.consistency.CounterComparison;
 import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.Repair;
+import io.restante.consistency.CounterRepair;
 import io.restante.mailbox.administration.MailboxTotals;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +55,7 @@ public record CheckView(
       long highestSequence,
       long misplaced,
       Instant inconsistentSince) {
-    static Inconsistent of(Comparison<MailboxTotals> found) {
+    static Inconsistent of(CounterComparison<MailboxTotals> found) {
       MailboxTotals counters = found.counters();
       MailboxTotals rows = found.rows();
       return new Inconsistent(
@@ -92,7 +92,7 @@ public record CheckView(
   /** The counters of a mailbox before and after a repair. */
   @Schema(name = "RepairedMailbox")
   public record Repaired(String domain, String mailbox, Counters before, Counters after) {
-    static Repaired of(Repair<MailboxTotals> repair) {
+    static Repaired of(CounterRepair<MailboxTotals> repair) {
       return new Repaired(
           repair.domain(),
           repair.name(),

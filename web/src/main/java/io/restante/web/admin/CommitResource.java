@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.decision.CommitAdministration;
 import io.restante.decision.CommitAdministration.CommitInDoubt;
 import io.restante.ratelimit.RateLimit;
@@ -84,8 +84,8 @@ public class CommitResource {
   }
 
   private Response end(RequestFacts facts, String commit, boolean finishes, boolean probes) {
-    Authorization authorization =
-        Authorization.administrator(finishes ? "commit.finish" : "commit.abort");
+    AuthorizationCheck authorization =
+        AuthorizationCheck.administrator(finishes ? "commit.finish" : "commit.abort");
     if (!probes) {
       return writes.run(facts, authorization, () -> commits.end(facts.caller(), commit, finishes));
     }

@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.installation.DispatchStatus;
 import io.restante.installation.InstallationService;
 import io.restante.ratelimit.RateLimit;
@@ -55,7 +55,7 @@ public class DispatchResource {
     RequestFacts facts = RequestFacts.of(http);
     return writes.run(
         facts,
-        Authorization.administrator("dispatch.pause"),
+        AuthorizationCheck.administrator("dispatch.pause"),
         () -> installation.pause(facts.caller()));
   }
 
@@ -72,7 +72,7 @@ public class DispatchResource {
     RequestFacts facts = RequestFacts.of(http);
     return writes.run(
         facts,
-        Authorization.administrator("dispatch.resume"),
+        AuthorizationCheck.administrator("dispatch.resume"),
         () -> installation.resume(facts.caller()));
   }
 }

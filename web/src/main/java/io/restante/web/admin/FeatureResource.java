@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.installation.FeatureService;
 import io.restante.installation.FeatureService.FeatureStatus;
 import io.restante.ratelimit.RateLimit;
@@ -57,7 +57,7 @@ public class FeatureResource {
     RequestFacts facts = RequestFacts.of(http);
     return writes.run(
         facts,
-        Authorization.administrator("feature.enable"),
+        AuthorizationCheck.administrator("feature.enable"),
         () -> features.enable(facts.caller(), feature));
   }
 }

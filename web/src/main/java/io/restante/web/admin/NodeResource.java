@@ -1,7 +1,7 @@
 package io.restante.web.admin;
 
 import io.restante.health.NodeReport;
-import io.restante.health.Nodes;
+import io.restante.health.ClusterHealth;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
@@ -24,7 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Administration")
 public class NodeResource {
-  @Inject private Nodes nodes;
+  @Inject private ClusterHealth nodes;
 
   /** The nodes, by name. */
   public record NodeList(List<NodeReport> nodes) {}

@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.outbox.OutboxAdministration;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.error.OpenApiRefusals;
@@ -55,6 +55,6 @@ public class OutboxResource {
     RequestFacts facts = RequestFacts.of(http);
     long id = QueryNumbers.parse("event", event, 0, 1, Long.MAX_VALUE);
     return writes.run(
-        facts, Authorization.administrator("outbox.retry"), () -> outbox.retry(facts.caller(), id));
+        facts, AuthorizationCheck.administrator("outbox.retry"), () -> outbox.retry(facts.caller(), id));
   }
 }

@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.administration.TombstonePruning;
 import io.restante.ratelimit.RateLimit;
@@ -54,7 +54,7 @@ public class PruneResource {
     return writes.runInBatches(
         facts,
         request,
-        Authorization.administrator("tombstone.prune"),
+        AuthorizationCheck.administrator("tombstone.prune"),
         () -> pruning.now(facts.caller(), request.maxAgeSeconds()),
         pruned -> Responses.json(200, new PruneView(pruned)));
   }

@@ -1,8 +1,8 @@
 package io.restante.web.admin;
 
-import io.restante.consistency.Comparison;
+import io.restante.consistency.CounterComparison;
 import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.Repair;
+import io.restante.consistency.CounterRepair;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.administration.QueueTotals;
 import java.time.Instant;
@@ -53,7 +53,7 @@ public record QueueCheckView(
       long missingBodies,
       long misplaced,
       Instant inconsistentSince) {
-    static Found of(Comparison<QueueTotals> found) {
+    static Found of(CounterComparison<QueueTotals> found) {
       return new Found(
           found.domain(),
           found.name(),
@@ -109,7 +109,7 @@ public record QueueCheckView(
   /** The counters of a queue before and after a repair. */
   @Schema(name = "RepairedQueue")
   public record Repaired(String domain, String queue, Totals before, Totals after) {
-    static Repaired of(Repair<QueueTotals> repair) {
+    static Repaired of(CounterRepair<QueueTotals> repair) {
       return new Repaired(
           repair.domain(), repair.name(), Totals.of(repair.before()), Totals.of(repair.after()));
     }

@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.decision.CommitAdministration;
 import io.restante.error.ValidationFailedException;
 import io.restante.installation.InstallationService;
@@ -84,7 +84,7 @@ public class RestoredResource {
     return writes.run(
         facts,
         request,
-        Authorization.administrator("database.restored"),
+        AuthorizationCheck.administrator("database.restored"),
         () -> {
           Map<ResourceKind, Integer> raised =
               installation.restored(facts.caller(), skip, request.resume());

@@ -1,9 +1,9 @@
 package io.restante.web.admin;
 
 import io.restante.access.Caller;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.ratelimit.RateLimit;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.retention.RetentionChangeService;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
@@ -45,7 +45,7 @@ public class RetentionChangeResource {
   private static final String RESOURCE = "admin/retention-changes";
 
   @Inject private RetentionChangeService changes;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Writes writes;
 
   @POST
@@ -66,7 +66,7 @@ public class RetentionChangeResource {
     return writes.runSecret(
         facts,
         request,
-        Authorization.administrator("retention-change.preview"),
+        AuthorizationCheck.administrator("retention-change.preview"),
         () ->
             Responses.json(
                 201,
@@ -100,7 +100,7 @@ public class RetentionChangeResource {
     return writes.run(
         facts,
         request,
-        Authorization.administrator("retention-change.apply"),
+        AuthorizationCheck.administrator("retention-change.apply"),
         () ->
             Responses.json(
                 202,

@@ -1,9 +1,9 @@
 package io.restante.web.admin;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.restante.consistency.Comparison;
+import io.restante.consistency.CounterComparison;
 import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.Repair;
+import io.restante.consistency.CounterRepair;
 import io.restante.consistency.ResourceTotals;
 import io.restante.record.store.CollectionTotals;
 import io.restante.resource.ResourceKind;
@@ -50,7 +50,7 @@ public record TotalsCheckView(
    * A resource whose counters do not match its rows, or did not match when it was marked.
    *
    * @param counted the totals of the rows
-   * @param misplaced see {@link Comparison}
+   * @param misplaced see {@link CounterComparison}
    */
   @Schema(name = "InconsistentResource")
   public record Found(
@@ -60,7 +60,7 @@ public record TotalsCheckView(
       @Schema(implementation = Totals.class) ResourceTotals<?> counted,
       long misplaced,
       Instant inconsistentSince) {
-    static Found of(ResourceKind kind, Comparison<?> found) {
+    static Found of(ResourceKind kind, CounterComparison<?> found) {
       return new Found(
           found.domain(),
           Name.of(kind, found.name()),
@@ -78,7 +78,7 @@ public record TotalsCheckView(
       @JsonUnwrapped Name name,
       @Schema(implementation = Totals.class) ResourceTotals<?> before,
       @Schema(implementation = Totals.class) ResourceTotals<?> after) {
-    static Repaired of(ResourceKind kind, Repair<?> repair) {
+    static Repaired of(ResourceKind kind, CounterRepair<?> repair) {
       return new Repaired(
           repair.domain(), Name.of(kind, repair.name()), repair.before(), repair.after());
     }

@@ -1,6 +1,6 @@
 package io.restante.web.amqp;
 
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.amqp.connection.AmqpNode;
 import io.restante.amqp.connection.ConnectionReport;
 import io.restante.amqp.link.LinkReport;
@@ -122,7 +122,7 @@ public class AmqpConnectionResource {
     RequestFacts facts = RequestFacts.of(http);
     return writes.runWithoutTransaction(
         facts,
-        Authorization.administrator("amqp.close"),
+        AuthorizationCheck.administrator("amqp.close"),
         () ->
             amqp.close(facts.caller(), connection)
                 .toCompletableFuture()

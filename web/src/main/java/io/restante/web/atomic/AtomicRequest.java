@@ -4,7 +4,7 @@ import io.restante.atomic.AtomicMembers;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.service.MessageChange;
@@ -171,7 +171,7 @@ public record AtomicRequest(
         envelopes.isEmpty()
             ? List.of()
             : new SubmitBatchRequest(envelopes, false).toSubmissions(domain),
-        inbox == null ? Optional.empty() : Optional.of(Decision.from(() -> toInbox(domain))),
+        inbox == null ? Optional.empty() : Optional.of(RequestDecision.from(() -> toInbox(domain))),
         keepRefusals);
   }
 
@@ -242,7 +242,7 @@ public record AtomicRequest(
     return members == null ? List.of() : members;
   }
 
-  private static <T, M> List<Decision<M>> each(List<T> members, Function<T, M> conversion) {
-    return members.stream().map(member -> Decision.of(member).then(conversion)).toList();
+  private static <T, M> List<RequestDecision<M>> each(List<T> members, Function<T, M> conversion) {
+    return members.stream().map(member -> RequestDecision.of(member).then(conversion)).toList();
   }
 }

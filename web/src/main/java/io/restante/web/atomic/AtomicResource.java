@@ -4,10 +4,10 @@ import io.restante.atomic.AtomicMembers;
 import io.restante.atomic.AtomicResult;
 import io.restante.atomic.AtomicService;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.call.Call;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.error.ProblemMapper;
@@ -42,7 +42,7 @@ public class AtomicResource {
 
   @Inject private AtomicService commands;
   @Inject private Idempotency idempotency;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
 
   @POST
   @BodyLimit(value = LIMIT, large = BodyLimit.Large.IN_A_BATCH)
@@ -72,18 +72,18 @@ public class AtomicResource {
       limits.require(RateLimit.SUBMIT, principal);
       limits.takeMore(RateLimit.SUBMIT, principal, request.submits());
     }
-    Answer.Renderer<AtomicResult> renderer =
+    WriteAnswer.Renderer<AtomicResult> renderer =
         result -> AtomicView.render(result, call.facts().requestId());
     return commands
         .run(
             call.caller(),
             members,
-            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> respond(answer, renderer, call.facts().requestId()));
   }
 
   private static Response respond(
-      Answer<AtomicResult> answer, Answer.Renderer<AtomicResult> renderer, String requestId) {
+      WriteAnswer<AtomicResult> answer, WriteAnswer.Renderer<AtomicResult> renderer, String requestId) {
     if (answer.outcome() instanceof AtomicResult.Refused result) {
       AtomicView.Refused refused = AtomicView.Refused.of(result, requestId);
       return ProblemMapper.response(refused.problem(), refused).build();

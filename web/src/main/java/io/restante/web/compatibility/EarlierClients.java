@@ -3,7 +3,7 @@ package io.restante.web.compatibility;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.config.LiveConfig;
-import io.restante.config.Settings;
+import io.restante.config.SettingsReader;
 import io.restante.queue.QueuePolicy;
 import io.restante.time.Ticker;
 import io.restante.topic.WhenFull;
@@ -35,7 +35,7 @@ public class EarlierClients implements ContainerResponseFilter {
   private static final String OF_THE_JDK = "Java-http-client/";
   private static final Pattern WHOLE_LIST = Pattern.compile("limit=100(&cursor=[^&]*)?");
 
-  @Inject private Settings settings;
+  @Inject private SettingsReader settings;
   @Inject private Ticker ticker;
 
   private LiveConfig<Config> config;

@@ -1,7 +1,7 @@
 package io.restante.web.connection;
 
-import io.restante.body.Allowance;
-import io.restante.body.LargeMessages;
+import io.restante.body.ByteSemaphore;
+import io.restante.body.LargeMessageMemory;
 import io.restante.config.HeapShare;
 import io.restante.queue.QueuePolicy;
 import io.undertow.server.Connectors;
@@ -27,7 +27,7 @@ final class LargeRequests implements HttpHandler {
   private static final Pattern BATCH =
       Pattern.compile("/v1/domains/[^/]+/(messages|events|commands)");
 
-  private final Allowance turns = LargeMessages.newAllowance(HeapShare.LARGE_INCOMING);
+  private final ByteSemaphore turns = LargeMessageMemory.newSemaphore(HeapShare.LARGE_INCOMING);
   private final HttpHandler next;
 
   LargeRequests(HttpHandler next) {
@@ -57,13 +57,13 @@ final class LargeRequests implements HttpHandler {
   }
 
   private void awaitTurn(HttpServerExchange exchange) {
-    Allowance.Share turn =
+    ByteSemaphore.Share turn =
         turns.ask(Math.min(exchange.getRequestContentLength(), QueuePolicy.LARGEST_PAYLOAD_LIMIT));
     turn.granted()
         .whenCompleteAsync((granted, refused) -> begin(exchange, turn), exchange.getIoThread());
   }
 
-  private void begin(HttpServerExchange exchange, Allowance.Share turn) {
+  private void begin(HttpServerExchange exchange, ByteSemaphore.Share turn) {
     if (exchange.isComplete() || !exchange.getConnection().isOpen()) {
       turn.release();
       exchange.endExchange();

@@ -1,9 +1,9 @@
 package io.restante.web.domain;
 
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.ratelimit.RateLimit;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.DomainService;
 import io.restante.resource.DomainState;
 import io.restante.web.call.Call;
@@ -63,9 +63,9 @@ public class DomainResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.administrator("domain.create"),
+        AuthorizationCheck.administrator("domain.create"),
         () -> {
-          Change<DomainState> change = domains.ensure(call.caller(), call.domain());
+          UpsertResult<DomainState> change = domains.ensure(call.caller(), call.domain());
           return Responses.json(change.created() ? 201 : 200, DomainView.of(change.state()));
         });
   }
@@ -84,7 +84,7 @@ public class DomainResource {
     return writes.run(
         call.facts(),
         new DomainRequest(),
-        Authorization.administrator("domain.delete"),
+        AuthorizationCheck.administrator("domain.delete"),
         () -> {
           domains.delete(call.caller(), call.domain());
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);

@@ -1,7 +1,7 @@
 package io.restante.web.health;
 
 import io.restante.health.Check;
-import io.restante.health.Readiness;
+import io.restante.health.ReadinessChecks;
 import io.restante.node.ThisNode;
 import io.restante.web.json.Json;
 import io.restante.web.request.PublicRoute;
@@ -28,7 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Health")
 @SecurityRequirements
 public class HealthResource {
-  @Inject private Readiness readiness;
+  @Inject private ReadinessChecks readiness;
   @Inject private ThisNode node;
 
   @GET

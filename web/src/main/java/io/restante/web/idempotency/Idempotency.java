@@ -1,7 +1,7 @@
 package io.restante.web.idempotency;
 
 import io.restante.idempotency.IdempotencyKey;
-import io.restante.idempotency.IdempotencyKeys;
+import io.restante.idempotency.IdempotencyKeyHasher;
 import io.restante.web.json.FormerFingerprint;
 import io.restante.web.json.Json;
 import io.restante.web.request.RequestFacts;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** The idempotency keys of requests. */
 @ApplicationScoped
 public class Idempotency {
-  @Inject private IdempotencyKeys keys;
+  @Inject private IdempotencyKeyHasher keys;
 
   /**
    * Returns the key under which the response of a request is stored, or nothing if the request has
@@ -37,7 +37,7 @@ public class Idempotency {
   }
 
   private record Canonical(Map<String, String> parameters, Record body)
-      implements IdempotencyKeys.Fingerprints {
+      implements IdempotencyKeyHasher.Fingerprints {
     @Override
     public byte[] sorted() {
       return Json.fingerprint(this);

@@ -1,9 +1,9 @@
 package io.restante.web.idempotency;
 
 import io.restante.error.RestanteException;
-import io.restante.idempotency.Answer;
+import io.restante.idempotency.WriteAnswer;
 import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.web.error.Problem;
 import io.restante.web.json.Json;
 import io.restante.web.request.RequestFacts;
@@ -28,7 +28,7 @@ public final class Responses {
     return json(refusal.code().status(), Problem.of(refusal, requestId));
   }
 
-  public static Response of(Answer<StoredAnswer> answer) {
+  public static Response of(WriteAnswer<StoredAnswer> answer) {
     return of(answer, Function.identity());
   }
 
@@ -36,7 +36,7 @@ public final class Responses {
    * Returns the response for an answer. If the answer was not stored for an idempotency key, the
    * renderer converts its outcome now.
    */
-  public static <T> Response of(Answer<T> answer, Function<T, StoredAnswer> renderer) {
+  public static <T> Response of(WriteAnswer<T> answer, Function<T, StoredAnswer> renderer) {
     StoredAnswer stored =
         answer.stored() == null ? renderer.apply(answer.outcome()) : answer.stored();
     Response.ResponseBuilder response = builder(stored);
@@ -47,7 +47,7 @@ public final class Responses {
   }
 
   /** Returns how the answer to a request with one item is rendered. */
-  public static <T> Answer.Renderer<List<Decision<T>>> single(
+  public static <T> WriteAnswer.Renderer<List<RequestDecision<T>>> single(
       Function<T, StoredAnswer> view, RequestFacts request) {
     return outcome ->
         outcome.get(0).refusal() == null
@@ -60,7 +60,7 @@ public final class Responses {
    * ProblemMapper} adds the headers of errors. The answer to a retry is already complete.
    */
   public static <T> Response ofSingle(
-      Answer<List<Decision<T>>> answer, Answer.Renderer<List<Decision<T>>> renderer) {
+      WriteAnswer<List<RequestDecision<T>>> answer, WriteAnswer.Renderer<List<RequestDecision<T>>> renderer) {
     if (!answer.replayed() && answer.outcome().get(0).refusal() != null) {
       throw answer.outcome().get(0).refusal();
     }

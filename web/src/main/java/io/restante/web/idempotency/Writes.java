@@ -1,10 +1,10 @@
 package io.restante.web.idempotency;
 
 import io.restante.access.service.AccessControl;
-import io.restante.access.service.Authorization;
-import io.restante.idempotency.Answer;
+import io.restante.access.service.AuthorizationCheck;
+import io.restante.idempotency.WriteAnswer;
 import io.restante.idempotency.IdempotentWrite;
-import io.restante.idempotency.IdempotentWrites;
+import io.restante.idempotency.IdempotentWriteRunner;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 public class Writes {
 
   @Inject private Idempotency idempotency;
-  @Inject private IdempotentWrites writes;
+  @Inject private IdempotentWriteRunner writes;
   @Inject private AccessControl access;
 
   /**
@@ -31,12 +31,12 @@ public class Writes {
    * @param body the request body, or an empty record if there is none
    */
   public Response run(
-      RequestFacts request, Record body, Authorization authorization, Supplier<StoredAnswer> work) {
+      RequestFacts request, Record body, AuthorizationCheck authorization, Supplier<StoredAnswer> work) {
     return run(request, write(request, body, authorization, false), work);
   }
 
   /** Runs a write without a request body. Responds with 204. */
-  public Response run(RequestFacts request, Authorization authorization, Runnable work) {
+  public Response run(RequestFacts request, AuthorizationCheck authorization, Runnable work) {
     return run(
         request,
         new Nothing(),
@@ -49,7 +49,7 @@ public class Writes {
 
   /** Runs a write whose response has a secret. The response is stored encrypted. */
   public Response runSecret(
-      RequestFacts request, Record body, Authorization authorization, Supplier<StoredAnswer> work) {
+      RequestFacts request, Record body, AuthorizationCheck authorization, Supplier<StoredAnswer> work) {
     return run(request, write(request, body, authorization, true), work);
   }
 
@@ -60,7 +60,7 @@ public class Writes {
   public Response runSecretAfter(
       RequestFacts request,
       Record body,
-      Authorization authorization,
+      AuthorizationCheck authorization,
       Runnable before,
       Supplier<StoredAnswer> work) {
     return Responses.of(
@@ -82,7 +82,7 @@ public class Writes {
   public <T> Response runInBatches(
       RequestFacts request,
       Record body,
-      Authorization authorization,
+      AuthorizationCheck authorization,
       Supplier<T> batches,
       Function<T, StoredAnswer> end) {
     return Responses.of(
@@ -95,7 +95,7 @@ public class Writes {
    * @param work must be safe to repeat
    */
   public Response runWithoutTransaction(
-      RequestFacts request, Authorization authorization, Runnable work) {
+      RequestFacts request, AuthorizationCheck authorization, Runnable work) {
     return runInBatches(
         request,
         new Nothing(),
@@ -108,13 +108,13 @@ public class Writes {
   }
 
   private Response run(RequestFacts request, IdempotentWrite write, Supplier<StoredAnswer> work) {
-    Answer<StoredAnswer> answer =
+    WriteAnswer<StoredAnswer> answer =
         writes.run(write, refusal -> Responses.problem(refusal, request.requestId()), work);
     return Responses.of(answer);
   }
 
   private IdempotentWrite write(
-      RequestFacts request, Record body, Authorization authorization, boolean secret) {
+      RequestFacts request, Record body, AuthorizationCheck authorization, boolean secret) {
     authorization.check(access, request.caller());
     return new IdempotentWrite(idempotency.key(request, body), secret, null);
   }

@@ -2,7 +2,7 @@ package io.restante.web.inbox;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.inbox.DeadLetterPage;
 import io.restante.inbox.DeadLetterQuery;
 import io.restante.inbox.InboxPurgeRequest;
@@ -12,7 +12,7 @@ import io.restante.inbox.OpenMessagePage;
 import io.restante.inbox.OpenMessageQuery;
 import io.restante.inbox.service.InboxOperation;
 import io.restante.ratelimit.RateLimit;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.web.call.Call;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -49,7 +49,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Inbox")
 public class InboxResource {
   @Inject private InboxOperation inbox;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Writes writes;
 
   @GET
@@ -175,7 +175,7 @@ public class InboxResource {
     return writes.runInBatches(
         call.facts(),
         form,
-        Authorization.on(request.scope(), Capability.INBOX_OPERATE),
+        AuthorizationCheck.on(request.scope(), Capability.INBOX_OPERATE),
         () -> inbox.purge(call.caller(), request),
         report -> {
           inbox.recordPurge(call.caller(), request.scope(), report);
@@ -189,7 +189,7 @@ public class InboxResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(of, Capability.INBOX_OPERATE),
+        AuthorizationCheck.on(of, Capability.INBOX_OPERATE),
         () -> Responses.json(200, InboxView.Changed.of(act.on(call.caller(), of, ids))));
   }
 

@@ -1,7 +1,7 @@
 package io.restante.web.mailbox;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantineService;
 import io.restante.ratelimit.RateLimit;
@@ -55,7 +55,7 @@ public class EnvelopeQuarantineResource {
     return writes.run(
         call.facts(),
         new Addition(),
-        Authorization.on(address, Capability.ADMIN),
+        AuthorizationCheck.on(address, Capability.ADMIN),
         () ->
             Responses.json(200, QuarantineView.of(quarantine.add(call.caller(), address, place))));
   }

@@ -6,7 +6,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.administration.EnvelopeInspection;
 import io.restante.mailbox.service.EnvelopeService;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;
@@ -39,7 +39,7 @@ public class EnvelopeResource {
 
   @Inject private EnvelopeService envelopes;
   @Inject private EnvelopeInspection inspection;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Authentication authentication;
 
   @GET

@@ -40,7 +40,7 @@ public record EnvelopeView(
         null);
   }
 
-  private static EnvelopeView of(EnvelopeInspection.Inspected envelope) {
+  private static EnvelopeView of(EnvelopeInspection.InspectedEnvelope envelope) {
     EnvelopeHead head = envelope.head();
     return new EnvelopeView(
         head.sender(),

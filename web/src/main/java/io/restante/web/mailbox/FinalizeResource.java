@@ -1,7 +1,7 @@
 package io.restante.web.mailbox;
 
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.DiscardReceipt;
 import io.restante.mailbox.EnvelopeIdentity;
@@ -61,14 +61,14 @@ public class FinalizeResource {
   public CompletionStage<Response> acknowledge(
       @BeanParam MailboxCall call, FinalizeView.AcknowledgeRequest request) {
     List<EnvelopeIdentity> identities = request.toIdentities();
-    Answer.Renderer<List<AcknowledgeResult>> renderer =
+    WriteAnswer.Renderer<List<AcknowledgeResult>> renderer =
         results -> Responses.json(200, FinalizeView.Acknowledged.of(identities, results));
     return envelopes
         .acknowledge(
             call.caller(),
             call.address(),
             identities,
-            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
@@ -88,7 +88,7 @@ public class FinalizeResource {
       content = @Content(schema = @Schema(implementation = FinalizeView.Discarded.class)))
   public CompletionStage<Response> discard(
       @BeanParam MailboxCall call, FinalizeView.DiscardRequest request) {
-    Answer.Renderer<DiscardReceipt> renderer =
+    WriteAnswer.Renderer<DiscardReceipt> renderer =
         receipt -> Responses.json(200, FinalizeView.Discarded.of(receipt));
     return envelopes
         .discard(
@@ -96,7 +96,7 @@ public class FinalizeResource {
             call.address(),
             request.toIdentity(),
             request.reason(),
-            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
@@ -119,14 +119,14 @@ public class FinalizeResource {
       @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
     int max =
         (int) QueryNumbers.parse("limit", limit, PullQuery.DEFAULT_LIMIT, 1, PullQuery.MAX_LIMIT);
-    Answer.Renderer<List<PendingEnvelope>> renderer =
+    WriteAnswer.Renderer<List<PendingEnvelope>> renderer =
         taken -> Responses.json(200, EnvelopeView.Drained.of(taken));
     return envelopes
         .drain(
             call.caller(),
             call.address(),
             max,
-            idempotency.key(call.facts(), new Drain(max)).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), new Drain(max)).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 

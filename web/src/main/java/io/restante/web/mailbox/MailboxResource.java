@@ -1,12 +1,12 @@
 package io.restante.web.mailbox;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.service.MailboxService;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
@@ -61,7 +61,7 @@ public class MailboxResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(address, Capability.MAILBOX_MANAGE),
+        AuthorizationCheck.on(address, Capability.MAILBOX_MANAGE),
         () -> answer(mailboxes.put(call.caller(), address, request::applyTo)));
   }
 
@@ -91,14 +91,14 @@ public class MailboxResource {
     return writes.run(
         call.facts(),
         new Deletion(force),
-        Authorization.on(address, force ? Capability.ADMIN : Capability.MAILBOX_MANAGE),
+        AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.MAILBOX_MANAGE),
         () -> {
           mailboxes.delete(call.caller(), address, force);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }
 
-  private static StoredAnswer answer(Change<MailboxState> change) {
+  private static StoredAnswer answer(UpsertResult<MailboxState> change) {
     return Responses.json(change.created() ? 201 : 200, MailboxView.of(change.state()));
   }
 

@@ -2,12 +2,12 @@ package io.restante.web.mailbox;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantinePage;
 import io.restante.mailbox.administration.QuarantineService;
 import io.restante.ratelimit.RateLimit;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;
@@ -39,7 +39,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Quarantine")
 public class QuarantineResource {
   @Inject private QuarantineService quarantine;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Writes writes;
 
   @GET
@@ -99,7 +99,7 @@ public class QuarantineResource {
     long place = QueryNumbers.parse("sequence", sequence, 0, 1, Long.MAX_VALUE);
     return writes.run(
         call.facts(),
-        Authorization.on(address, Capability.ADMIN),
+        AuthorizationCheck.on(address, Capability.ADMIN),
         () -> act.on(call.caller(), address, place));
   }
 

@@ -1,7 +1,7 @@
 package io.restante.web.mailbox;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.SenderDiscard;
@@ -83,7 +83,7 @@ public class SenderResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(address, Capability.ADMIN),
+        AuthorizationCheck.on(address, Capability.ADMIN),
         () -> {
           SenderDiscard.Batch batch =
               discards.discard(call.caller(), address, request.toSelection(), reason);

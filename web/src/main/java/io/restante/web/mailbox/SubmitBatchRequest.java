@@ -6,7 +6,7 @@ import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.web.json.BatchItems;
 import io.restante.web.request.Items;
 import java.util.List;
@@ -20,7 +20,7 @@ public record SubmitBatchRequest(
     @JsonDeserialize(using = BatchItems.Deserializer.class) List<SubmitRequest> items,
     Boolean ordered) {
   /** Returns the submission of each item, or the reason why it is refused. */
-  public List<Decision<Submission>> toSubmissions(String domain) {
+  public List<RequestDecision<Submission>> toSubmissions(String domain) {
     Identifiers.require("domain", domain);
     return Items.convert(
         Items.require(items),

@@ -1,14 +1,14 @@
 package io.restante.web.mailbox;
 
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.service.EnvelopeService;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.call.Call;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -45,7 +45,7 @@ public class SubmitBatchResource {
 
   @Inject private EnvelopeService envelopes;
   @Inject private Idempotency idempotency;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
 
   @POST
   @BodyLimit(BATCH_LIMIT)
@@ -62,21 +62,21 @@ public class SubmitBatchResource {
       description = "The result for each envelope",
       content = @Content(schema = @Schema(implementation = SubmitView.Batch.class)))
   public CompletionStage<Response> submitBatch(@BeanParam Call call, SubmitBatchRequest request) {
-    List<Decision<Submission>> submissions = request.toSubmissions(call.domain());
+    List<RequestDecision<Submission>> submissions = request.toSubmissions(call.domain());
     limits.takeMore(RateLimit.SUBMIT, call.caller().principalId(), submissions.size() - 1);
-    Answer.Renderer<List<Decision<SubmitReceipt>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<SubmitReceipt>>> renderer =
         outcome -> batch(outcome, request, call.facts());
     return envelopes
         .submit(
             call.caller(),
             submissions,
             request.order(),
-            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
   private static StoredAnswer batch(
-      List<Decision<SubmitReceipt>> outcome, SubmitBatchRequest request, RequestFacts facts) {
+      List<RequestDecision<SubmitReceipt>> outcome, SubmitBatchRequest request, RequestFacts facts) {
     return Responses.json(
         200,
         new SubmitView.Batch(

@@ -1,12 +1,12 @@
 package io.restante.web.mailbox;
 
 import io.restante.command.ItemOrder;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.service.EnvelopeService;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
@@ -68,16 +68,16 @@ public class SubmitResource {
   public CompletionStage<Response> submit(@BeanParam MailboxCall call, SubmitRequest request) {
     SubmitRequest.requireNoMailbox(request);
     Submission submission = request.toSubmission(call.address());
-    Answer.Renderer<List<Decision<SubmitReceipt>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<SubmitReceipt>>> renderer =
         Responses.single(
             receipt -> Responses.json(SubmitView.status(receipt), SubmitView.of(receipt)),
             call.facts());
     return envelopes
         .submit(
             call.caller(),
-            List.of(Decision.of(submission)),
+            List.of(RequestDecision.of(submission)),
             ItemOrder.NONE,
-            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.web.mailbox;
 
 import io.restante.mailbox.SubmitReceipt;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.web.error.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +44,7 @@ public record SubmitView(
       SubmitReceipt.State state,
       String acknowledger,
       Problem problem) {
-    static Item of(Decision<SubmitReceipt> decision, String messageId, String requestId) {
+    static Item of(RequestDecision<SubmitReceipt> decision, String messageId, String requestId) {
       if (decision.refusal() != null) {
         Problem problem = Problem.of(decision.refusal(), requestId);
         return new Item(problem.status(), messageId, null, null, null, null, null, problem);

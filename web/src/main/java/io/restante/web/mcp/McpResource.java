@@ -1,7 +1,7 @@
 package io.restante.web.mcp;
 
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.json.UnreadJson;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Limited;
@@ -28,7 +28,7 @@ public class McpResource {
   private static final int LIMIT = 8 << 20;
 
   @Inject private McpMethods methods;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
 
   /** Answers one message. A call of a tool counts for the limit of its route, others as reads. */
   @POST

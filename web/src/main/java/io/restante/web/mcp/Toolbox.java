@@ -3,7 +3,7 @@ package io.restante.web.mcp;
 import io.restante.access.service.AccessControl;
 import io.restante.http.McpSettings;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.json.UnreadJson;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 class Toolbox {
 
   @Inject private McpSettings settings;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
   @Inject private AccessControl access;
   @Inject private Instance<Object> beans;
 

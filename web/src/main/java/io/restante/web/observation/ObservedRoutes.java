@@ -1,6 +1,6 @@
 package io.restante.web.observation;
 
-import io.restante.metrics.Meters;
+import io.restante.metrics.MeterFactory;
 import io.restante.web.route.RouteNames;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -14,7 +14,7 @@ import java.lang.reflect.Method;
 /** Registers the meters of each route at the start, and notes the route of each request. */
 @Provider
 public class ObservedRoutes implements DynamicFeature {
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
 
   @Override
   public void configure(ResourceInfo resource, FeatureContext filters) {

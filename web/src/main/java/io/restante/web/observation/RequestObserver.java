@@ -2,8 +2,8 @@ package io.restante.web.observation;
 
 import io.micrometer.core.instrument.Counter;
 import io.restante.error.ErrorCode;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import jakarta.annotation.PostConstruct;
@@ -16,8 +16,8 @@ import java.util.Map;
 /** Records each request when its response begins. So an event stream counts when it is opened. */
 @ApplicationScoped
 class RequestObserver {
-  private static final Metric REFUSALS =
-      new Metric(
+  private static final MetricDefinition REFUSALS =
+      new MetricDefinition(
           "restante_http_refusals_total", "Requests that were answered with a problem document");
 
   /** The method and the route of requests that were answered before a route was found. */
@@ -25,7 +25,7 @@ class RequestObserver {
 
   private final Map<ErrorCode, Counter> refusals = new EnumMap<>(ErrorCode.class);
 
-  @Inject private Meters meters;
+  @Inject private MeterFactory meters;
   @Inject private BeanManager beans;
 
   private RouteMeters unmatched;

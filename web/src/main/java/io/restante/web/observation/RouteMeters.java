@@ -2,8 +2,8 @@ package io.restante.web.observation;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
-import io.restante.metrics.Meters;
-import io.restante.metrics.Metric;
+import io.restante.metrics.MeterFactory;
+import io.restante.metrics.MetricDefinition;
 import io.undertow.util.StatusCodes;
 import java.time.Duration;
 import java.util.List;
@@ -12,10 +12,10 @@ import java.util.stream.LongStream;
 
 /** The meters of one route. They exist from the start of the application. */
 final class RouteMeters {
-  private static final Metric REQUESTS =
-      new Metric("restante_http_requests_total", "Requests that this node has answered");
-  private static final Metric SECONDS =
-      new Metric(
+  private static final MetricDefinition REQUESTS =
+      new MetricDefinition("restante_http_requests_total", "Requests that this node has answered");
+  private static final MetricDefinition SECONDS =
+      new MetricDefinition(
           "restante_http_request_seconds",
           "Time from the head of a request until its response began, with the wait of a receive");
 
@@ -32,7 +32,7 @@ final class RouteMeters {
   private final Counter clientErrors;
   private final Counter serverErrors;
 
-  RouteMeters(Meters meters, String method, String pattern) {
+  RouteMeters(MeterFactory meters, String method, String pattern) {
     this.method = method;
     this.pattern = pattern;
     times = meters.histogram(SECONDS, LIMITS, "method", method, "route", pattern);
@@ -41,7 +41,7 @@ final class RouteMeters {
     serverErrors = counter(meters, "SERVER_ERROR");
   }
 
-  private Counter counter(Meters meters, String outcome) {
+  private Counter counter(MeterFactory meters, String outcome) {
     return meters.counter(REQUESTS, "method", method, "route", pattern, "outcome", outcome);
   }
 

@@ -1,10 +1,10 @@
 package io.restante.web.operator;
 
 import io.restante.overview.Attention;
-import io.restante.overview.Overview;
+import io.restante.overview.DomainOverview;
 import io.restante.overview.OverviewFinding;
 import io.restante.overview.Overviews;
-import io.restante.overview.Total;
+import io.restante.overview.DomainTotal;
 import io.restante.web.call.Call;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -47,16 +47,16 @@ public class OverviewResource {
       description =
           "Includes only resources that the caller may read. `attention` and `findings` have at most 100 entries each.")
   public View get(@BeanParam Call call) {
-    Overview overview = overviews.read(call.caller(), call.domain());
-    Map<Total, Long> totals = overview.totals();
+    DomainOverview overview = overviews.read(call.caller(), call.domain());
+    Map<DomainTotal, Long> totals = overview.totals();
     return new View(
         overview.attention(),
         overview.findings(),
         new Totals(
-            totals.get(Total.STORED_MESSAGES),
-            totals.get(Total.IN_FLIGHT_MESSAGES),
-            totals.get(Total.DEAD_LETTER_MESSAGES),
-            totals.get(Total.PENDING_ENVELOPES),
-            totals.get(Total.GROUP_LAG)));
+            totals.get(DomainTotal.STORED_MESSAGES),
+            totals.get(DomainTotal.IN_FLIGHT_MESSAGES),
+            totals.get(DomainTotal.DEAD_LETTER_MESSAGES),
+            totals.get(DomainTotal.PENDING_ENVELOPES),
+            totals.get(DomainTotal.GROUP_LAG)));
   }
 }

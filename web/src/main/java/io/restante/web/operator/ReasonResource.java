@@ -2,7 +2,7 @@ package io.restante.web.operator;
 
 import io.restante.deadletter.DeadLetterReasons;
 import io.restante.deadletter.ReasonCount;
-import io.restante.deadletter.ReasonQuery;
+import io.restante.deadletter.DeadLetterReasonQuery;
 import io.restante.web.call.Call;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;
@@ -59,7 +59,7 @@ public class ReasonResource {
     DeadLetterReasons.Page page =
         reasons.page(
             call.caller(),
-            new ReasonQuery(
+            new DeadLetterReasonQuery(
                 call.domain(),
                 of,
                 reason,

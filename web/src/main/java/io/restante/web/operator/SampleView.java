@@ -1,7 +1,7 @@
 package io.restante.web.operator;
 
-import io.restante.sample.History;
-import io.restante.sample.Series;
+import io.restante.sample.SampleHistory;
+import io.restante.sample.ChartSeries;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,18 +23,18 @@ public record SampleView(
     List<Long> dead,
     List<Long> oldestSeconds,
     List<Long> expired) {
-  static SampleView of(History history) {
-    Map<Series, List<Long>> values = history.values();
+  static SampleView of(SampleHistory history) {
+    Map<ChartSeries, List<Long>> values = history.values();
     return new SampleView(
         history.step().toSeconds(),
         history.ends(),
-        values.get(Series.SENT),
-        values.get(Series.LEASED),
-        values.get(Series.FINISHED),
-        values.get(Series.PARKED),
-        values.get(Series.STORED),
-        values.get(Series.DEAD),
-        values.get(Series.OLDEST_SECONDS),
-        values.get(Series.EXPIRED));
+        values.get(ChartSeries.SENT),
+        values.get(ChartSeries.LEASED),
+        values.get(ChartSeries.FINISHED),
+        values.get(ChartSeries.PARKED),
+        values.get(ChartSeries.STORED),
+        values.get(ChartSeries.DEAD),
+        values.get(ChartSeries.OLDEST_SECONDS),
+        values.get(ChartSeries.EXPIRED));
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.web.push;
 
 import io.restante.push.DeliveryJson;
-import io.restante.push.Pushers;
+import io.restante.push.PushSupervisor;
 import io.restante.queue.Delivery;
 import io.restante.topic.EventDelivery;
 import io.restante.web.json.Json;
@@ -15,16 +15,16 @@ import jakarta.servlet.annotation.WebListener;
 /** Starts the pushes with the web application, and stops them before the session beans stop. */
 @WebListener
 public class PushListener implements ServletContextListener, DeliveryJson {
-  @Inject private Pushers pushers;
+  @Inject private PushSupervisor supervisor;
 
   @Override
   public void contextInitialized(ServletContextEvent event) {
-    pushers.start(this);
+    supervisor.start(this);
   }
 
   @Override
   public void contextDestroyed(ServletContextEvent event) {
-    pushers.stop();
+    supervisor.stop();
   }
 
   @Override

@@ -4,7 +4,7 @@ import io.restante.identifier.Address;
 import io.restante.push.PushAdministration;
 import io.restante.push.PushRequest;
 import io.restante.push.PushState;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.web.call.Call;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -28,7 +28,7 @@ class PushWrites {
         (access, caller) -> pushes.requireSetter(caller, source),
         () -> pushes.requireAllowed(request),
         () -> {
-          Change<PushState> change = pushes.put(call.caller(), source, request);
+          UpsertResult<PushState> change = pushes.put(call.caller(), source, request);
           return Responses.json(change.created() ? 201 : 200, change.state());
         });
   }

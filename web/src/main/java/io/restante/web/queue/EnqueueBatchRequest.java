@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.restante.command.ItemOrder;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.web.json.BatchItems;
@@ -26,7 +26,7 @@ public record EnqueueBatchRequest(
    * Returns the message of each item, or the reason why it is refused. If a message is refused,
    * later ones with its ordering key are refused, too.
    */
-  public List<Decision<OutgoingMessage>> toMessages(String domain) {
+  public List<RequestDecision<OutgoingMessage>> toMessages(String domain) {
     Identifiers.require("domain", domain);
     return Items.convert(
         Items.require(items),

@@ -1,14 +1,14 @@
 package io.restante.web.queue;
 
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.call.Call;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -45,7 +45,7 @@ public class EnqueueBatchResource {
 
   @Inject private QueueService queues;
   @Inject private Idempotency idempotency;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
 
   @POST
   @BodyLimit(value = BATCH_LIMIT, large = BodyLimit.Large.IN_A_BATCH)
@@ -62,21 +62,21 @@ public class EnqueueBatchResource {
       description = "The result for each message",
       content = @Content(schema = @Schema(implementation = EnqueueView.Batch.class)))
   public CompletionStage<Response> enqueueBatch(@BeanParam Call call, EnqueueBatchRequest request) {
-    List<Decision<OutgoingMessage>> messages = request.toMessages(call.domain());
+    List<RequestDecision<OutgoingMessage>> messages = request.toMessages(call.domain());
     limits.takeMore(RateLimit.SUBMIT, call.caller().principalId(), messages.size() - 1);
-    Answer.Renderer<List<Decision<EnqueueReceipt>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<EnqueueReceipt>>> renderer =
         outcome -> batch(outcome, request, call.facts());
     return queues
         .enqueue(
             call.caller(),
             messages,
             request.order(),
-            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
   private static StoredAnswer batch(
-      List<Decision<EnqueueReceipt>> outcome, EnqueueBatchRequest request, RequestFacts facts) {
+      List<RequestDecision<EnqueueReceipt>> outcome, EnqueueBatchRequest request, RequestFacts facts) {
     return Responses.json(
         200,
         new EnqueueView.Batch(

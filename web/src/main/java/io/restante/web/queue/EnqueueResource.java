@@ -1,9 +1,9 @@
 package io.restante.web.queue;
 
 import io.restante.command.ItemOrder;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.service.QueueService;
@@ -67,16 +67,16 @@ public class EnqueueResource {
   public CompletionStage<Response> enqueue(@BeanParam QueueCall call, EnqueueRequest request) {
     EnqueueRequest.requireNoQueue(request);
     OutgoingMessage message = request.toMessage(call.address());
-    Answer.Renderer<List<Decision<EnqueueReceipt>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<EnqueueReceipt>>> renderer =
         Responses.single(
             receipt -> Responses.json(EnqueueView.status(receipt), EnqueueView.of(receipt)),
             call.facts());
     return queues
         .enqueue(
             call.caller(),
-            List.of(Decision.of(message)),
+            List.of(RequestDecision.of(message)),
             ItemOrder.NONE,
-            idempotency.key(call.facts(), request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

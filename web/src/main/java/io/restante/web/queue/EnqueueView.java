@@ -1,6 +1,6 @@
 package io.restante.web.queue;
 
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
 import io.restante.web.error.Problem;
@@ -46,7 +46,7 @@ public record EnqueueView(
       Boolean duplicate,
       List<String> replaced,
       Problem problem) {
-    static Item of(Decision<EnqueueReceipt> decision, String messageId, String requestId) {
+    static Item of(RequestDecision<EnqueueReceipt> decision, String messageId, String requestId) {
       if (decision.refusal() != null) {
         Problem problem = Problem.of(decision.refusal(), requestId);
         return new Item(problem.status(), messageId, null, null, null, null, problem);

@@ -2,15 +2,15 @@ package io.restante.web.queue;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
-import io.restante.consumer.Consumers;
+import io.restante.access.service.AuthorizationCheck;
+import io.restante.consumer.ClusterConsumers;
 import io.restante.consumer.Consumption;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.administration.QueueAdministration;
 import io.restante.queue.diagnosis.FailingSenders;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.web.call.QueueCall;
 import io.restante.web.compatibility.HasSettings;
 import io.restante.web.error.OpenApiRefusals;
@@ -48,7 +48,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class QueueResource {
   @Inject private QueueAdministration queues;
   @Inject private FailingSenders senders;
-  @Inject private Consumers consumers;
+  @Inject private ClusterConsumers consumers;
   @Inject private Writes writes;
 
   @PUT
@@ -71,9 +71,9 @@ public class QueueResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(address, Capability.QUEUE_MANAGE),
+        AuthorizationCheck.on(address, Capability.QUEUE_MANAGE),
         () -> {
-          Change<QueueState> change =
+          UpsertResult<QueueState> change =
               queues.put(
                   call.caller(),
                   address,
@@ -120,7 +120,7 @@ public class QueueResource {
     return writes.run(
         call.facts(),
         new Deletion(force),
-        Authorization.on(address, force ? Capability.ADMIN : Capability.QUEUE_MANAGE),
+        AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.QUEUE_MANAGE),
         () -> {
           queues.delete(call.caller(), address, force);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
@@ -162,7 +162,7 @@ public class QueueResource {
     return writes.run(
         call.facts(),
         new Nothing(),
-        Authorization.on(address, Capability.QUEUE_MANAGE),
+        AuthorizationCheck.on(address, Capability.QUEUE_MANAGE),
         () -> Responses.json(200, QueueView.of(act.on(call.caller(), address))));
   }
 

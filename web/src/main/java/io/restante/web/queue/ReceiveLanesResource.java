@@ -1,6 +1,6 @@
 package io.restante.web.queue;
 
-import io.restante.command.Lull;
+import io.restante.command.ConsumerIdleState;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -128,7 +128,7 @@ public class ReceiveLanesResource {
               lane.request(),
               Duration.ZERO,
               lanes.client(),
-              Lull.NONE)
+              ConsumerIdleState.NONE)
           .thenApply(ReceivedPage::deliveries);
     } catch (RuntimeException failure) {
       return CompletableFuture.failedStage(failure);

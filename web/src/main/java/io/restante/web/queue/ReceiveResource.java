@@ -1,11 +1,11 @@
 package io.restante.web.queue;
 
-import io.restante.command.Lull;
+import io.restante.command.ConsumerIdleState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.ReceivedPage;
-import io.restante.queue.selection.SelectedReceives;
+import io.restante.queue.selection.SelectorReceiveService;
 import io.restante.queue.service.QueueService;
 import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.QueueCall;
@@ -37,7 +37,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Messages")
 public class ReceiveResource {
   @Inject private QueueService queues;
-  @Inject private SelectedReceives selected;
+  @Inject private SelectorReceiveService selected;
   @Inject private Receives receives;
 
   @POST
@@ -66,11 +66,11 @@ public class ReceiveResource {
         call,
         body,
         (acks, replay) ->
-            queues.settle(call.caller(), queue, Settlement.ACK, acks, replay, Lull.NONE),
+            queues.settle(call.caller(), queue, Settlement.ACK, acks, replay, ConsumerIdleState.NONE),
         (wait, client) ->
             request.selector() == null
                 ? queues
-                    .receive(call.caller(), queue, request, wait, client, Lull.NONE)
+                    .receive(call.caller(), queue, request, wait, client, ConsumerIdleState.NONE)
                     .thenApply(ReceivedPage::deliveries)
                 : selected.receive(call.caller(), queue, request, wait, client),
         (acks, page) ->

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import io.restante.error.ValidationFailedException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.web.json.BatchItems;
@@ -74,7 +74,7 @@ public record SettleRequest(
         tokens.stream().map(token -> new Item(token, null, null, null, null, null)).toList());
   }
 
-  List<Decision<DeliverySettlement>> toDeliveries(Settlement settlement) {
+  List<RequestDecision<DeliverySettlement>> toDeliveries(Settlement settlement) {
     return Items.convert(Items.require(items), item -> item.toDelivery(settlement));
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.web.queue;
 
 import io.restante.error.RestanteException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.MessageState;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -9,7 +9,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** The result for each delivery, in the order of the request. */
 @Schema(name = "SettleResults")
 public record SettleView(List<Item> items) {
-  static SettleView of(List<Decision<MessageState>> decisions) {
+  static SettleView of(List<RequestDecision<MessageState>> decisions) {
     return new SettleView(decisions.stream().map(Item::of).toList());
   }
 
@@ -21,7 +21,7 @@ public record SettleView(List<Item> items) {
    */
   @Schema(name = "SettleResult")
   public record Item(String result, String detail) {
-    public static Item of(Decision<MessageState> decision) {
+    public static Item of(RequestDecision<MessageState> decision) {
       return decision.refusal() == null
           ? new Item(decision.result().name(), null)
           : refused(decision.refusal());

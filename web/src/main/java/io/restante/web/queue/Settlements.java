@@ -2,10 +2,10 @@ package io.restante.web.queue;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.idempotency.StoredReceive;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.Settlement;
@@ -29,20 +29,20 @@ public class Settlements {
 
   /** Settles deliveries of one queue or group. */
   public interface Settler {
-    CompletionStage<Answer<List<Decision<MessageState>>>> settle(
-        List<Decision<DeliverySettlement>> deliveries,
-        Optional<Replay<List<Decision<MessageState>>>> replay);
+    CompletionStage<WriteAnswer<List<RequestDecision<MessageState>>>> settle(
+        List<RequestDecision<DeliverySettlement>> deliveries,
+        Optional<ReplayableRequest<List<RequestDecision<MessageState>>>> replay);
   }
 
   /** Settles the deliveries of a request. */
   public CompletionStage<Response> settle(
       RequestFacts facts, Settlement settlement, SettleRequest request, Settler settler) {
-    Answer.Renderer<List<Decision<MessageState>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<MessageState>>> renderer =
         outcome -> Responses.json(200, SettleView.of(outcome));
     return settler
         .settle(
             request.toDeliveries(settlement),
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(facts, request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
@@ -55,18 +55,18 @@ public class Settlements {
   public CompletionStage<List<SettleView.Item>> acknowledge(
       RequestFacts facts, List<String> tokens, String requestId, Settler settler) {
     SettleRequest request = SettleRequest.ofTokens(tokens);
-    Answer.Renderer<List<Decision<MessageState>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<MessageState>>> renderer =
         outcome -> Responses.json(200, SettleView.of(outcome));
     return settler
         .settle(
             request.toDeliveries(Settlement.ACK),
             Optional.ofNullable(requestId)
-                .map(id -> new Replay<>(idempotency.key(facts, id, request), renderer)))
+                .map(id -> new ReplayableRequest<>(idempotency.key(facts, id, request), renderer)))
         .thenApply(Settlements::items)
         .exceptionally(failure -> refused(tokens, failure, facts.requestId()));
   }
 
-  private static List<SettleView.Item> items(Answer<List<Decision<MessageState>>> answer) {
+  private static List<SettleView.Item> items(WriteAnswer<List<RequestDecision<MessageState>>> answer) {
     return answer.replayed()
         ? ((SettleView)
                 Json.read(new ByteArrayInputStream(answer.stored().body()), SettleView.class))

@@ -1,12 +1,12 @@
 package io.restante.web.record;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.record.CollectionAddress;
 import io.restante.record.service.CollectionAdministration;
 import io.restante.record.store.CollectionDescription;
 import io.restante.record.store.CollectionRow;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.ResourceLists;
 import io.restante.web.call.Call;
 import io.restante.web.call.CollectionCall;
@@ -79,9 +79,9 @@ public class CollectionResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(address, Capability.RECORD_MANAGE),
+        AuthorizationCheck.on(address, Capability.RECORD_MANAGE),
         () -> {
-          Change<CollectionRow> change =
+          UpsertResult<CollectionRow> change =
               collections.put(
                   call.caller(),
                   address,
@@ -118,7 +118,7 @@ public class CollectionResource {
     return writes.run(
         call.facts(),
         new Deletion(force),
-        Authorization.on(address, force ? Capability.ADMIN : Capability.RECORD_MANAGE),
+        AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.RECORD_MANAGE),
         () -> {
           collections.delete(call.caller(), address, force);
           return Responses.NO_CONTENT;

@@ -2,15 +2,15 @@ package io.restante.web.record;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.record.StoredRecord;
 import io.restante.record.WriteOptions;
 import io.restante.record.service.RecordChange;
 import io.restante.record.service.RecordService;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.web.call.CollectionCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
@@ -157,13 +157,13 @@ public class RecordResource {
   }
 
   private CompletionStage<Response> change(
-      RequestFacts facts, RecordChange change, Function<Change<Long>, StoredAnswer> view) {
-    Answer.Renderer<List<Decision<Change<Long>>>> renderer = Responses.single(view, facts);
+      RequestFacts facts, RecordChange change, Function<UpsertResult<Long>, StoredAnswer> view) {
+    WriteAnswer.Renderer<List<RequestDecision<UpsertResult<Long>>>> renderer = Responses.single(view, facts);
     return records
         .change(
             facts.caller(),
             change,
-            idempotency.key(facts, change).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(facts, change).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

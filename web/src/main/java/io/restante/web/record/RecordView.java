@@ -3,7 +3,7 @@ package io.restante.web.record;
 import io.restante.record.StoredRecord;
 import io.restante.record.service.RecordService;
 import io.restante.record.store.RecordRow;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.web.json.ProtectedParts;
 import io.restante.web.json.RawJson;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public record RecordView(
    */
   @Schema(name = "WrittenRecord")
   public record Written(Long revision) {
-    public static Written of(Change<Long> change) {
+    public static Written of(UpsertResult<Long> change) {
       return new Written(change.state());
     }
   }

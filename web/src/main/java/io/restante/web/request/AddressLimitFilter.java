@@ -2,7 +2,7 @@ package io.restante.web.request;
 
 import io.restante.ratelimit.ClientAddresses;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.route.HealthRoutes;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import jakarta.inject.Inject;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 @PreMatching
 public class AddressLimitFilter implements ContainerRequestFilter {
   @Inject private ClientAddresses addresses;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
 
   @Override
   public void filter(ContainerRequestContext request) {

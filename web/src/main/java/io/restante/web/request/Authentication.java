@@ -1,11 +1,11 @@
 package io.restante.web.request;
 
 import io.restante.access.Caller;
-import io.restante.access.service.Logins;
+import io.restante.access.service.TokenAuthenticator;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -16,8 +16,8 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 @ApplicationScoped
 public class Authentication {
-  @Inject private Logins logins;
-  @Inject private RateLimits limits;
+  @Inject private TokenAuthenticator authenticator;
+  @Inject private RequestRateLimiter limits;
 
   /**
    * Returns the caller of a new request.
@@ -28,8 +28,8 @@ public class Authentication {
    *     address has sent too many requests without one
    */
   Caller caller(String address, String authorization) {
-    return logins
-        .first(address, Logins.bearer(authorization))
+    return authenticator
+        .authenticate(address, TokenAuthenticator.bearer(authorization))
         .orElseThrow(Authentication::unauthenticated);
   }
 
@@ -40,8 +40,8 @@ public class Authentication {
    * @throws RestanteException UNAUTHENTICATED if the header has no valid token
    */
   public Caller caller(String authorization) {
-    return Logins.bearer(authorization)
-        .flatMap(logins::again)
+    return TokenAuthenticator.bearer(authorization)
+        .flatMap(authenticator::reauthenticate)
         .orElseThrow(Authentication::unauthenticated);
   }
 

@@ -3,7 +3,7 @@ package io.restante.web.request;
 import io.restante.access.Caller;
 import io.restante.error.ValidationFailedException;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.route.RouteNames;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -34,7 +34,7 @@ public class AuthenticationFilter implements DynamicFeature {
   private static final Set<String> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
   @Inject private Authentication authentication;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
 
   @Override
   public void configure(ResourceInfo route, FeatureContext filters) {

@@ -3,7 +3,7 @@ package io.restante.web.request;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.web.json.BatchItems;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,18 +38,18 @@ public final class Items {
    *
    * @param key returns the key of an item, or null if it has none
    */
-  public static <I, T> List<Decision<T>> convert(
+  public static <I, T> List<RequestDecision<T>> convert(
       List<I> items, Function<I, Object> key, Function<I, T> conversion) {
     Set<Object> refused = new HashSet<>();
-    List<Decision<T>> decisions = new ArrayList<>();
+    List<RequestDecision<T>> decisions = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       int index = i;
       Object keyOfItem = key.apply(items.get(i));
-      Decision<T> decision =
-          Decision.from(() -> conversion.apply(BatchItems.require(items, index)));
+      RequestDecision<T> decision =
+          RequestDecision.from(() -> conversion.apply(BatchItems.require(items, index)));
       if (decision.refusal() == null && keyOfItem != null && refused.contains(keyOfItem)) {
         decision =
-            Decision.refused(
+            RequestDecision.refused(
                 new RestanteException(
                     ErrorCode.CONFLICT,
                     "An earlier item with the same key was refused. Send both again."));
@@ -63,7 +63,7 @@ public final class Items {
   }
 
   /** Converts items that do not depend on each other. */
-  public static <I, T> List<Decision<T>> convert(List<I> items, Function<I, T> conversion) {
+  public static <I, T> List<RequestDecision<T>> convert(List<I> items, Function<I, T> conversion) {
     return convert(items, item -> null, conversion);
   }
 }

@@ -3,8 +3,8 @@ package io.restante.web.request;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.body.Allowance;
-import io.restante.body.LargeMessages;
+import io.restante.body.ByteSemaphore;
+import io.restante.body.LargeMessageMemory;
 import io.restante.database.TransactionRetry;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
@@ -34,7 +34,7 @@ class LargeBodies {
   @Inject private TopicDirectory topics;
   @Inject private TopicReader reader;
   @Inject private TransactionRetry retry;
-  @Inject private LargeMessages memory;
+  @Inject private LargeMessageMemory memory;
 
   /** Returns the limit that the target of a path allows, or 0 if the caller may not send to it. */
   long limitOfTarget(RequestFacts facts) {
@@ -52,10 +52,10 @@ class LargeBodies {
    */
   void reserve(long bodyBytes) {
     if (!waiting.tryAcquire()) {
-      throw Allowance.overloaded();
+      throw ByteSemaphore.overloaded();
     }
     try {
-      Allowance.Share share =
+      ByteSemaphore.Share share =
           memory.incoming().await(Math.min(bodyBytes, QueuePolicy.LARGEST_PAYLOAD_LIMIT));
       var unused = SlowClients.whenAnswered().thenRun(share::release);
     } finally {

@@ -3,9 +3,9 @@ package io.restante.web.saga;
 import io.restante.command.CommandBus;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
+import io.restante.pipeline.RequestDecision;
 import io.restante.resource.ResourceLists;
 import io.restante.saga.SagaAddress;
 import io.restante.saga.SagaState;
@@ -173,13 +173,13 @@ public class SagaResource {
 
   private CompletionStage<Response> run(RequestFacts facts, SagaRequest request) {
     int status = request.ifRevision() == 0 ? 201 : 200;
-    Answer.Renderer<List<Decision<SagaStatus>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<SagaStatus>>> renderer =
         Responses.single(saga -> Responses.json(status, saga), facts);
     return bus.run(
             commands.of(
                 facts.caller(),
                 request,
-                idempotency.key(facts, request).map(key -> new Replay<>(key, renderer))))
+                idempotency.key(facts, request).map(key -> new ReplayableRequest<>(key, renderer))))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

@@ -58,7 +58,7 @@ public record OccurrenceView(String dueAt, String local, String messageId, boole
       Instant decidedAt,
       String messageId,
       MessageState messageState) {
-    private static Decided of(ScheduleHistory.Listed listed) {
+    private static Decided of(ScheduleHistory.ListedEntry listed) {
       HistoryEntry entry = listed.entry();
       return new Decided(
           entry.origin().format(entry.dueAt()),

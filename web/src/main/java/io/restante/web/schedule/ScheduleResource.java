@@ -1,10 +1,10 @@
 package io.restante.web.schedule;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.database.TransactionRetry;
 import io.restante.error.NotFoundException;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.ResourceLists;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.ScheduleChange;
@@ -109,7 +109,7 @@ public class ScheduleResource {
         put,
         manager(address),
         () -> {
-          Change<ScheduleDetails> change =
+          UpsertResult<ScheduleDetails> change =
               administration.put(call.caller(), address, put.change(), put.dryRun());
           return Responses.json(change.created() ? 201 : 200, ScheduleView.of(change.state()));
         });
@@ -189,8 +189,8 @@ public class ScheduleResource {
         () -> Responses.json(200, ScheduleView.of(administration.resume(call.caller(), address))));
   }
 
-  static Authorization manager(ScheduleAddress schedule) {
-    return Authorization.on(schedule, Capability.SCHEDULE_MANAGE);
+  static AuthorizationCheck manager(ScheduleAddress schedule) {
+    return AuthorizationCheck.on(schedule, Capability.SCHEDULE_MANAGE);
   }
 
   private record Put(ScheduleChange change, boolean dryRun) {}

@@ -1,9 +1,9 @@
 package io.restante.web.stream;
 
-import io.restante.config.Own;
+import io.restante.config.DedicatedExecutor;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.notification.Arrivals;
+import io.restante.notification.ArrivalNotifier;
 import io.restante.notification.StreamLimits;
 import io.restante.web.connection.SlowClients;
 import io.restante.web.request.Authentication;
@@ -43,9 +43,9 @@ public class EventStreams {
 
   @Inject private Authentication authentication;
   @Inject private StreamLimits limits;
-  @Inject private Arrivals arrivals;
+  @Inject private ArrivalNotifier arrivals;
 
-  @Inject @Own private ManagedExecutorService executor;
+  @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
   private final Set<Stream> open = ConcurrentHashMap.newKeySet();
 

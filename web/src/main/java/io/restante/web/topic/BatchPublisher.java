@@ -1,12 +1,12 @@
 package io.restante.web.topic;
 
 import io.restante.command.ItemOrder;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
 import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RateLimits;
+import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.service.TopicService;
@@ -29,7 +29,7 @@ class BatchPublisher {
 
   @Inject private TopicService topics;
   @Inject private Idempotency idempotency;
-  @Inject private RateLimits limits;
+  @Inject private RequestRateLimiter limits;
 
   /**
    * Publishes events.
@@ -40,10 +40,10 @@ class BatchPublisher {
   CompletionStage<Response> publish(
       RequestFacts facts,
       Record request,
-      List<Decision<OutgoingEvent>> events,
+      List<RequestDecision<OutgoingEvent>> events,
       IntFunction<String> eventId) {
     limits.takeMore(RateLimit.SUBMIT, facts.caller().principalId(), events.size() - 1);
-    Answer.Renderer<List<Decision<PublishReceipt>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<PublishReceipt>>> renderer =
         outcome -> batch(outcome, eventId, facts);
     ItemOrder order =
         request instanceof PublishRequest.Batch batch ? batch.order() : ItemOrder.NONE;
@@ -52,12 +52,12 @@ class BatchPublisher {
             facts.caller(),
             events,
             order,
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(facts, request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
   private static StoredAnswer batch(
-      List<Decision<PublishReceipt>> outcome, IntFunction<String> eventId, RequestFacts facts) {
+      List<RequestDecision<PublishReceipt>> outcome, IntFunction<String> eventId, RequestFacts facts) {
     return Responses.json(
         200,
         new PublishView.Batch(

@@ -1,7 +1,7 @@
 package io.restante.web.topic;
 
 import io.restante.access.Caller;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.topic.EventQuery;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.service.TopicService;
@@ -40,7 +40,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Events")
 public class EventResource {
   @Inject private TopicService topics;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Authentication authentication;
 
   @GET

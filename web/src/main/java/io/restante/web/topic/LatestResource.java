@@ -2,7 +2,7 @@ package io.restante.web.topic;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.topic.EventQuery;
 import io.restante.topic.TopicAddress;
@@ -100,7 +100,7 @@ public class LatestResource {
     return writes.run(
         call.facts(),
         new Deletion(key),
-        Authorization.on(address, Capability.TOPIC_MANAGE),
+        AuthorizationCheck.on(address, Capability.TOPIC_MANAGE),
         () -> {
           topics.deleteLatest(call.caller(), address, key);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);

@@ -5,7 +5,7 @@ import io.restante.command.ItemOrder;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
@@ -78,7 +78,7 @@ public record PublishRequest(
      * Returns the event of each item, or the reason why it is refused. If an event is refused,
      * later ones with its key are refused, too.
      */
-    public List<Decision<OutgoingEvent>> toEvents(String domain) {
+    public List<RequestDecision<OutgoingEvent>> toEvents(String domain) {
       Identifiers.require("domain", domain);
       return Items.convert(
           Items.require(items),

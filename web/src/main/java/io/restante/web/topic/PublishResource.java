@@ -2,9 +2,9 @@ package io.restante.web.topic;
 
 import io.restante.command.ItemOrder;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.Answer;
-import io.restante.idempotency.Replay;
-import io.restante.pipeline.Decision;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.idempotency.ReplayableRequest;
+import io.restante.pipeline.RequestDecision;
 import io.restante.ratelimit.RateLimit;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
@@ -134,7 +134,7 @@ public class PublishResource {
     }
     StructuredForm.Batch request =
         JsonBodyReader.read(body, headers.getMediaType(), StructuredForm.Batch.class);
-    List<Decision<OutgoingEvent>> events = request.toEvents(call.address());
+    List<RequestDecision<OutgoingEvent>> events = request.toEvents(call.address());
     return batches.publish(
         call.facts(),
         request,
@@ -158,15 +158,15 @@ public class PublishResource {
 
   private CompletionStage<Response> publishOne(
       RequestFacts facts, Record request, OutgoingEvent event) {
-    Answer.Renderer<List<Decision<PublishReceipt>>> renderer =
+    WriteAnswer.Renderer<List<RequestDecision<PublishReceipt>>> renderer =
         Responses.single(
             receipt -> Responses.json(PublishView.status(receipt), PublishView.of(receipt)), facts);
     return topics
         .publish(
             facts.caller(),
-            List.of(Decision.of(event)),
+            List.of(RequestDecision.of(event)),
             ItemOrder.NONE,
-            idempotency.key(facts, request).map(key -> new Replay<>(key, renderer)))
+            idempotency.key(facts, request).map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 

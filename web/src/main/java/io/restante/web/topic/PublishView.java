@@ -1,6 +1,6 @@
 package io.restante.web.topic;
 
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.topic.PublishReceipt;
 import io.restante.web.error.Problem;
 import java.time.Instant;
@@ -31,7 +31,7 @@ public record PublishView(String eventId, long position, Instant publishedAt, bo
       Instant publishedAt,
       Boolean duplicate,
       Problem problem) {
-    static Item of(Decision<PublishReceipt> decision, String eventId, String requestId) {
+    static Item of(RequestDecision<PublishReceipt> decision, String eventId, String requestId) {
       if (decision.refusal() != null) {
         Problem problem = Problem.of(decision.refusal(), requestId);
         return new Item(problem.status(), eventId, null, null, null, problem);

@@ -3,7 +3,7 @@ package io.restante.web.topic;
 import io.restante.error.ValidationFailedException;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.administration.TopicAdministration;
-import io.restante.topic.service.Purge;
+import io.restante.topic.service.TopicPurge;
 import io.restante.topic.service.Purged;
 import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
@@ -46,11 +46,11 @@ public class TopicPurgeResource {
   @Schema(name = "TopicPurgeRequest")
   public record PurgeRequest(
       Long through, Long expectedGeneration, Boolean upToNeeded, Boolean force) {
-    private Purge toPurge() {
+    private TopicPurge toPurge() {
       if (through == null) {
         throw new ValidationFailedException("through", "is required");
       }
-      return new Purge(
+      return new TopicPurge(
           through, expectedGeneration, Boolean.TRUE.equals(upToNeeded), Boolean.TRUE.equals(force));
     }
   }
@@ -69,7 +69,7 @@ public class TopicPurgeResource {
       content = @Content(schema = @Schema(implementation = Purged.class)))
   public Response purge(@BeanParam TopicCall call, PurgeRequest request) {
     TopicAddress address = call.address();
-    Purge purge = request.toPurge();
+    TopicPurge purge = request.toPurge();
     return writes.run(
         call.facts(),
         request,

@@ -2,9 +2,9 @@ package io.restante.web.topic;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.idempotency.StoredAnswer;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicState;
 import io.restante.topic.administration.TopicAdministration;
@@ -66,9 +66,9 @@ public class TopicResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(address, Capability.TOPIC_MANAGE),
+        AuthorizationCheck.on(address, Capability.TOPIC_MANAGE),
         () -> {
-          Change<TopicState> change =
+          UpsertResult<TopicState> change =
               topics.put(
                   call.caller(),
                   address,
@@ -103,7 +103,7 @@ public class TopicResource {
     return writes.run(
         call.facts(),
         new Deletion(force),
-        Authorization.on(address, force ? Capability.ADMIN : Capability.TOPIC_MANAGE),
+        AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.TOPIC_MANAGE),
         () -> {
           topics.delete(call.caller(), address, force);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
@@ -144,7 +144,7 @@ public class TopicResource {
     return writes.run(
         call.facts(),
         new Nothing(),
-        Authorization.on(address, Capability.TOPIC_MANAGE),
+        AuthorizationCheck.on(address, Capability.TOPIC_MANAGE),
         () -> Responses.json(200, TopicView.of(act.on(call.caller(), address))));
   }
 

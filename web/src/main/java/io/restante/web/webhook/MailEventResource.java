@@ -5,7 +5,7 @@ import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.stream.EventStreams;
 import io.restante.webhook.MailWatch;
-import io.restante.webhook.MailWatches;
+import io.restante.webhook.MailWatchService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -32,7 +32,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Tag(name = "Webhooks")
 public class MailEventResource {
-  @Inject private MailWatches watches;
+  @Inject private MailWatchService watches;
   @Inject private EventStreams streams;
 
   @GET

@@ -1,10 +1,10 @@
 package io.restante.web.webhook;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.idempotency.StoredAnswer;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
@@ -63,7 +63,7 @@ public class WebhookResource {
     return writes.runSecretAfter(
         call.facts(),
         request,
-        Authorization.on(address, Capability.MAILBOX_RECEIVE),
+        AuthorizationCheck.on(address, Capability.MAILBOX_RECEIVE),
         () -> webhooks.requireAllowed(call.caller(), address, url),
         () -> answer(webhooks.put(call.caller(), address, url)));
   }
@@ -85,11 +85,11 @@ public class WebhookResource {
     MailboxAddress address = call.address();
     return writes.run(
         call.facts(),
-        Authorization.on(address, Capability.MAILBOX_RECEIVE),
+        AuthorizationCheck.on(address, Capability.MAILBOX_RECEIVE),
         () -> webhooks.remove(call.caller(), address));
   }
 
-  private static StoredAnswer answer(Change<RegisteredWebhook> change) {
+  private static StoredAnswer answer(UpsertResult<RegisteredWebhook> change) {
     return Responses.json(change.created() ? 201 : 200, WebhookView.Registered.of(change.state()));
   }
 }

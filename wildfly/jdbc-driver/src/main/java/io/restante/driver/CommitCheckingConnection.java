@@ -28,7 +28,7 @@ class CommitCheckingConnection extends Connection {
    * The server finds these before it commits or replicates: a conflict or a failed certification
    * (1020, 1213), a lock of a backup (1205), and a server that takes no writes.
    */
-  private static final Set<Integer> PROVE_A_ROLLBACK =
+  private static final Set<Integer> ROLLBACK_ERRORS =
       Set.of(1020, 1205, 1213, 1290, 1665, 1792, 1836);
 
   CommitCheckingConnection(Configuration host, ClosableLock lock, Client client) {
@@ -48,7 +48,7 @@ class CommitCheckingConnection extends Connection {
   static SQLException withOutcome(SQLException failure) {
     int number = failure.getErrorCode();
     String state = String.valueOf(failure.getSQLState());
-    if (PROVE_A_ROLLBACK.contains(number)) {
+    if (ROLLBACK_ERRORS.contains(number)) {
       return state.startsWith("40")
           ? failure
           : new SQLTransactionRollbackException(failure.getMessage(), ROLLED_BACK, number, failure);

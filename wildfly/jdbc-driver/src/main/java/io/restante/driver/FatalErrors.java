@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jboss.jca.adapters.jdbc.spi.ExceptionSorter;
 
 /**
- * The errors after which the pool closes a connection. {@link PoolMember} then has the others
+ * The errors after which the pool closes a connection. {@link PoolValidator} then has the others
  * replaced, because new ones may reach another server. All other errors leave the connection and
  * its transaction to the application.
  */

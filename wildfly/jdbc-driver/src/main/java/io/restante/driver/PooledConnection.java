@@ -28,7 +28,7 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
  */
 final class PooledConnection extends CommitCheckingConnection {
   private final Configuration host;
-  private final SparingClient client;
+  private final LazyAutoCommitClient client;
   private final PreparedStatements statements;
 
   /** The pool keeps statements open, and a reset of the session ends their preparations. */
@@ -39,9 +39,9 @@ final class PooledConnection extends CommitCheckingConnection {
 
   private Integer isolation;
 
-  private PoolMember member = new PoolMember(new AtomicLong(), System::nanoTime);
+  private PoolValidator member = new PoolValidator(new AtomicLong(), System::nanoTime);
 
-  private PooledConnection(Configuration host, ClosableLock lock, SparingClient client) {
+  private PooledConnection(Configuration host, ClosableLock lock, LazyAutoCommitClient client) {
     super(host, lock, client);
     this.host = host;
     this.client = client;
@@ -54,7 +54,7 @@ final class PooledConnection extends CommitCheckingConnection {
       return Driver.connect(host);
     }
     ClosableLock lock = new ClosableLock();
-    return new PooledConnection(host, lock, new SparingClient(host, lock));
+    return new PooledConnection(host, lock, new LazyAutoCommitClient(host, lock));
   }
 
   void readSettings() throws SQLException {
@@ -68,7 +68,7 @@ final class PooledConnection extends CommitCheckingConnection {
 
   /** Joins the current generation of a pool's connections. */
   void join(AtomicLong generation) {
-    member = new PoolMember(generation, System::nanoTime);
+    member = new PoolValidator(generation, System::nanoTime);
   }
 
   @Override
@@ -178,7 +178,7 @@ final class PooledConnection extends CommitCheckingConnection {
   }
 
   /** The pool ignores a failure of these calls. So a session that cannot be cleaned is closed. */
-  private void orClose(SharedClient.Steps cleaning) throws SQLException {
+  private void orClose(SharedSessionClient.Steps cleaning) throws SQLException {
     getLock().lock();
     try {
       if (!isClosed()) {

@@ -53,7 +53,7 @@ final class PreparedStatements {
 
   private final Connection connection;
   private final ClosableLock lock;
-  private final GuardedClient client;
+  private final TransactionGuardClient client;
   private final PreparationLimit limit = new PreparationLimit();
   private final Context usual;
 
@@ -63,7 +63,7 @@ final class PreparedStatements {
   private final Context singly;
   private Context current;
 
-  PreparedStatements(Connection connection, ClosableLock lock, GuardedClient client) {
+  PreparedStatements(Connection connection, ClosableLock lock, TransactionGuardClient client) {
     this.connection = connection;
     this.lock = lock;
     this.client = client;
@@ -81,7 +81,7 @@ final class PreparedStatements {
   PreparedStatement prepare(String sql, int generatedKeys, int type, int concurrency)
       throws SQLException {
     int keys = sql.endsWith(BULK) ? Statement.NO_GENERATED_KEYS : generatedKeys;
-    return new Prepared(sql, keys, type, concurrency);
+    return new ServerPrepared(sql, keys, type, concurrency);
   }
 
   PreparedStatement prepareOnClient(String sql, int generatedKeys, int type, int concurrency)
@@ -119,13 +119,13 @@ final class PreparedStatements {
                 method.getName().equals("getConf") ? options : method.invoke(usual, arguments));
   }
 
-  private final class Prepared extends ServerPreparedStatement
-      implements GuardedClient.ParameterCheck {
+  private final class ServerPrepared extends ServerPreparedStatement
+      implements TransactionGuardClient.ParameterCheck {
     private final Context ofBatches;
     private final boolean readsDiagnostics;
     private final PreparedSchema schema = new PreparedSchema();
 
-    Prepared(String text, int generatedKeys, int type, int concurrency) throws SQLException {
+    ServerPrepared(String text, int generatedKeys, int type, int concurrency) throws SQLException {
       super(
           NativeSql.parse(text, usual),
           connection,

@@ -42,17 +42,17 @@ public final class PrimaryDriver implements Driver {
   private static final String SAME_AS = "jdbc:mariadb:same-as:";
 
   /** The hosts by the option {@code poolName}. Each pool has its own object of this class. */
-  private static final Map<String, List<Host>> POOLS = new ConcurrentHashMap<>();
+  private static final Map<String, List<DatabaseHost>> POOLS = new ConcurrentHashMap<>();
 
   /** The server of the last connection to some hosts. */
-  private static final Map<List<Host>, String> SERVERS =
+  private static final Map<List<DatabaseHost>, String> SERVERS =
       Collections.synchronizedMap(new WeakHashMap<>());
 
   private final Driver mariaDb = new org.mariadb.jdbc.Driver();
 
-  private final Map<Target, List<Host>> hosts = new ConcurrentHashMap<>();
+  private final Map<Target, List<DatabaseHost>> hosts = new ConcurrentHashMap<>();
 
-  /** See {@link PoolMember}. */
+  /** See {@link PoolValidator}. */
   private final AtomicLong generation = new AtomicLong();
 
   /** A pool has one target, unless its password changes. */
@@ -71,7 +71,7 @@ public final class PrimaryDriver implements Driver {
     if (configuration == null) {
       return null;
     }
-    List<Host> all =
+    List<DatabaseHost> all =
         hosts.computeIfAbsent(
             new Target(url, properties == null ? Map.of() : Map.copyOf(properties)),
             target -> hostsOf(configuration));
@@ -81,8 +81,8 @@ public final class PrimaryDriver implements Driver {
     return connect(all);
   }
 
-  private static List<Host> ofPool(String name) throws SQLException {
-    List<Host> all = POOLS.get(name);
+  private static List<DatabaseHost> ofPool(String name) throws SQLException {
+    List<DatabaseHost> all = POOLS.get(name);
     if (all == null) {
       throw new SQLNonTransientConnectionException(
           "No datasource with the driver restante and the property poolName=%s has connected yet."
@@ -92,9 +92,9 @@ public final class PrimaryDriver implements Driver {
     return all;
   }
 
-  private Connection connect(List<Host> all) throws SQLException {
+  private Connection connect(List<DatabaseHost> all) throws SQLException {
     // A single host also serves while it is read-only, because it is no replica of another.
-    Host.Login login = all.size() == 1 ? all.get(0).open() : primary(inOrderOfTrial(all));
+    DatabaseHost.Login login = all.size() == 1 ? all.get(0).open() : primary(inOrderOfTrial(all));
     if (!login.server().equals(SERVERS.put(all, login.server()))) {
       LOG.log(Level.INFO, "New connections go to the database server " + login.server() + ".");
     }
@@ -105,30 +105,30 @@ public final class PrimaryDriver implements Driver {
   }
 
   /** Leaves out the hosts that a URL names as replicas. */
-  private static List<Host> hostsOf(Configuration all) {
+  private static List<DatabaseHost> hostsOf(Configuration all) {
     return all.addresses().stream()
         .filter(address -> address.primary)
-        .map(address -> new Host(all.toBuilder().haMode(HaMode.NONE).addresses(address).build()))
+        .map(address -> new DatabaseHost(all.toBuilder().haMode(HaMode.NONE).addresses(address).build()))
         .toList();
   }
 
   /** Returns the hosts in the order of the URL, but those that have just failed come last. */
-  static List<Host> inOrderOfTrial(List<Host> all) {
-    List<Host> candidates = new ArrayList<>();
-    List<Host> failed = new ArrayList<>();
+  static List<DatabaseHost> inOrderOfTrial(List<DatabaseHost> all) {
+    List<DatabaseHost> candidates = new ArrayList<>();
+    List<DatabaseHost> failed = new ArrayList<>();
     all.forEach(host -> (host.hasJustFailed() ? failed : candidates).add(host));
     candidates.addAll(failed);
     return candidates;
   }
 
   /** If no host serves, the error names the failure of each, and has the number of the last. */
-  private static Host.Login primary(List<Host> candidates) throws SQLException {
+  private static DatabaseHost.Login primary(List<DatabaseHost> candidates) throws SQLException {
     StringBuilder message = new StringBuilder("No host of the URL takes writes.");
     int number = 0;
-    for (Host host : candidates) {
+    for (DatabaseHost host : candidates) {
       String why;
       try {
-        Host.Login login = host.open();
+        DatabaseHost.Login login = host.open();
         if (login.takesWrites()) {
           return login;
         }

@@ -26,7 +26,7 @@ final class ProcessList {
   private static final int NOT_OWNER = 1095;
 
   /** The answer of a statement that ended within this time may be on its way. */
-  private static final Duration TRAVEL = Duration.ofSeconds(2);
+  private static final Duration MAX_RESPONSE_DELAY = Duration.ofSeconds(2);
 
   private final Connection connection;
   private final Map<Long, Activity> sessions = new HashMap<>();
@@ -53,7 +53,7 @@ final class ProcessList {
       }
     }
     try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT " + Session.RUN)) {
+        ResultSet row = statement.executeQuery("SELECT " + DatabaseSessionId.SERVER_RUN_SQL)) {
       run = row.next() ? row.getString(1) : "";
     }
   }
@@ -73,15 +73,15 @@ final class ProcessList {
   }
 
   /** Returns true if the session has a good reason for not having answered yet. */
-  boolean isWorking(Session session) throws SQLException {
+  boolean isWorking(DatabaseSessionId session) throws SQLException {
     Activity activity = activity(session);
     if (activity == null) {
       return isHidden(session);
     }
-    return activity.isIdle() ? activity.duration().compareTo(TRAVEL) < 0 : !activity.isSending();
+    return activity.isIdle() ? activity.duration().compareTo(MAX_RESPONSE_DELAY) < 0 : !activity.isSending();
   }
 
-  boolean isIdleFor(Session session, Duration time) {
+  boolean isIdleFor(DatabaseSessionId session, Duration time) {
     Activity activity = activity(session);
     return activity != null && activity.isIdle() && activity.duration().compareTo(time) >= 0;
   }
@@ -91,7 +91,7 @@ final class ProcessList {
    *
    * @return false if the session cannot be ended until its routine has ended
    */
-  boolean kill(Session session) throws SQLException {
+  boolean kill(DatabaseSessionId session) throws SQLException {
     if (activity(session) == null) {
       return !isHidden(session);
     }
@@ -107,7 +107,7 @@ final class ProcessList {
   }
 
   /** Returns null if the list lacks the session. */
-  private Activity activity(Session session) {
+  private Activity activity(DatabaseSessionId session) {
     Activity activity = sessions.get(session.id());
     boolean same =
         activity != null
@@ -120,7 +120,7 @@ final class ProcessList {
    * PROCESS}. The error of a question about its plan tells this apart from a session that has
    * ended.
    */
-  private boolean isHidden(Session session) throws SQLException {
+  private boolean isHidden(DatabaseSessionId session) throws SQLException {
     if (!run.equals(session.run())) {
       return false;
     }

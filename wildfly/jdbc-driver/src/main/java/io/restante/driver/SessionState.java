@@ -53,11 +53,11 @@ final class SessionState {
   private static final Pattern LOCKS =
       Pattern.compile("(?i)\\bGET_LOCK\\s*\\(|\\b(?:LOCK|FLUSH)\\s+TABLES?\\b");
 
-  private static final Set<String> ON_ROWS =
+  private static final Set<String> DML_VERBS =
       Set.of("SELECT", "SHOW", "WITH", "INSERT", "UPDATE", "DELETE", "REPLACE");
 
   /** Without a pool, a connection never gets its first user. */
-  private static final int LONGEST_SET_UP = 16;
+  private static final int MAX_SETUP_STATEMENTS = 16;
 
   /** What the pool has run on the new connection, such as its {@code new-connection-sql}. */
   private final List<String> setUp = new ArrayList<>();
@@ -119,7 +119,7 @@ final class SessionState {
     }
     if (hasHadUser) {
       changed = true;
-    } else if (setUp.size() < LONGEST_SET_UP) {
+    } else if (setUp.size() < MAX_SETUP_STATEMENTS) {
       setUp.add(sql);
       lacksRequired |= REQUIRED.keySet().stream().anyMatch(sql.toLowerCase(Locale.ROOT)::contains);
     }
@@ -142,7 +142,7 @@ final class SessionState {
 
   private static boolean hasOnlyLimits(String sql) {
     return sql.startsWith(SqlText.WITH_LIMITS)
-        && ON_ROWS.contains(SqlText.verb(sql))
+        && DML_VERBS.contains(SqlText.verb(sql))
         && sql.indexOf('@') < 0;
   }
 

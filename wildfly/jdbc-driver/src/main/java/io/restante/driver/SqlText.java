@@ -11,7 +11,7 @@ import org.mariadb.jdbc.message.client.RedoableWithPrepareClientMessage;
 /** What the driver reads from the text of a statement. */
 final class SqlText {
   /** Restante begins its statements with this comment in the transaction of an application. */
-  static final String OF_RESTANTE = "/* restante */ ";
+  static final String RESTANTE_PREFIX = "/* restante */ ";
 
   /** Connector/J begins a statement so if it has a timeout, or a limit of rows. */
   static final String WITH_LIMITS = "SET STATEMENT ";
@@ -54,7 +54,7 @@ final class SqlText {
   /** Returns true for a statement of Restante, also if the pool has given it a timeout. */
   static boolean isOfRestante(String sql) {
     int start = sql.startsWith(WITH_LIMITS) ? sql.indexOf(" FOR ") + " FOR ".length() : 0;
-    return sql.startsWith(OF_RESTANTE, start);
+    return sql.startsWith(RESTANTE_PREFIX, start);
   }
 
   /** Returns true if a statement asks for the counts or the warnings of the one before it. */

@@ -33,9 +33,9 @@ final class TransactionWatch {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
 
   /** A deadlock, a changed record with {@code innodb_snapshot_isolation}, a full lock table. */
-  private static final Set<Integer> ROLL_BACK = Set.of(DEADLOCK, 1020, 1206);
+  private static final Set<Integer> ROLLBACK_ERRORS = Set.of(DEADLOCK, 1020, 1206);
 
-  private static final String BY_SQL =
+  private static final String ROLLED_BACK_BY_SQL =
       "A statement of the application has ended the transaction, by ROLLBACK or in a routine.";
   private static final String COMMITTED_IN_PART =
       "A transaction with messages is not atomic: SQL of the application has committed a part of it. After a failure, that part can be stored twice. Move COMMIT, START TRANSACTION and DDL such as TRUNCATE out of the transaction and its routines.";
@@ -127,7 +127,7 @@ final class TransactionWatch {
     if (!open) {
       return;
     }
-    if (ROLL_BACK.contains(number) || (number == LOCK_WAIT_TIMEOUT && timeoutRollsBack)) {
+    if (ROLLBACK_ERRORS.contains(number) || (number == LOCK_WAIT_TIMEOUT && timeoutRollsBack)) {
       // The caller of a ping sees no error.
       lose(new Loss(rolledBackBy(number), number, !sql.isEmpty()));
     } else {
@@ -185,7 +185,7 @@ final class TransactionWatch {
     if (SqlText.isOfRestante(sql)) {
       hasStatementOfRestante = true;
       if (rolledBackBySql && !committedBySql) {
-        lose(new Loss(BY_SQL, 0, true));
+        lose(new Loss(ROLLED_BACK_BY_SQL, 0, true));
       }
     } else if (loss != null
         && !hasStatementOfRestante
@@ -292,7 +292,7 @@ final class TransactionWatch {
   private void noteRollbackBySql() {
     rolledBackBySql = true;
     if (hasStatementOfRestante) {
-      lose(new Loss(BY_SQL, 0, true));
+      lose(new Loss(ROLLED_BACK_BY_SQL, 0, true));
     }
   }
 

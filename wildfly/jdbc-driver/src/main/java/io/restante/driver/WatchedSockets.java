@@ -12,10 +12,10 @@ import javax.net.SocketFactory;
  */
 public final class WatchedSockets extends SocketFactory {
 
-  private static final ThreadLocal<WatchedSocket> LAST = new ThreadLocal<>();
+  private static final ThreadLocal<WaitTrackingSocket> LAST = new ThreadLocal<>();
 
   /** Returns the socket that this thread has created last. */
-  static Optional<WatchedSocket> last() {
+  static Optional<WaitTrackingSocket> last() {
     return Optional.ofNullable(LAST.get());
   }
 
@@ -25,7 +25,7 @@ public final class WatchedSockets extends SocketFactory {
 
   @Override
   public Socket createSocket() {
-    WatchedSocket socket = new WatchedSocket();
+    WaitTrackingSocket socket = new WaitTrackingSocket();
     LAST.set(socket);
     return socket;
   }

@@ -35,7 +35,7 @@ final class FakeServer {
     SENDING
   }
 
-  void add(Session session, Doing doing, long millis) {
+  void add(DatabaseSessionId session, Doing doing, long millis) {
     sessions.add(
         List.of(
             session.id(),
@@ -62,7 +62,7 @@ final class FakeServer {
     if (sql.contains("PROCESSLIST")) {
       return sessions;
     }
-    if (sql.contains(Session.RUN)) {
+    if (sql.contains(DatabaseSessionId.SERVER_RUN_SQL)) {
       return List.of(List.of(run));
     }
     return syncWait == null ? List.of() : List.of(List.of("wsrep_sync_wait", syncWait));

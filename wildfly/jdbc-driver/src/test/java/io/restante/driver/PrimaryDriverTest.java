@@ -64,9 +64,9 @@ class PrimaryDriverTest {
 
   @Test
   void hostThatHasJustFailedIsTriedLast() throws IOException, SQLException {
-    List<Host> hosts = new ArrayList<>();
+    List<DatabaseHost> hosts = new ArrayList<>();
     for (String name : List.of("a", "b", "c")) {
-      hosts.add(new Host(Configuration.parse("jdbc:mariadb://" + host(name) + "/restante")));
+      hosts.add(new DatabaseHost(Configuration.parse("jdbc:mariadb://" + host(name) + "/restante")));
     }
     assertThat(PrimaryDriver.inOrderOfTrial(hosts)).isEqualTo(hosts);
 

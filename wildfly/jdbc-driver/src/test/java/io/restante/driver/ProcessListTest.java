@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the watchdog concludes from the sessions of a server. */
 class ProcessListTest {
-  private static final Session SESSION = new Session(7, "app:40001", "first");
+  private static final DatabaseSessionId SESSION = new DatabaseSessionId(7, "app:40001", "first");
 
   private final FakeServer server = new FakeServer();
 
@@ -40,7 +40,7 @@ class ProcessListTest {
 
   @Test
   void sessionThatTheServerLacksNeitherWorksNorIsIdle() throws SQLException {
-    server.add(new Session(8, "app:40002", "first"), Doing.A_STATEMENT, 0);
+    server.add(new DatabaseSessionId(8, "app:40002", "first"), Doing.A_STATEMENT, 0);
 
     assertThat(server.list().isWorking(SESSION)).isFalse();
     assertThat(server.list().isIdleFor(SESSION, Duration.ZERO)).isFalse();
@@ -52,7 +52,7 @@ class ProcessListTest {
     assertThat(server.list().isWorking(SESSION)).isTrue();
     assertThat(server.list().kill(SESSION)).isFalse();
 
-    server.add(new Session(SESSION.id(), "localhost", "first"), Doing.A_STATEMENT, 9_000);
+    server.add(new DatabaseSessionId(SESSION.id(), "localhost", "first"), Doing.A_STATEMENT, 9_000);
     assertThat(server.list().isWorking(SESSION)).isTrue();
 
     server.run = "second";
@@ -63,7 +63,7 @@ class ProcessListTest {
   @Test
   void sessionOfAnotherClientWithTheSameIdIsNotEnded() throws SQLException {
     server.run = "second";
-    server.add(new Session(SESSION.id(), "app:40002", "second"), Doing.NOTHING, 60_000);
+    server.add(new DatabaseSessionId(SESSION.id(), "app:40002", "second"), Doing.NOTHING, 60_000);
 
     server.list().kill(SESSION);
 

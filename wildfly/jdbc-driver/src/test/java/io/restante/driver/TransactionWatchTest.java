@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TransactionWatchTest {
   private static final String INSERT = "INSERT INTO t VALUES (?)";
-  private static final String OF_RESTANTE = SqlText.OF_RESTANTE + INSERT;
+  private static final String OF_RESTANTE = SqlText.RESTANTE_PREFIX + INSERT;
 
   private final TransactionWatch watch = new TransactionWatch();
 

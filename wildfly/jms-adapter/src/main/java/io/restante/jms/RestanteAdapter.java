@@ -1,8 +1,8 @@
 package io.restante.jms;
 
 import io.restante.jms.bean.Activation;
-import io.restante.jms.bean.Receiver;
-import io.restante.jms.bean.Workers;
+import io.restante.jms.bean.MdbReceiver;
+import io.restante.jms.bean.DeliveryWorkers;
 import io.restante.jms.connection.SharedConnection;
 import io.restante.jms.server.ServerState;
 import jakarta.resource.NotSupportedException;
@@ -21,25 +21,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAResource;
 
-/** The resource adapter. It has one {@link Receiver} for each active message-driven bean. */
+/** The resource adapter. It has one {@link MdbReceiver} for each active message-driven bean. */
 public final class RestanteAdapter implements ResourceAdapter {
 
   /** How long a deactivation waits for the deliveries that run. */
-  private static final Duration LAST_DELIVERIES = Duration.ofSeconds(60);
+  private static final Duration DEACTIVATION_TIMEOUT = Duration.ofSeconds(60);
 
   /** The same wait if the server drains afterwards, which also waits for the deliveries. */
-  private static final Duration BEFORE_A_DRAIN = Duration.ofSeconds(10);
+  private static final Duration PRE_DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
   private static final String DRAIN_SECONDS = "org.wildfly.sigterm.suspend.timeout";
 
-  private final Map<ActivationSpec, Receiver> receivers = new ConcurrentHashMap<>();
+  private final Map<ActivationSpec, MdbReceiver> receivers = new ConcurrentHashMap<>();
 
   /** The deactivated beans whose deliveries have outlasted the wait. Their threads keep them. */
-  private final Set<Receiver> late =
+  private final Set<MdbReceiver> late =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   private volatile Runnable endOfListening = () -> {};
-  private volatile Workers workers;
+  private volatile DeliveryWorkers workers;
 
   @Override
   public void start(BootstrapContext server) {
@@ -48,15 +48,15 @@ public final class RestanteAdapter implements ResourceAdapter {
     // it,
     // so that must not be the EAR.
     new CompletableFuture<Void>().orTimeout(1, TimeUnit.SECONDS).complete(null);
-    workers = new Workers(server.getWorkManager());
+    workers = new DeliveryWorkers(server.getWorkManager());
     ServerState.adapterStarts();
-    endOfListening = ServerState.onStop(() -> late.forEach(Receiver::interrupt));
+    endOfListening = ServerState.onStop(() -> late.forEach(MdbReceiver::interrupt));
   }
 
   @Override
   public void stop() {
     endOfListening.run();
-    receivers.values().forEach(receiver -> receiver.halt(LAST_DELIVERIES));
+    receivers.values().forEach(receiver -> receiver.halt(DEACTIVATION_TIMEOUT));
     receivers.keySet().forEach(this::deactivate);
   }
 
@@ -68,7 +68,7 @@ public final class RestanteAdapter implements ResourceAdapter {
     }
     // A bean has one receiver, also if the server activates it twice.
     deactivate(spec);
-    Receiver receiver = new Receiver(endpoints, activation, workers);
+    MdbReceiver receiver = new MdbReceiver(endpoints, activation, workers);
     receivers.put(spec, receiver);
     receiver.start();
   }
@@ -100,17 +100,17 @@ public final class RestanteAdapter implements ResourceAdapter {
    * stop halts all of them, and they share one deadline.
    */
   private void deactivate(ActivationSpec spec) {
-    Receiver receiver = receivers.remove(spec);
+    MdbReceiver receiver = receivers.remove(spec);
     if (receiver == null) {
       return;
     }
     if (ServerState.isLeaving()) {
       Duration patience =
-          Integer.getInteger(DRAIN_SECONDS, 0) > 0 ? BEFORE_A_DRAIN : LAST_DELIVERIES;
+          Integer.getInteger(DRAIN_SECONDS, 0) > 0 ? PRE_DRAIN_TIMEOUT : DEACTIVATION_TIMEOUT;
       receiver.halt(patience);
       receivers.values().forEach(other -> other.halt(patience));
     }
-    receiver.halt(LAST_DELIVERIES);
+    receiver.halt(DEACTIVATION_TIMEOUT);
     if (!receiver.awaitEnd()) {
       late.add(receiver);
     }

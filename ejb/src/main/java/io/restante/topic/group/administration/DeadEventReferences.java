@@ -3,9 +3,9 @@ package io.restante.topic.group.administration;
 import io.restante.command.CommandTransaction;
 import io.restante.identifier.Ids;
 import io.restante.outbox.DeadLetterReference;
-import io.restante.outbox.Redriver;
-import io.restante.outbox.SubjectNames;
-import io.restante.topic.group.GroupChange;
+import io.restante.outbox.DeadLetterRedriver;
+import io.restante.outbox.OutboxSubjectNames;
+import io.restante.topic.group.GroupChangeCommand;
 import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupEntry;
@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /** The references to dead letters of groups in the broker: their names, and their redrive. */
 @ApplicationScoped
-class DeadEventReferences implements Redriver, SubjectNames {
+class DeadEventReferences implements DeadLetterRedriver, OutboxSubjectNames {
 
   @Inject private GroupStore groups;
   @Inject private DeadEventStore store;
@@ -33,10 +33,10 @@ class DeadEventReferences implements Redriver, SubjectNames {
   }
 
   @Override
-  public SubjectNames.Name nameOf(long groupId) {
+  public OutboxSubjectNames.Name nameOf(long groupId) {
     return entry(groupId)
-        .map(group -> new SubjectNames.Name(group.address().domain(), group.address().resource()))
-        .orElse(SubjectNames.Name.NONE);
+        .map(group -> new OutboxSubjectNames.Name(group.address().domain(), group.address().resource()))
+        .orElse(OutboxSubjectNames.Name.NONE);
   }
 
   @Override
@@ -61,7 +61,7 @@ class DeadEventReferences implements Redriver, SubjectNames {
     List<DeadEvent> dead = meant(group, reference);
     List<Long> positions = dead.stream().map(DeadEvent::position).toList();
     return transaction.runWithCaller(
-            new GroupChange<>(group, positions, locked -> locked.redrive(dead)))
+            new GroupChangeCommand<>(group, positions, locked -> locked.redrive(dead)))
         > 0;
   }
 

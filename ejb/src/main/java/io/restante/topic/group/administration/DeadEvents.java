@@ -8,12 +8,12 @@ import io.restante.audit.AuditTrail;
 import io.restante.body.ProtectedContent;
 import io.restante.command.CommandTransaction;
 import io.restante.error.NotFoundException;
-import io.restante.failure.Failure;
-import io.restante.failure.FailureDetails;
-import io.restante.resource.Cursors;
+import io.restante.failure.FailureKey;
+import io.restante.failure.FailureDetailStore;
+import io.restante.resource.CursorCodec;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.group.GroupChange;
+import io.restante.topic.group.GroupChangeCommand;
 import io.restante.topic.group.LockedGroup;
 import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.DeadEventStore;
@@ -37,8 +37,8 @@ public class DeadEvents {
   @Inject private DeadEventStore store;
   @Inject private EventStore events;
   @Inject private CommandTransaction transaction;
-  @Inject private FailureDetails.OfGroups failures;
-  @Inject private Cursors cursors;
+  @Inject private FailureDetailStore.OfGroups failures;
+  @Inject private CursorCodec cursors;
   @Inject private AccessControl access;
   @Inject private TopicDirectory topics;
   @Inject private ProtectedContent protectedContent;
@@ -80,7 +80,7 @@ public class DeadEvents {
     List<DeadEvent> taken = found.subList(0, Math.min(limit, found.size()));
     Map<Long, StoredEvent> stored =
         events.at(group.topicId(), taken.stream().map(DeadEvent::position).toList());
-    Map<Failure, String> details =
+    Map<FailureKey, String> details =
         mayReadPayloads(caller, address)
             ? failures.find(taken.stream().map(DeadEvent::failure).toList())
             : Map.of();
@@ -135,7 +135,7 @@ public class DeadEvents {
     List<DeadEvent> taken = found.subList(0, Math.min(selection.max(), found.size()));
     int changed =
         transaction.runWithCaller(
-            new GroupChange<>(
+            new GroupChangeCommand<>(
                 group,
                 taken.stream().map(DeadEvent::position).toList(),
                 locked -> change.apply(locked, taken)));

@@ -6,19 +6,19 @@ import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
-import io.restante.queue.route.Routes;
-import io.restante.resource.Change;
+import io.restante.queue.route.DeadLetterRouting;
+import io.restante.resource.UpsertResult;
 import io.restante.resource.ResourceKind;
 import io.restante.resource.ResourceLists;
 import io.restante.resource.ResourcePage;
 import io.restante.resource.ResourceQuery;
-import io.restante.resource.Temporary;
+import io.restante.resource.TemporaryResource;
 import io.restante.topic.EventFilter;
 import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
@@ -35,7 +35,7 @@ import io.restante.topic.group.store.GroupProgress.Pause;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.TopicCounters;
@@ -61,7 +61,7 @@ public class GroupAdministration {
   private static final Logger LOG = Logger.getLogger(GroupAdministration.class);
 
   @Inject private GroupStore store;
-  @Inject private UnfinishedStore unfinished;
+  @Inject private UnfinishedEventStore unfinished;
   @Inject private DeadEventStore dead;
   @Inject private GroupRestart restart;
   @Inject private GroupReplay replay;
@@ -72,8 +72,8 @@ public class GroupAdministration {
   @Inject private EventStore events;
   @Inject private GroupDirectory directory;
   @Inject private AccessControl access;
-  @Inject private WideInput wide;
-  @Inject private Routes routes;
+  @Inject private MixedVersionGuard wide;
+  @Inject private DeadLetterRouting routes;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -85,7 +85,7 @@ public class GroupAdministration {
    * @param expectedGeneration the generation that the group must have if a setting changes, or
    *     null. A change of the filter or the ordering needs it
    */
-  public Change<GroupState> put(
+  public UpsertResult<GroupState> put(
       Caller caller,
       GroupAddress address,
       UnaryOperator<GroupSettings> settings,
@@ -112,7 +112,7 @@ public class GroupAdministration {
         requireRoute(caller, address, store.group(present.get().id()).orElseThrow(), "This change");
       }
       audit.record(entry(caller, "group.change", address).withChanges(before, after.settings()));
-      return Change.existing(after);
+      return UpsertResult.existing(after);
     }
     if (expectedGeneration != null) {
       throw new NotFoundException();
@@ -132,7 +132,7 @@ public class GroupAdministration {
     setRoute(caller, address, group.id(), settings);
     directory.forget(address);
     record(caller, "group.create", address);
-    return Change.created(state(address));
+    return UpsertResult.created(state(address));
   }
 
   /** Returns changed settings, if all nodes can read them and the caller may set them. */
@@ -168,9 +168,9 @@ public class GroupAdministration {
     }
   }
 
-  private Routes.Source source(GroupAddress address, long groupId) {
+  private DeadLetterRouting.Source source(GroupAddress address, long groupId) {
     Protection protection = topics.find(address.topic()).orElseThrow().protection();
-    return new Routes.Source(
+    return new DeadLetterRouting.Source(
         ResourceKind.GROUP.resource(groupId), address, address.topic(), protection);
   }
 
@@ -178,7 +178,7 @@ public class GroupAdministration {
   private static boolean failsMore(GroupSettings before, GroupSettings after) {
     return after.maxAttempts() < before.maxAttempts()
         || after.maxLeaseSeconds() < before.maxLeaseSeconds()
-        || Routes.retriesSooner(before.retry(), after.retry())
+        || DeadLetterRouting.retriesSooner(before.retry(), after.retry())
         || !after.filter().equals(before.filter())
         || after.ordering() != before.ordering();
   }
@@ -379,7 +379,7 @@ public class GroupAdministration {
   /** A temporary group is expected to end with its events. */
   private void warnOfUnfinishedEvents(GroupEntry entry) {
     GroupAddress address = entry.address();
-    if (address.group().startsWith(Temporary.PREFIX)) {
+    if (address.group().startsWith(TemporaryResource.PREFIX)) {
       return;
     }
     StoredGroup group = store.read(entry.id());

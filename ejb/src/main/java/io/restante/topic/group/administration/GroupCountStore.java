@@ -1,10 +1,10 @@
 package io.restante.topic.group.administration;
 
 import io.restante.consistency.CountStore;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
-import io.restante.prepared.Pin;
+import io.restante.prepared.LeasePin;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
@@ -30,8 +30,8 @@ class GroupCountStore extends CountStore<GroupTotals> {
    * redriven events, with the number 0, can be anywhere. Each busy key must match the rows of its
    * events. Neither holds in a group that has lost events, because it does not move.
    */
-  private static final Sql COUNT =
-      Sql.numbered(
+  private static final SqlStatement COUNT =
+      SqlStatement.numbered(
           """
           SELECT d.name, CONCAT(t.name, '/groups/', g.name), p.inconsistent_since,
             p.unfinished, p.dead_letters, p.next_fence,
@@ -57,11 +57,11 @@ class GroupCountStore extends CountStore<GroupTotals> {
           """
               .formatted(
                   GroupStore.NEEDS_AFTER,
-                  Pin.END_IN_SQL,
-                  Pin.isOrphan(ResourceKind.GROUP, "x.position")));
+                  LeasePin.END_IN_SQL,
+                  LeasePin.isOrphan(ResourceKind.GROUP, "x.position")));
 
-  private static final Sql REPAIR =
-      new Sql(
+  private static final SqlStatement REPAIR =
+      new SqlStatement(
           """
           UPDATE topic_progress p SET
               p.dead_letters = (SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = p.group_id),
@@ -69,12 +69,12 @@ class GroupCountStore extends CountStore<GroupTotals> {
             WHERE p.group_id = ?
           """);
 
-  private static final Sql SKIP =
-      new Sql("UPDATE topic_progress SET next_fence = next_fence + ?, generation = generation + 1");
+  private static final SqlStatement SKIP =
+      new SqlStatement("UPDATE topic_progress SET next_fence = next_fence + ?, generation = generation + 1");
 
   /** The first position of an empty topic jumps, too. Groups without lag have lost nothing. */
-  private static final Sql FOLLOW_EMPTY_TOPICS =
-      new Sql(
+  private static final SqlStatement FOLLOW_EMPTY_TOPICS =
+      new SqlStatement(
           """
           UPDATE topic_progress p JOIN topic_counter c ON c.topic_id = p.topic_id
             SET p.checkpoint = c.first_position - 1, p.issued = c.first_position - 1
@@ -133,7 +133,7 @@ class GroupCountStore extends CountStore<GroupTotals> {
   }
 
   @Override
-  protected GroupTotals totals(Row row) throws SQLException {
+  protected GroupTotals totals(ResultRow row) throws SQLException {
     return new GroupTotals(row.number(), row.number(), row.number());
   }
 }

@@ -5,16 +5,16 @@ import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.error.NotFoundException;
 import io.restante.gauge.GaugedKind;
-import io.restante.gauge.Measure;
+import io.restante.gauge.GaugeDefinition;
 import io.restante.overview.AttentionReason;
-import io.restante.overview.Condition;
+import io.restante.overview.AttentionCondition;
 import io.restante.overview.NewDeadLetters;
 import io.restante.overview.OverviewPart;
-import io.restante.overview.Survey;
-import io.restante.overview.Total;
-import io.restante.sample.LastSamples;
+import io.restante.overview.OverviewBuilder;
+import io.restante.overview.DomainTotal;
+import io.restante.sample.LastSampleStore;
 import io.restante.sample.SampledKind;
-import io.restante.sample.Series;
+import io.restante.sample.ChartSeries;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,19 +40,19 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
           p.parked_events AS parked, %s AS stored, p.dead_letters AS dead, NULL AS oldest_seconds
         FROM topic_progress p FORCE INDEX (PRIMARY) JOIN topic_counter c ON c.topic_id = p.topic_id
       """
-          .formatted(GroupSql.LAG);
+          .formatted(GroupDiagnosisSql.LAG);
 
-  private static final Condition IDLE =
-      Condition.of(AttentionReason.GROUP_IDLE, GroupSql.STUCK + " IS NOT NULL")
-          .withCode(GroupSql.STUCK);
+  private static final AttentionCondition IDLE =
+      AttentionCondition.of(AttentionReason.GROUP_IDLE, GroupDiagnosisSql.STUCK + " IS NOT NULL")
+          .withCode(GroupDiagnosisSql.STUCK);
 
-  private static final Condition PIN_EXPIRING =
-      Condition.of(
+  private static final AttentionCondition PIN_EXPIRING =
+      AttentionCondition.of(
               AttentionReason.PIN_EXPIRING,
               "(r.pin_seconds > 0 AND "
-                  + GroupSql.NEEDED_SINCE
+                  + GroupDiagnosisSql.NEEDED_SINCE
                   + " <= clock.now - INTERVAL r.pin_seconds DIV 2 SECOND)")
-          .withSince(GroupSql.NEEDED_SINCE);
+          .withSince(GroupDiagnosisSql.NEEDED_SINCE);
 
   @Inject private GroupStore groups;
   @Inject private AccessControl access;
@@ -69,7 +69,7 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
         SAMPLE_CODE,
         "topic_group",
         COUNTERS,
-        EnumSet.of(Series.LEASED, Series.FINISHED, Series.PARKED, Series.STORED, Series.DEAD));
+        EnumSet.of(ChartSeries.LEASED, ChartSeries.FINISHED, ChartSeries.PARKED, ChartSeries.STORED, ChartSeries.DEAD));
   }
 
   @Override
@@ -88,36 +88,36 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
         "p.group_id",
         Map.of("topic", "r.name", "name", "g.name"),
         List.of(
-            Measure.sum(
+            GaugeDefinition.sum(
                 "lag_events",
                 "Events that the group has not examined or not finished",
-                GroupSql.LAG),
-            Measure.sum(
+                GroupDiagnosisSql.LAG),
+            GaugeDefinition.sum(
                 "unfinished_events",
                 "Events that the group has leased and not finished",
                 "p.unfinished"),
-            Measure.sum("dead_letter_events", "Dead letters", DEAD),
-            Measure.sum(
+            GaugeDefinition.sum("dead_letter_events", "Dead letters", DEAD),
+            GaugeDefinition.sum(
                 "stalled",
                 "1 if the group gets no events for a reason that needs an operator",
-                GroupSql.STUCK + " IS NOT NULL")));
+                GroupDiagnosisSql.STUCK + " IS NOT NULL")));
   }
 
   @Override
-  public void addTo(Survey survey) {
+  public void addTo(OverviewBuilder overview) {
     deadLetters.check(
-        survey,
-        survey
+        overview,
+        overview
             .rows(
                 "topics",
-                GroupSql.TABLES + LastSamples.join(SAMPLE_CODE, "g.id"),
+                GroupDiagnosisSql.TABLES + LastSampleStore.join(SAMPLE_CODE, "g.id"),
                 "g.id",
-                GroupSql.NAME)
+                GroupDiagnosisSql.NAME)
             .granted(List.of(Capability.TOPIC_READ), "r.name")
-            .granted(readers(), GroupSql.NAME)
-            .sum(Map.of(Total.GROUP_LAG, GroupSql.LAG)),
+            .granted(readers(), GroupDiagnosisSql.NAME)
+            .sum(Map.of(DomainTotal.GROUP_LAG, GroupDiagnosisSql.LAG)),
         new NewDeadLetters.Counters(SAMPLE_CODE, "p.parked_events", DEAD),
-        Condition.since(AttentionReason.INCONSISTENT, "p.inconsistent_since"),
+        AttentionCondition.since(AttentionReason.INCONSISTENT, "p.inconsistent_since"),
         IDLE,
         PIN_EXPIRING);
   }

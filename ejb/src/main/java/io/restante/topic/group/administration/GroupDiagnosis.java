@@ -13,13 +13,13 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.BusyKey;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
-import io.restante.topic.group.store.EventRange;
+import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.EventEncryption;
-import io.restante.topic.store.EventSelection;
+import io.restante.topic.store.EventFilterEvaluator;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.StoredEvent;
@@ -42,10 +42,10 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class GroupDiagnosis {
 
-  static final Duration WITHOUT_CONSUMER = Duration.ofSeconds(60);
-  private static final int EXAMINED = 100;
+  static final Duration CONSUMER_TIMEOUT = Duration.ofSeconds(60);
+  private static final int MAX_EXAMINED = 100;
 
-  @Inject private UnfinishedStore unfinished;
+  @Inject private UnfinishedEventStore unfinished;
   @Inject private BusyKeyStore keys;
   @Inject private DeadEventStore dead;
   @Inject private EventStore events;
@@ -82,8 +82,8 @@ class GroupDiagnosis {
   private Integer neededBytes(StoredGroup stored) {
     GroupProgress progress = stored.progress();
     Optional<StoredEvent> again =
-        unfinished.due(progress.groupId(), progress.firstDue(), clock.instant(), EXAMINED).stream()
-            .map(EventRange::position)
+        unfinished.due(progress.groupId(), progress.firstDue(), clock.instant(), MAX_EXAMINED).stream()
+            .map(UnfinishedEventRange::position)
             .min(Comparator.naturalOrder())
             .flatMap(position -> event(progress, position));
     EventStore.Range unread =
@@ -96,7 +96,7 @@ class GroupDiagnosis {
     return again
         .or(
             () ->
-                events.withoutBodies(unread, filter.selectsAll() ? 1 : EXAMINED).stream()
+                events.withoutBodies(unread, filter.selectsAll() ? 1 : MAX_EXAMINED).stream()
                     .filter(event -> event.matches(filter))
                     .findFirst())
         .map(StoredEvent::bytes)
@@ -157,7 +157,7 @@ class GroupDiagnosis {
     boolean hasRoom = progress.window().room(stored.group().settings().maxWindow()) > 0;
     if ((hasNew && hasRoom)
         || !unfinished.due(progress.groupId(), progress.firstDue(), now, 1).isEmpty()) {
-      return progress.receivedAt().plus(WITHOUT_CONSUMER).isAfter(now)
+      return progress.receivedAt().plus(CONSUMER_TIMEOUT).isAfter(now)
           ? Optional.empty()
           : Optional.of(Idle.of(Idle.Why.NO_CONSUMER));
     }
@@ -211,7 +211,7 @@ class GroupDiagnosis {
     if (position > progress.window().issued()) {
       return EventStatus.of(position, EventState.NEW);
     }
-    if (new EventSelection(stored.group().settings().filter(), events, encryption)
+    if (new EventFilterEvaluator(stored.group().settings().filter(), events, encryption)
         .selected(List.of(event), 1)
         .isEmpty()) {
       return EventStatus.of(position, EventState.FILTERED);

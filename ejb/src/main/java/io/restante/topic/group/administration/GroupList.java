@@ -1,7 +1,7 @@
 package io.restante.topic.group.administration;
 
 import io.restante.access.Capability;
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.resource.ListedKind;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.StoredGroup;
@@ -50,7 +50,7 @@ record GroupList(TopicAddress topic, long topicId) implements ListedKind<StoredG
   }
 
   @Override
-  public StoredGroup read(String domain, String name, Row row) throws SQLException {
+  public StoredGroup read(String domain, String name, ResultRow row) throws SQLException {
     return StoredGroup.read(row);
   }
 }

@@ -3,13 +3,13 @@ package io.restante.topic.group.administration;
 import io.restante.command.Command;
 import io.restante.command.CommandBus;
 import io.restante.database.BoundedSweep;
-import io.restante.idempotency.Answer;
-import io.restante.pipeline.Decision;
-import io.restante.topic.group.Excluded;
-import io.restante.topic.group.GroupChange;
+import io.restante.idempotency.WriteAnswer;
+import io.restante.pipeline.RequestDecision;
+import io.restante.topic.group.ExcludedEventRange;
+import io.restante.topic.group.GroupChangeCommand;
 import io.restante.topic.group.GroupReader;
 import io.restante.topic.group.SkipEventsCommand;
-import io.restante.topic.group.store.EventRun;
+import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.StoredGroup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,27 +32,27 @@ class GroupMaintenance {
 
   private static final Logger LOG = Logger.getLogger(GroupMaintenance.class);
 
-  private static final int BATCHES = 20;
-  private static final int GROUPS = 200;
-  private static final int EVENTS = 1_000;
-  private static final int READS = 200;
+  private static final int MAX_BATCHES = 20;
+  private static final int GROUP_PAGE_SIZE = 200;
+  private static final int FETCH_SIZE = 1_000;
+  private static final int MAX_READS = 200;
 
   /** Longer than a receive waits. Groups with consumers examine their events themselves. */
-  private static final Duration IDLE = Duration.ofSeconds(40);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(40);
 
   @Inject private GroupReader reader;
   @Inject private CommandBus commands;
 
   /** The last position that groups of a topic have examined. */
-  private record Examined(long topicId, long position) {}
+  private record ExaminedPosition(long topicId, long position) {}
 
   /** Parks events whose last lease has expired. */
   void parkExhausted() {
     for (GroupEntry group : reader.entries(reader.withExhausted())) {
       BoundedSweep.run(
           limit ->
-              run(new GroupChange<>(group, List.of(), locked -> locked.expire(limit)), 0).join(),
-          BATCHES);
+              run(new GroupChangeCommand<>(group, List.of(), locked -> locked.expire(limit)), 0).join(),
+          MAX_BATCHES);
     }
   }
 
@@ -60,22 +60,22 @@ class GroupMaintenance {
    * Moves idle groups past events that their filters exclude, so that the topic need not keep them.
    */
   void skipExcluded() {
-    List<StoredGroup> page = reader.idleWithFilter(0, IDLE, GROUPS);
+    List<StoredGroup> page = reader.idleWithFilter(0, IDLE_TIMEOUT, GROUP_PAGE_SIZE);
     while (!page.isEmpty()) {
 
       skip(page);
-      page = reader.idleWithFilter(page.get(page.size() - 1).group().id(), IDLE, GROUPS);
+      page = reader.idleWithFilter(page.get(page.size() - 1).group().id(), IDLE_TIMEOUT, GROUP_PAGE_SIZE);
     }
   }
 
   private void skip(List<StoredGroup> groups) {
-    Map<Long, Excluded> excluded = new HashMap<>();
+    Map<Long, ExcludedEventRange> excluded = new HashMap<>();
     groups.stream()
         .filter(group -> !group.hasLostEvents())
         .collect(
             Collectors.groupingBy(
                 group ->
-                    new Examined(group.progress().topicId(), group.progress().window().issued())))
+                    new ExaminedPosition(group.progress().topicId(), group.progress().window().issued())))
         .forEach((place, together) -> excluded.putAll(examine(place, together)));
     excluded.values().removeIf(events -> events.last() == null);
     reader.entries(excluded.keySet()).stream()
@@ -88,17 +88,17 @@ class GroupMaintenance {
    * Reads the events once for groups at the same place. Begins with one new event, because most
    * idle groups are directly before an event that they select.
    */
-  private Map<Long, Excluded> examine(Examined place, List<StoredGroup> groups) {
-    Map<Long, Excluded> excluded = new HashMap<>();
+  private Map<Long, ExcludedEventRange> examine(ExaminedPosition place, List<StoredGroup> groups) {
+    Map<Long, ExcludedEventRange> excluded = new HashMap<>();
     groups.forEach(
         group ->
             excluded.put(
                 group.group().id(),
-                Excluded.none(group.progress(), group.group().settings().filter())));
+                ExcludedEventRange.none(group.progress(), group.group().settings().filter())));
     long position = place.position();
-    for (int read = 0; read < READS; read++) {
-      int limit = read == 0 ? 2 : EVENTS;
-      EventRun run = reader.eventsFrom(place.topicId(), position, limit);
+    for (int read = 0; read < MAX_READS; read++) {
+      int limit = read == 0 ? 2 : FETCH_SIZE;
+      TopicSegment run = reader.eventsFrom(place.topicId(), position, limit);
       excluded.replaceAll((id, events) -> extend(events, run));
       if (run.events().size() < limit
           || excluded.values().stream().noneMatch(events -> events.covers(run))) {
@@ -110,17 +110,17 @@ class GroupMaintenance {
   }
 
   /** If this node lacks a key or memory for the events, the next run tries again. */
-  private Excluded extend(Excluded events, EventRun run) {
+  private ExcludedEventRange extend(ExcludedEventRange events, TopicSegment run) {
     return events.filter().selector() == null
         ? events.extend(run)
         : Objects.requireNonNullElse(
-            Decision.from(() -> reader.extend(events, run)).result(), events);
+            RequestDecision.from(() -> reader.extend(events, run)).result(), events);
   }
 
   private <T> CompletableFuture<T> run(Command<T> command, T ifFailed) {
     return CompletableFuture.completedFuture(command)
         .thenCompose(commands::run)
-        .thenApply(Answer::outcome)
+        .thenApply(WriteAnswer::outcome)
         .exceptionally(
             failure -> {
               LOG.debugf("The next run changes %s: %s", command.resources(), failure.getMessage());

@@ -3,7 +3,7 @@ package io.restante.topic.group.administration;
 import io.restante.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.topic.group.GroupChange;
+import io.restante.topic.group.GroupChangeCommand;
 import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupEntry;
@@ -50,7 +50,7 @@ class GroupReplay {
     }
     int replayed =
         transaction.runWithCaller(
-            new GroupChange<>(entry, positions, locked -> locked.replay(wanted)));
+            new GroupChangeCommand<>(entry, positions, locked -> locked.replay(wanted)));
     return new Replayed(replayed, hasMore, hasMore ? positions.get(positions.size() - 1) : null);
   }
 

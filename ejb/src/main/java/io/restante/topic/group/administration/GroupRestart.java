@@ -4,7 +4,7 @@ import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupStore;
-import io.restante.topic.group.store.UnfinishedStore;
+import io.restante.topic.group.store.UnfinishedEventStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -17,7 +17,7 @@ import java.util.List;
 class GroupRestart {
 
   @Inject private GroupStore groups;
-  @Inject private UnfinishedStore unfinished;
+  @Inject private UnfinishedEventStore unfinished;
   @Inject private BusyKeyStore keys;
   @Inject private DeadEventStore dead;
   @Inject private Clock clock;

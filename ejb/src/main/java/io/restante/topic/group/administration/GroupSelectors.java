@@ -3,14 +3,14 @@ package io.restante.topic.group.administration;
 import io.restante.access.Caller;
 import io.restante.access.Protection;
 import io.restante.body.ProtectedContent;
-import io.restante.body.WideInput;
+import io.restante.body.MixedVersionGuard;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
-import io.restante.selector.Publisher;
+import io.restante.selector.PublisherIdentity;
 import io.restante.selector.Selector;
 import io.restante.topic.EventFilter;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.store.EventSelection;
+import io.restante.topic.store.EventFilterEvaluator;
 import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ import jakarta.inject.Inject;
 class GroupSelectors {
   @Inject private TopicStore topics;
   @Inject private ProtectedContent protectedContent;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
 
   /** Requires that a selector is valid, that all nodes know it, and that the caller may set it. */
   void requireUsable(Caller caller, TopicAddress topic, EventFilter filter) {
@@ -33,8 +33,8 @@ class GroupSelectors {
       throw malformed.in("filter");
     }
     wide.requireSelectors("Selectors");
-    if (Publisher.isNamedIn(filter.selector())
-        || filter.selector().strip().length() > Selector.FORMER_LONGEST) {
+    if (PublisherIdentity.isNamedIn(filter.selector())
+        || filter.selector().strip().length() > Selector.FORMER_MAX_LENGTH) {
       wide.requireAllOfJms("Subscriptions with noLocal, and selectors above 1,024 characters");
     }
     requireVisible(caller, topic, filter);
@@ -44,7 +44,7 @@ class GroupSelectors {
   void requireVisible(Caller caller, TopicAddress topic, EventFilter filter) {
     if (filter.selector() != null) {
       Protection parts = topics.find(topic).orElseThrow(NotFoundException::new).protection();
-      if (EventSelection.reads(filter, parts)) {
+      if (EventFilterEvaluator.reads(filter, parts)) {
         protectedContent.requireReader(caller, topic, parts);
       }
     }

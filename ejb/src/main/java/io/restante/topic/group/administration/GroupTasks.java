@@ -1,9 +1,9 @@
 package io.restante.topic.group.administration;
 
 import io.restante.job.MaintenanceTask;
-import io.restante.notification.ArrivalNumber;
+import io.restante.notification.ArrivalCounterColumn;
 import io.restante.resource.ResourceKind;
-import io.restante.resource.Temporary;
+import io.restante.resource.TemporaryResource;
 import io.restante.topic.group.GroupReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -12,8 +12,8 @@ import jakarta.enterprise.inject.Produces;
 class GroupTasks {
 
   @Produces
-  ArrivalNumber arrivals() {
-    return new ArrivalNumber(ResourceKind.GROUP, "topic_progress", "group_id", "arrivals");
+  ArrivalCounterColumn arrivals() {
+    return new ArrivalCounterColumn(ResourceKind.GROUP, "topic_progress", "group_id", "arrivals");
   }
 
   @Produces
@@ -35,6 +35,6 @@ class GroupTasks {
 
   @Produces
   MaintenanceTask deleteAbandonedGroups(TemporaryGroups groups) {
-    return Temporary.task("delete abandoned temporary groups", groups::deleteAbandoned);
+    return TemporaryResource.task("delete abandoned temporary groups", groups::deleteAbandoned);
   }
 }

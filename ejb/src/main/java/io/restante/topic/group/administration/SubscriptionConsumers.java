@@ -1,8 +1,8 @@
 package io.restante.topic.group.administration;
 
 import io.restante.access.Caller;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -31,27 +31,27 @@ import java.util.List;
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class SubscriptionConsumers {
   /** The number of characters that a consumer's id has of the instance. */
-  private static final int OF_INSTANCE = 24;
+  private static final int INSTANCE_PREFIX_LENGTH = 24;
 
-  private static final Duration SILENT = Duration.ofSeconds(30);
+  private static final Duration NODE_TIMEOUT = Duration.ofSeconds(30);
   private static final String SAME_RUN =
-      "LEFT(n.instance, %d) = LEFT(c.consumer_id, %<d)".formatted(OF_INSTANCE);
+      "LEFT(n.instance, %d) = LEFT(c.consumer_id, %<d)".formatted(INSTANCE_PREFIX_LENGTH);
 
-  private static final Sql JOIN =
-      new Sql("INSERT IGNORE INTO topic_consumer (group_id, consumer_id) VALUES (?, ?)");
-  private static final Sql LEAVE =
-      new Sql("DELETE FROM topic_consumer WHERE group_id = ? AND consumer_id = ?");
-  private static final Sql OF_EARLIER_RUNS =
-      new Sql(
+  private static final SqlStatement JOIN =
+      new SqlStatement("INSERT IGNORE INTO topic_consumer (group_id, consumer_id) VALUES (?, ?)");
+  private static final SqlStatement LEAVE =
+      new SqlStatement("DELETE FROM topic_consumer WHERE group_id = ? AND consumer_id = ?");
+  private static final SqlStatement OF_EARLIER_RUNS =
+      new SqlStatement(
           "SELECT c.consumer_id FROM topic_consumer c WHERE c.group_id = ?"
               + " AND NOT EXISTS (SELECT 1 FROM node n WHERE %s)".formatted(SAME_RUN));
-  private static final Sql OTHER_NODE =
-      new Sql(
+  private static final SqlStatement OTHER_NODE =
+      new SqlStatement(
           "SELECT n.name FROM topic_consumer c JOIN node n ON %s".formatted(SAME_RUN)
               + " WHERE c.group_id = ? AND n.instance <> ? AND n.seen_at > ?"
               + " AND NOT n.status <=> 'STOPPED' LIMIT 1");
-  private static final Sql LOCK =
-      new Sql("SELECT g.id FROM topic_group g WHERE g.id = ? FOR UPDATE");
+  private static final SqlStatement LOCK =
+      new SqlStatement("SELECT g.id FROM topic_group g WHERE g.id = ? FOR UPDATE");
 
   @PersistenceContext private EntityManager entities;
 
@@ -70,9 +70,9 @@ public class SubscriptionConsumers {
   public Membership join(GroupAddress group, String instance, long number) {
     long id = store.find(group).orElseThrow(NotFoundException::new).id();
     OF_EARLIER_RUNS
-        .list(entities, Row::text, id)
+        .list(entities, ResultRow::text, id)
         .forEach(dead -> LEAVE.execute(entities, id, dead));
-    String consumerId = "%s%012x".formatted(instance.substring(0, OF_INSTANCE), number);
+    String consumerId = "%s%012x".formatted(instance.substring(0, INSTANCE_PREFIX_LENGTH), number);
     JOIN.execute(entities, id, consumerId);
     return new Membership(id, consumerId);
   }
@@ -98,14 +98,14 @@ public class SubscriptionConsumers {
             .find(group)
             .filter(found -> store.lock(found.id()).isPresent())
             .orElseThrow(NotFoundException::new);
-    LOCK.list(entities, Row::number, entry.id());
+    LOCK.list(entities, ResultRow::number, entry.id());
     requireUnused(entry, instance);
     administration.delete(caller, group);
   }
 
   private void requireUnused(GroupEntry group, String instance) {
     List<String> nodes =
-        OTHER_NODE.list(entities, Row::text, group.id(), instance, clock.instant().minus(SILENT));
+        OTHER_NODE.list(entities, ResultRow::text, group.id(), instance, clock.instant().minus(NODE_TIMEOUT));
     if (!nodes.isEmpty()) {
       throw new RestanteException(
           ErrorCode.CONFLICT,

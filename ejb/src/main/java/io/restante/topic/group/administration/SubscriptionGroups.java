@@ -3,8 +3,8 @@ package io.restante.topic.group.administration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.access.Caller;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
 import io.restante.topic.EventFilter;
@@ -40,22 +40,22 @@ public class SubscriptionGroups {
 
   private static final Logger LOG = Logger.getLogger(SubscriptionGroups.class);
 
-  private static final Sql OF_ANOTHER =
-      new Sql("SELECT g.id FROM topic_group g WHERE g.id = ? AND g.subscription <> ?");
-  private static final Sql MARKED =
-      new Sql("SELECT g.id FROM topic_group g WHERE g.subscription = ?");
-  private static final Sql MARKED_IN_ANY_DOMAIN =
-      new Sql(
+  private static final SqlStatement OF_ANOTHER =
+      new SqlStatement("SELECT g.id FROM topic_group g WHERE g.id = ? AND g.subscription <> ?");
+  private static final SqlStatement MARKED =
+      new SqlStatement("SELECT g.id FROM topic_group g WHERE g.subscription = ?");
+  private static final SqlStatement MARKED_IN_ANY_DOMAIN =
+      new SqlStatement(
           "SELECT g.id FROM domain d STRAIGHT_JOIN topic_group g FORCE INDEX (topic_group_subscription)"
               + " ON g.subscription = UNHEX(SHA2(CONCAT(CAST(d.name AS BINARY), ?), 256))");
 
   /** No index begins with the name. But only an unsubscribe without a marked group reads this. */
-  private static final Sql UNMARKED =
-      new Sql(
+  private static final SqlStatement UNMARKED =
+      new SqlStatement(
           "SELECT g.id FROM topic_group g WHERE g.name = ? AND g.subscription IS NULL"
               + " AND g.temporary_until IS NULL LIMIT 1000");
 
-  private static final Sql MARK = new Sql("UPDATE topic_group SET subscription = ? WHERE id = ?");
+  private static final SqlStatement MARK = new SqlStatement("UPDATE topic_group SET subscription = ? WHERE id = ?");
 
   @PersistenceContext private EntityManager entities;
   @Inject private GroupStore store;
@@ -64,7 +64,7 @@ public class SubscriptionGroups {
 
   /** Returns the address of the subscription's group, which may not exist yet. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public GroupAddress addressOf(Subscription subscription) {
+  public GroupAddress addressOf(NamedSubscription subscription) {
     GroupAddress unique = subscription.uniqueGroup();
     return subscription
         .usualGroup()
@@ -78,7 +78,7 @@ public class SubscriptionGroups {
    * @param settings returns the settings of the group for those of its topic
    */
   public GroupAddress ensure(
-      Caller caller, Subscription subscription, Function<TopicSettings, GroupSettings> settings) {
+      Caller caller, NamedSubscription subscription, Function<TopicSettings, GroupSettings> settings) {
     Topic topic =
         topics
             .find(subscription.topic())
@@ -107,7 +107,7 @@ public class SubscriptionGroups {
    * <p>Locks the counters of the topic, and then the progress. One commit stores the selector and
    * the position, so a repetition skips no further event.
    */
-  public void restart(Caller caller, Subscription subscription, GroupAddress address) {
+  public void restart(Caller caller, NamedSubscription subscription, GroupAddress address) {
     StoredGroup locked =
         topics
             .find(address.topic())
@@ -128,8 +128,8 @@ public class SubscriptionGroups {
 
   /** Returns the groups that the subscription has created for other topics. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<GroupAddress> ofOtherTopics(Subscription subscription) {
-    return addresses(MARKED.list(entities, Row::number, (Object) subscription.mark())).stream()
+  public List<GroupAddress> ofOtherTopics(NamedSubscription subscription) {
+    return addresses(MARKED.list(entities, ResultRow::number, (Object) subscription.mark())).stream()
         .filter(group -> !group.topic().equals(subscription.topic()))
         .toList();
   }
@@ -137,23 +137,23 @@ public class SubscriptionGroups {
   /** Returns the groups that a durable subscription has created, in all domains. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<GroupAddress> createdBy(String clientId, String name) {
-    byte[] afterDomain = Subscription.afterDomain(clientId, name).getBytes(UTF_8);
-    return addresses(MARKED_IN_ANY_DOMAIN.list(entities, Row::number, (Object) afterDomain));
+    byte[] afterDomain = NamedSubscription.afterDomain(clientId, name).getBytes(UTF_8);
+    return addresses(MARKED_IN_ANY_DOMAIN.list(entities, ResultRow::number, (Object) afterDomain));
   }
 
   /** Returns the groups without a mark that serve a durable subscription. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<GroupAddress> namedAfter(String clientId, String name) {
-    String usual = Subscription.usualName(clientId, name);
+    String usual = NamedSubscription.usualName(clientId, name);
     return Identifiers.isValid(usual)
-        ? addresses(UNMARKED.list(entities, Row::number, usual))
+        ? addresses(UNMARKED.list(entities, ResultRow::number, usual))
         : List.of();
   }
 
   /** Returns true if a subscription has created a group. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public boolean hasCreated(Subscription subscription, GroupAddress group) {
-    return addresses(MARKED.list(entities, Row::number, (Object) subscription.mark()))
+  public boolean hasCreated(NamedSubscription subscription, GroupAddress group) {
+    return addresses(MARKED.list(entities, ResultRow::number, (Object) subscription.mark()))
         .contains(group);
   }
 
@@ -163,12 +163,12 @@ public class SubscriptionGroups {
         : store.entries(ids).stream().map(GroupEntry::address).toList();
   }
 
-  private boolean isOfAnother(GroupAddress group, Subscription subscription) {
+  private boolean isOfAnother(GroupAddress group, NamedSubscription subscription) {
     return store
         .find(group)
         .filter(
             entry ->
-                !OF_ANOTHER.list(entities, Row::number, entry.id(), subscription.mark()).isEmpty())
+                !OF_ANOTHER.list(entities, ResultRow::number, entry.id(), subscription.mark()).isEmpty())
         .isPresent();
   }
 }

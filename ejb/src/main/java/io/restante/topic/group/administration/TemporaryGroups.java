@@ -3,11 +3,11 @@ package io.restante.topic.group.administration;
 import io.restante.access.Caller;
 import io.restante.audit.AuditEntry;
 import io.restante.audit.AuditTrail;
-import io.restante.body.WideInput;
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.body.MixedVersionGuard;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
-import io.restante.resource.Temporary;
+import io.restante.resource.TemporaryResource;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupStart;
@@ -34,20 +34,20 @@ import java.util.UUID;
 @Stateless
 public class TemporaryGroups {
 
-  private static final Sql JOIN =
-      new Sql("INSERT IGNORE INTO topic_consumer (group_id, consumer_id) VALUES (?, ?)");
+  private static final SqlStatement JOIN =
+      new SqlStatement("INSERT IGNORE INTO topic_consumer (group_id, consumer_id) VALUES (?, ?)");
 
-  private static final Sql LEAVE =
-      new Sql("DELETE FROM topic_consumer WHERE group_id = ? AND consumer_id = ?");
+  private static final SqlStatement LEAVE =
+      new SqlStatement("DELETE FROM topic_consumer WHERE group_id = ? AND consumer_id = ?");
 
-  private static final Sql ANY_CONSUMER =
-      new Sql("SELECT c.group_id FROM topic_consumer c WHERE c.group_id = ? LIMIT 1");
+  private static final SqlStatement ANY_CONSUMER =
+      new SqlStatement("SELECT c.group_id FROM topic_consumer c WHERE c.group_id = ? LIMIT 1");
 
   @PersistenceContext private EntityManager entities;
   @Inject private GroupStore store;
   @Inject private TopicStore topics;
   @Inject private GroupAdministration administration;
-  @Inject private WideInput wide;
+  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -74,7 +74,7 @@ public class TemporaryGroups {
   public void extend(GroupAddress address) {
     store
         .find(address)
-        .ifPresent(group -> Temporary.GROUP.extend(entities, group.id(), clock.instant()));
+        .ifPresent(group -> TemporaryResource.GROUP.extend(entities, group.id(), clock.instant()));
   }
 
   /** Removes a consumer from its group. Deletes the group if that was the last one. */
@@ -83,7 +83,7 @@ public class TemporaryGroups {
         .ifPresent(
             group -> {
               LEAVE.execute(entities, group.id(), consumer.toString());
-              if (ANY_CONSUMER.list(entities, Row::number, group.id()).isEmpty()) {
+              if (ANY_CONSUMER.list(entities, ResultRow::number, group.id()).isEmpty()) {
                 delete(group, caller.principalId());
               }
             });
@@ -91,7 +91,7 @@ public class TemporaryGroups {
 
   /** Deletes one group whose time is over. Returns false if there is none. */
   public boolean deleteAbandoned() {
-    return Temporary.GROUP.deleteAbandoned(
+    return TemporaryResource.GROUP.deleteAbandoned(
         entities,
         clock.instant(),
         ids ->

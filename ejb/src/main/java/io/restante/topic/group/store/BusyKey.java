@@ -1,6 +1,6 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
@@ -26,7 +26,7 @@ public record BusyKey(
     return new BusyKey(groupId, key, 0, 0, 0, 0);
   }
 
-  static BusyKey read(Row row) throws SQLException {
+  static BusyKey read(ResultRow row) throws SQLException {
     return new BusyKey(
         row.number(), row.text(), row.number(), row.number(), row.number(), row.number());
   }

@@ -2,7 +2,7 @@ package io.restante.topic.group.store;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -21,15 +21,15 @@ public class BusyKeyStore {
           ON b.group_id = ? AND b.event_key = k.event_key
       """;
 
-  private static final Sql FIND =
-      new Sql("SELECT " + Sql.columns("b", BusyKey.COLUMNS) + " FROM " + KEYS);
+  private static final SqlStatement FIND =
+      new SqlStatement("SELECT " + SqlStatement.columns("b", BusyKey.COLUMNS) + " FROM " + KEYS);
 
-  private static final Sql DELETE = new Sql("DELETE b FROM " + KEYS);
+  private static final SqlStatement DELETE = new SqlStatement("DELETE b FROM " + KEYS);
 
-  private static final Sql DELETE_ALL = new Sql("DELETE FROM topic_busy_key WHERE group_id = ?");
+  private static final SqlStatement DELETE_ALL = new SqlStatement("DELETE FROM topic_busy_key WHERE group_id = ?");
 
-  private static final Sql BACKLOG =
-      new Sql(
+  private static final SqlStatement BACKLOG =
+      new SqlStatement(
           "SELECT SUM(b.passed_over), MIN(b.head) FROM topic_busy_key b"
               + " WHERE b.group_id = ? AND b.waiting + b.passed_over > 0");
 

@@ -1,8 +1,8 @@
 package io.restante.topic.group.store;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.Row;
-import io.restante.failure.Failure;
+import io.restante.database.ResultRow;
+import io.restante.failure.FailureKey;
 import io.restante.outbox.DeadLetterReference;
 import io.restante.topic.GroupAddress;
 import java.sql.PreparedStatement;
@@ -43,7 +43,7 @@ public record DeadEvent(
           "redriven",
           "redrives");
 
-  static DeadEvent read(Row row) throws SQLException {
+  static DeadEvent read(ResultRow row) throws SQLException {
     return new DeadEvent(
         row.number(),
         row.number(),
@@ -76,8 +76,8 @@ public record DeadEvent(
         topicId, position, groupId, reason, attempts, firstAt, lastAt, true, redrives + 1);
   }
 
-  public Failure failure() {
-    return new Failure(groupId, position, lastAt.toEpochMilli());
+  public FailureKey failure() {
+    return new FailureKey(groupId, position, lastAt.toEpochMilli());
   }
 
   /** Returns the generation of its reference: 1 until the first redrive, as in queues. */

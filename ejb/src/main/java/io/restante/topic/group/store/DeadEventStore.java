@@ -2,9 +2,9 @@ package io.restante.topic.group.store;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.database.Sql;
-import io.restante.failure.FailureDetails;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
+import io.restante.failure.FailureDetailStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -17,14 +17,14 @@ import java.util.Set;
 @ApplicationScoped
 public class DeadEventStore {
   private static final String EVENTS =
-      "SELECT " + Sql.columns("x", DeadEvent.COLUMNS) + " FROM topic_dead_letter x";
+      "SELECT " + SqlStatement.columns("x", DeadEvent.COLUMNS) + " FROM topic_dead_letter x";
 
   private static final BulkInsert<DeadEvent> STORE =
       BulkInsert.into("topic_dead_letter", DeadEvent.COLUMNS, DeadEvent::bindTo)
           .orUpdate("reason", "attempts", "last_at", "redriven", "redrives");
 
-  private static final Sql DELETE =
-      new Sql(
+  private static final SqlStatement DELETE =
+      new SqlStatement(
           """
           DELETE x FROM JSON_TABLE(?, '$[*]' COLUMNS (
             group_id BIGINT PATH '$[0]', position BIGINT PATH '$[1]')) k
@@ -32,28 +32,28 @@ public class DeadEventStore {
               ON x.group_id = k.group_id AND x.position = k.position
           """);
 
-  private static final Sql PAGE =
-      new Sql(
+  private static final SqlStatement PAGE =
+      new SqlStatement(
           EVENTS
               + " FORCE INDEX (topic_dead_letter_group) WHERE x.group_id = ? AND x.position > ?"
               + " AND (? IS NULL OR x.reason = ?) AND (? OR NOT x.redriven)"
               + " ORDER BY x.position LIMIT ?");
 
-  private static final Sql AT =
-      new Sql(
+  private static final SqlStatement AT =
+      new SqlStatement(
           EVENTS
               + " FORCE INDEX (topic_dead_letter_group)"
               + " JOIN JSON_TABLE(?, '$[*]' COLUMNS (position BIGINT PATH '$')) k"
               + " ON k.position = x.position WHERE x.group_id = ? ORDER BY x.position");
 
-  private static final Sql DELETE_AFTER =
-      new Sql("DELETE FROM topic_dead_letter WHERE group_id = ? AND position > ?");
+  private static final SqlStatement DELETE_AFTER =
+      new SqlStatement("DELETE FROM topic_dead_letter WHERE group_id = ? AND position > ?");
 
-  private static final Sql END_REDRIVES =
-      new Sql("UPDATE topic_dead_letter SET redriven = FALSE WHERE group_id = ? AND redriven");
+  private static final SqlStatement END_REDRIVES =
+      new SqlStatement("UPDATE topic_dead_letter SET redriven = FALSE WHERE group_id = ? AND redriven");
 
-  private static final Sql COUNT =
-      new Sql("SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = ?");
+  private static final SqlStatement COUNT =
+      new SqlStatement("SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = ?");
 
   /** Deletes the rows of events that outlived their removal only because of dead letters. */
   private static final String DELETE_REMOVED =
@@ -65,14 +65,14 @@ public class DeadEventStore {
           WHERE d.topic_id = e.topic_id AND d.position = e.position)
       """;
 
-  private static final Sql DELETE_BODIES = new Sql(DELETE_REMOVED.formatted("topic_body"));
-  private static final Sql DELETE_EVENTS = new Sql(DELETE_REMOVED.formatted("topic_event"));
+  private static final SqlStatement DELETE_BODIES = new SqlStatement(DELETE_REMOVED.formatted("topic_body"));
+  private static final SqlStatement DELETE_EVENTS = new SqlStatement(DELETE_REMOVED.formatted("topic_event"));
 
-  private static final Sql DELETED =
-      new Sql("SELECT first_position, events_from FROM topic_counter WHERE topic_id = ?");
+  private static final SqlStatement DELETED =
+      new SqlStatement("SELECT first_position, events_from FROM topic_counter WHERE topic_id = ?");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private FailureDetails.OfGroups failures;
+  @Inject private FailureDetailStore.OfGroups failures;
 
   /** The positions before which the rows of bodies and of events may be deleted. */
   private record Deleted(long bodies, long events) {}
@@ -110,7 +110,7 @@ public class DeadEventStore {
     DELETE_AFTER.execute(entities, groupId, checkpoint);
     failures.deleteAfter(groupId, checkpoint);
     END_REDRIVES.execute(entities, groupId);
-    return COUNT.list(entities, Row::number, groupId).get(0);
+    return COUNT.list(entities, ResultRow::number, groupId).get(0);
   }
 
   /**

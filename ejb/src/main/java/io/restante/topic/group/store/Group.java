@@ -1,6 +1,6 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
@@ -117,7 +117,7 @@ public class Group {
   }
 
   /** Reads a group from the next columns of a row: {@link #COLUMNS}. */
-  public Group(Row row) throws SQLException {
+  public Group(ResultRow row) throws SQLException {
     id = row.number();
     topicId = row.number();
     name = row.text();

@@ -1,6 +1,6 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.Row;
+import io.restante.database.ResultRow;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import java.sql.SQLException;
@@ -24,7 +24,7 @@ public record GroupProgress(
     long topicId,
     long generation,
     Pause pause,
-    Window window,
+    DeliveryWindow window,
     long unfinished,
     long nextFence,
     Instant firstDue,
@@ -64,7 +64,7 @@ public record GroupProgress(
     DEAD_LETTER
   }
 
-  public static GroupProgress read(Row row) throws SQLException {
+  public static GroupProgress read(ResultRow row) throws SQLException {
     long groupId = row.number();
     long topicId = row.number();
     long generation = row.number();
@@ -74,7 +74,7 @@ public record GroupProgress(
         topicId,
         generation,
         pause == null ? null : Pause.valueOf(pause),
-        new Window(
+        new DeliveryWindow(
             row.number(), row.number(), row.number(), row.number(), row.number(), row.number()),
         row.number(),
         row.number(),
@@ -136,7 +136,7 @@ public record GroupProgress(
         topicId,
         generation + 1,
         paused ? Pause.ADMINISTRATOR : null,
-        new Window(newCheckpoint, newCheckpoint, window.delivered(), 0, 0, 0),
+        new DeliveryWindow(newCheckpoint, newCheckpoint, window.delivered(), 0, 0, 0),
         0,
         nextFence,
         now,

@@ -1,10 +1,10 @@
 package io.restante.topic.group.store;
 
 import io.restante.database.BulkUpdate;
-import io.restante.database.Entities;
-import io.restante.database.Row;
+import io.restante.database.EntityLookup;
+import io.restante.database.ResultRow;
 import io.restante.database.RowLock;
-import io.restante.database.Sql;
+import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
@@ -32,8 +32,8 @@ public class GroupStore {
       new RowLock<>(
           StoredGroup.COLUMNS, "topic_progress p", "p.group_id", GROUP, StoredGroup::read);
 
-  private static final Sql IDLE =
-      new Sql(
+  private static final SqlStatement IDLE =
+      new SqlStatement(
           "SELECT "
               + StoredGroup.COLUMNS
               + " FROM topic_progress p FORCE INDEX (PRIMARY)"
@@ -42,16 +42,16 @@ public class GroupStore {
               + " AND p.issued + 1 < (SELECT c.next_position FROM topic_counter c"
               + " WHERE c.topic_id = p.topic_id) ORDER BY p.group_id LIMIT ?");
 
-  private static final Sql READ =
-      new Sql(
+  private static final SqlStatement READ =
+      new SqlStatement(
           "SELECT "
               + StoredGroup.COLUMNS
               + " FROM topic_progress p"
               + GROUP
               + " WHERE p.group_id = ?");
 
-  private static final Sql CREATE_PROGRESS =
-      new Sql(
+  private static final SqlStatement CREATE_PROGRESS =
+      new SqlStatement(
           "INSERT INTO topic_progress (group_id, topic_id, generation, checkpoint, issued,"
               + " unfinished, delivered, oldest_number, next_fence, first_due, dead_letters,"
               + " arrivals, replay_from, occupied, received_at)"
@@ -80,12 +80,12 @@ public class GroupStore {
           parked_events BIGINT
           """);
 
-  /** {@link Window#needsAfter} of a progress {@code p}. */
+  /** {@link DeliveryWindow#needsAfter} of a progress {@code p}. */
   public static final String NEEDS_AFTER =
       "IF(p.replay_from = 0, p.checkpoint, LEAST(p.checkpoint, p.replay_from - 1))";
 
-  private static final Sql NEEDED =
-      new Sql(
+  private static final SqlStatement NEEDED =
+      new SqlStatement(
           "SELECT "
               + NEEDS_AFTER
               + " AS needs, r.name"
@@ -95,18 +95,18 @@ public class GroupStore {
               + NEEDS_AFTER
               + " >= ? ORDER BY needs, p.group_id LIMIT 1");
 
-  private static final Sql WITH_HEADER =
-      new Sql(
+  private static final SqlStatement WITH_HEADER =
+      new SqlStatement(
           "SELECT g.name FROM topic_group g WHERE g.topic_id = ?"
               + " AND JSON_CONTAINS(JSON_KEYS(g.filter, '$.headers'), JSON_QUOTE(?)) LIMIT 1");
 
-  private static final Sql IDS = new Sql("SELECT g.id FROM topic_group g WHERE g.topic_id = ?");
+  private static final SqlStatement IDS = new SqlStatement("SELECT g.id FROM topic_group g WHERE g.topic_id = ?");
 
   private static final RowLock<Long> LOCK_ONLY =
-      new RowLock<>("p.generation", "topic_progress p", "p.group_id", "", Row::number);
+      new RowLock<>("p.generation", "topic_progress p", "p.group_id", "", ResultRow::number);
 
-  private static final Sql COUNT =
-      new Sql("SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = ?");
+  private static final SqlStatement COUNT =
+      new SqlStatement("SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = ?");
 
   @PersistenceContext private EntityManager entities;
 
@@ -114,7 +114,7 @@ public class GroupStore {
    * A group that needs the events after its checkpoint, or after an earlier position during a
    * replay.
    */
-  public record Need(long checkpoint, String group) {}
+  public record RetentionHold(long checkpoint, String group) {}
 
   /** Creates a group that begins after a position. */
   public void add(Group group, long checkpoint, Instant now) {
@@ -163,7 +163,7 @@ public class GroupStore {
   }
 
   public Optional<Group> group(long id) {
-    return Optional.ofNullable(Entities.find(entities, Group.class, id));
+    return Optional.ofNullable(EntityLookup.find(entities, Group.class, id));
   }
 
   /**
@@ -188,7 +188,7 @@ public class GroupStore {
    * the row, and deadlock with the deletion of a group.
    */
   public void lockAll(long topicId) {
-    LOCK_ONLY.lock(entities, new TreeSet<>(IDS.list(entities, Row::number, topicId)), true);
+    LOCK_ONLY.lock(entities, new TreeSet<>(IDS.list(entities, ResultRow::number, topicId)), true);
   }
 
   /** Returns the ids of those groups that exist, read without a lock. */
@@ -204,20 +204,20 @@ public class GroupStore {
    * Returns the group that needs the oldest events of a topic. Groups that have lost events are
    * left out: they need a seek.
    */
-  public Optional<Need> oldestNeed(long topicId, long firstPosition) {
+  public Optional<RetentionHold> oldestNeed(long topicId, long firstPosition) {
     return NEEDED
-        .list(entities, row -> new Need(row.number(), row.text()), topicId, firstPosition - 1)
+        .list(entities, row -> new RetentionHold(row.number(), row.text()), topicId, firstPosition - 1)
         .stream()
         .findFirst();
   }
 
   /** Returns the name of a group whose filter has a header. */
   public Optional<String> anyWithHeader(long topicId, String header) {
-    return WITH_HEADER.list(entities, Row::text, topicId, header).stream().findFirst();
+    return WITH_HEADER.list(entities, ResultRow::text, topicId, header).stream().findFirst();
   }
 
   public long count(long topicId) {
-    return COUNT.list(entities, Row::number, topicId).get(0);
+    return COUNT.list(entities, ResultRow::number, topicId).get(0);
   }
 
   /** Deletes a locked group with all its rows. */

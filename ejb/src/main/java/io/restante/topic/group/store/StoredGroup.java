@@ -1,7 +1,7 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.Row;
-import io.restante.database.Sql;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import java.sql.SQLException;
@@ -26,9 +26,9 @@ public record StoredGroup(
    * they lock nothing and do not wait.
    */
   public static final String COLUMNS =
-      Sql.columns("p", GroupProgress.COLUMNS)
+      SqlStatement.columns("p", GroupProgress.COLUMNS)
           + ", "
-          + Sql.columns("r", Group.COLUMNS)
+          + SqlStatement.columns("r", Group.COLUMNS)
           + ofTopic("first_position")
           + ofTopic("next_position")
           + ofTopic("inconsistent_since IS NOT NULL")
@@ -36,7 +36,7 @@ public record StoredGroup(
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
-  public static StoredGroup read(Row row) throws SQLException {
+  public static StoredGroup read(ResultRow row) throws SQLException {
     return new StoredGroup(
         GroupProgress.read(row),
         new Group(row),

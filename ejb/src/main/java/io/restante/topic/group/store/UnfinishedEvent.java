@@ -2,8 +2,8 @@ package io.restante.topic.group.store;
 
 import io.restante.database.BulkInsert;
 import io.restante.database.JsonList;
-import io.restante.database.Row;
-import io.restante.prepared.Pin;
+import io.restante.database.ResultRow;
+import io.restante.prepared.LeasePin;
 import jakarta.json.stream.JsonGenerator;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An event that a group has leased and not finished. An {@link EventRange} stores it.
+ * An event that a group has leased and not finished. An {@link UnfinishedEventRange} stores it.
  *
  * @param eventKey the key of the event, or null if it has none or the group has no strict order
  * @param state the stored state. An event whose lease or delay is over can be leased again,
@@ -81,7 +81,7 @@ public record UnfinishedEvent(
     }
   }
 
-  static UnfinishedEvent read(Row row) throws SQLException {
+  static UnfinishedEvent read(ResultRow row) throws SQLException {
     return new UnfinishedEvent(
         new Key(row.number(), row.number()),
         row.text(),
@@ -143,7 +143,7 @@ public record UnfinishedEvent(
         firstAt);
   }
 
-  /** Turns a valid lease into a {@link Pin}. */
+  /** Turns a valid lease into a {@link LeasePin}. */
   public UnfinishedEvent pin(long newFence) {
     return new UnfinishedEvent(
         key,
@@ -152,14 +152,14 @@ public record UnfinishedEvent(
         newFence,
         attempts,
         holder,
-        Pin.END,
+        LeasePin.END,
         number,
         redrives,
         firstAt);
   }
 
   public boolean isPinned() {
-    return Pin.END.equals(dueAt);
+    return LeasePin.END.equals(dueAt);
   }
 
   public UnfinishedEvent renew(Instant until) {

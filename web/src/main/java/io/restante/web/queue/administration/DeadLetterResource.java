@@ -4,7 +4,7 @@ import io.restante.access.Caller;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.MessagePage;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.web.call.QueueCall;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,7 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Dead letters")
 public class DeadLetterResource {
   @Inject private MessageAdministration messages;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
 
   @GET
   @Operation(

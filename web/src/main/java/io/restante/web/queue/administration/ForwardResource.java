@@ -1,9 +1,9 @@
 package io.restante.web.queue.administration;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.queue.QueueAddress;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.transfer.ForwardAdministration;
 import io.restante.transfer.ForwardState;
 import io.restante.transfer.ForwardTarget;
@@ -58,7 +58,7 @@ public class ForwardResource {
         target,
         operator(source),
         () -> {
-          Change<ForwardState> change = forwards.put(call.caller(), source, target);
+          UpsertResult<ForwardState> change = forwards.put(call.caller(), source, target);
           return Responses.json(change.created() ? 201 : 200, change.state());
         });
   }
@@ -81,7 +81,7 @@ public class ForwardResource {
     return writes.run(call.facts(), operator(source), () -> forwards.delete(call.caller(), source));
   }
 
-  private static Authorization operator(QueueAddress queue) {
-    return Authorization.on(queue, Capability.TRANSFER_OPERATE);
+  private static AuthorizationCheck operator(QueueAddress queue) {
+    return AuthorizationCheck.on(queue, Capability.TRANSFER_OPERATE);
   }
 }

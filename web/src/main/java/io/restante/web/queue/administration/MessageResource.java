@@ -1,7 +1,7 @@
 package io.restante.web.queue.administration;
 
 import io.restante.access.Caller;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
@@ -10,7 +10,7 @@ import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.service.MessageChange;
 import io.restante.queue.store.MessageFilter;
-import io.restante.resource.Cursors;
+import io.restante.resource.CursorCodec;
 import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
@@ -45,7 +45,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Queues")
 public class MessageResource {
   @Inject private MessageAdministration messages;
-  @Inject private Cursors cursors;
+  @Inject private CursorCodec cursors;
   @Inject private Writes writes;
 
   @GET
@@ -83,8 +83,8 @@ public class MessageResource {
             + "/messages#"
             + messages.requireInspector(caller, address);
     long after = cursor == null ? 0 : cursors.decrypt(resource, cursor, caller);
-    MessageAdministration.Listing listing =
-        new MessageAdministration.Listing(
+    MessageAdministration.ListOptions listing =
+        new MessageAdministration.ListOptions(
             new MessageFilter(
                 QueryValues.constant("state", state, MessageState.class), key, holder, reason),
             explain,
@@ -181,7 +181,7 @@ public class MessageResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(queue, action.capability()),
+        AuthorizationCheck.on(queue, action.capability()),
         () -> {
           MessageChange change = request.toChange(queue, message, action);
           if (request.returnsToSource()) {

@@ -15,7 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  */
 @Schema(name = "QueuePurgeResult")
 public record PurgeView(Instant before, long purged, long leased, long parked, boolean hasMore) {
-  static PurgeView of(QueuePurge.Done done) {
+  static PurgeView of(QueuePurge.Result done) {
     PurgeBatch last = done.last();
     return new PurgeView(
         done.before(), last.purged(), last.leased(), last.parked(), last.hasMore());

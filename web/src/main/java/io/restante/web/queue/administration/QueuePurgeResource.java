@@ -1,7 +1,7 @@
 package io.restante.web.queue.administration;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.QueuePurge;
@@ -53,7 +53,7 @@ public class QueuePurgeResource {
     return writes.runInBatches(
         call.facts(),
         request,
-        Authorization.on(address, Capability.QUEUE_MANAGE),
+        AuthorizationCheck.on(address, Capability.QUEUE_MANAGE),
         () -> purge.run(call.caller(), address, before),
         done -> {
           messages.auditPurge(call.caller(), address, done.before(), done.last().purged());

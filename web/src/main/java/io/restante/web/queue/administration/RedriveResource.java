@@ -1,7 +1,7 @@
 package io.restante.web.queue.administration;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.redrive.RedriveJobs;
 import io.restante.queue.redrive.RedriveOptions;
@@ -58,7 +58,7 @@ public class RedriveResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
+        AuthorizationCheck.on(address, Capability.DEADLETTER_REDRIVE),
         () ->
             request.isDryRun()
                 ? Responses.json(
@@ -92,7 +92,7 @@ public class RedriveResource {
     QueueAddress address = call.address();
     return writes.run(
         call.facts(),
-        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
+        AuthorizationCheck.on(address, Capability.DEADLETTER_REDRIVE),
         () -> jobs.stop(call.caller(), address, job));
   }
 }

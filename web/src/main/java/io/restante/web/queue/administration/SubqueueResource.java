@@ -2,7 +2,7 @@ package io.restante.web.queue.administration;
 
 import io.restante.queue.Subqueue;
 import io.restante.queue.administration.MessageAdministration;
-import io.restante.queue.subqueue.AllSubqueues;
+import io.restante.queue.subqueue.SubqueueBulkStore;
 import io.restante.web.call.QueueCall;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,7 +27,7 @@ public class SubqueueResource {
   /** The messages with one priority and one fairness key. */
   @Schema(name = "Subqueue")
   public record SubqueueView(int priority, String fairnessKey, long ready, long inFlight) {
-    private static SubqueueView of(AllSubqueues.Counts counts) {
+    private static SubqueueView of(SubqueueBulkStore.Counts counts) {
       Subqueue name = counts.subqueue();
       return new SubqueueView(
           name.priority(), name.fairnessKey(), counts.ready(), counts.inFlight());
@@ -45,7 +45,7 @@ public class SubqueueResource {
           "A subqueue is the ready and leased messages with one priority and one fairness key. The"
               + " list has up to 100, without the messages that have priority 4 and no key.")
   public SubqueueList list(@BeanParam QueueCall call) {
-    AllSubqueues.Largest largest = messages.subqueues(call.caller(), call.address());
+    SubqueueBulkStore.LargestSubqueues largest = messages.subqueues(call.caller(), call.address());
     return new SubqueueList(
         largest.subqueues().stream().map(SubqueueView::of).toList(), largest.total());
   }

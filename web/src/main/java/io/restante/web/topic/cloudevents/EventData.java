@@ -90,7 +90,7 @@ record EventData(RawJson payload, String contentType, boolean base64, byte[] sen
   private static Optional<RawJson> untypedJson(byte[] bytes) {
     try {
       return Optional.of((RawJson) Json.read(new ByteArrayInputStream(bytes), RawJson.class))
-          .filter(json -> JsonText.depth(json.text()) <= JsonText.FORMER_DEPTH);
+          .filter(json -> JsonText.depth(json.text()) <= JsonText.FORMER_MAX_DEPTH);
     } catch (ValidationFailedException malformed) {
       return Optional.empty();
     }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.restante.error.ValidationFailedException;
-import io.restante.pipeline.Decision;
+import io.restante.pipeline.RequestDecision;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.web.json.FieldReader;
@@ -45,7 +45,7 @@ public record StructuredForm(
   @JsonDeserialize(using = BatchDeserializer.class)
   public record Batch(List<StructuredForm> items) {
     /** Returns the event of each item, or the reason why it is refused. */
-    public List<Decision<OutgoingEvent>> toEvents(TopicAddress topic) {
+    public List<RequestDecision<OutgoingEvent>> toEvents(TopicAddress topic) {
       return Items.convert(items, StructuredForm::key, item -> item.read().toEvent(topic));
     }
   }

@@ -2,7 +2,7 @@ package io.restante.web.topic.group;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.topic.GroupAddress;
@@ -180,7 +180,7 @@ public class DeadEventResource {
     return writes.run(
         call.facts(),
         request,
-        Authorization.on(address, Capability.DEADLETTER_REDRIVE),
+        AuthorizationCheck.on(address, Capability.DEADLETTER_REDRIVE),
         () -> Responses.json(200, view.of(change.run(call.caller(), address, selection))));
   }
 }

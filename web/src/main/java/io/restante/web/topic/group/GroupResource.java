@@ -2,11 +2,11 @@ package io.restante.web.topic.group;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.service.Authorization;
-import io.restante.consumer.Consumers;
+import io.restante.access.service.AuthorizationCheck;
+import io.restante.consumer.ClusterConsumers;
 import io.restante.consumer.Consumption;
 import io.restante.error.ValidationFailedException;
-import io.restante.resource.Change;
+import io.restante.resource.UpsertResult;
 import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupStart;
@@ -50,7 +50,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @HasSettings
 public class GroupResource {
   @Inject private GroupAdministration groups;
-  @Inject private Consumers consumers;
+  @Inject private ClusterConsumers consumers;
   @Inject private Writes writes;
 
   /**
@@ -92,7 +92,7 @@ public class GroupResource {
         request,
         manager(address),
         () -> {
-          Change<GroupState> change =
+          UpsertResult<GroupState> change =
               groups.put(
                   call.caller(), address, request::applyTo, start, request.expectedGeneration());
           return Responses.json(change.created() ? 201 : 200, GroupView.of(change.state()));
@@ -233,7 +233,7 @@ public class GroupResource {
         () -> Responses.json(200, GroupView.of(change.apply(call.caller(), address))));
   }
 
-  private static Authorization manager(GroupAddress address) {
+  private static AuthorizationCheck manager(GroupAddress address) {
     return (access, caller) -> {
       access.require(caller, Capability.GROUP_MANAGE, address);
       access.require(caller, Capability.TOPIC_READ, address.topic());

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
  */
 public final class Activation implements ActivationSpec {
 
-  private static final int USUAL_SLOTS = 8;
-  private static final int MOST_SLOTS = 1_000;
+  private static final int DEFAULT_MAX_SESSION = 8;
+  private static final int MAX_SESSION_LIMIT = 1_000;
   private static final Pattern WILDCARD = Pattern.compile("(^|[./])[#*]($|[.])");
   private static final Pattern LOCAL_FACTORY =
       Pattern.compile(
@@ -121,9 +121,9 @@ public final class Activation implements ActivationSpec {
         "Auto-acknowledge or Dups-ok-acknowledge");
     requireOneOf("useJNDI", "true|false", "true or false");
     requireOneOf("transactionTimeout", "[0-9]{1,9}", "a number of seconds");
-    String slots = "a number from 1 to " + MOST_SLOTS;
+    String slots = "a number from 1 to " + MAX_SESSION_LIMIT;
     requireOneOf("maxSession", "[0-9]{1,9}", slots);
-    if (slots() < 1 || slots() > MOST_SLOTS) {
+    if (slots() < 1 || slots() > MAX_SESSION_LIMIT) {
       throw invalid("maxSession", "must be " + slots);
     }
     if (isDurable() && type() != Place.Kind.QUEUE && !values.containsKey("subscriptionName")) {
@@ -210,7 +210,7 @@ public final class Activation implements ActivationSpec {
   int slots() {
     return values.containsKey("maxSession")
         ? Integer.parseInt(values.get("maxSession"))
-        : USUAL_SLOTS;
+        : DEFAULT_MAX_SESSION;
   }
 
   /** Returns the seconds that a transaction may take, or 0 for the server's default. */

@@ -8,7 +8,7 @@ import org.jboss.logging.Logger;
 final class LastError {
 
   private static final Logger LOG = Logger.getLogger(LastError.class);
-  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
   /** An error. Both fields are null until there was one. */
   record Entry(String text, Instant time) {}
@@ -16,7 +16,7 @@ final class LastError {
   private final String bean;
   private volatile Entry last = new Entry(null, null);
   private String logged;
-  private long loggedAt = System.nanoTime() - INTERVAL.toNanos();
+  private long loggedAt = System.nanoTime() - LOG_INTERVAL.toNanos();
 
   LastError(String bean) {
     this.bean = bean;
@@ -28,7 +28,7 @@ final class LastError {
 
   synchronized void set(String text) {
     last = new Entry(text, Instant.now());
-    if (!text.equals(logged) && System.nanoTime() - loggedAt >= INTERVAL.toNanos()) {
+    if (!text.equals(logged) && System.nanoTime() - loggedAt >= LOG_INTERVAL.toNanos()) {
       logged = text;
       loggedAt = System.nanoTime();
       // The name of a mailbox is personal.

@@ -50,39 +50,39 @@ abstract class AbstractConnection implements QueueConnection, TopicConnection {
   public ConnectionConsumer createConnectionConsumer(
       Destination source, String selector, ServerSessionPool pool, int messages)
       throws JMSException {
-    throw Errors.forbidden("createConnectionConsumer");
+    throw JmsExceptions.forbidden("createConnectionConsumer");
   }
 
   @Override
   public ConnectionConsumer createConnectionConsumer(
       Queue queue, String selector, ServerSessionPool pool, int messages) throws JMSException {
-    throw Errors.forbidden("createConnectionConsumer");
+    throw JmsExceptions.forbidden("createConnectionConsumer");
   }
 
   @Override
   public ConnectionConsumer createConnectionConsumer(
       Topic topic, String selector, ServerSessionPool pool, int messages) throws JMSException {
-    throw Errors.forbidden("createConnectionConsumer");
+    throw JmsExceptions.forbidden("createConnectionConsumer");
   }
 
   @Override
   public ConnectionConsumer createDurableConnectionConsumer(
       Topic topic, String name, String selector, ServerSessionPool pool, int messages)
       throws JMSException {
-    throw Errors.forbidden("createDurableConnectionConsumer");
+    throw JmsExceptions.forbidden("createDurableConnectionConsumer");
   }
 
   @Override
   public ConnectionConsumer createSharedConnectionConsumer(
       Topic topic, String name, String selector, ServerSessionPool pool, int messages)
       throws JMSException {
-    throw Errors.forbidden("createSharedConnectionConsumer");
+    throw JmsExceptions.forbidden("createSharedConnectionConsumer");
   }
 
   @Override
   public ConnectionConsumer createSharedDurableConnectionConsumer(
       Topic topic, String name, String selector, ServerSessionPool pool, int messages)
       throws JMSException {
-    throw Errors.forbidden("createSharedDurableConnectionConsumer");
+    throw JmsExceptions.forbidden("createSharedDurableConnectionConsumer");
   }
 }

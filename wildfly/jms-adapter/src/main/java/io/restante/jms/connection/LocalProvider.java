@@ -2,7 +2,7 @@ package io.restante.jms.connection;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.restante.jms.server.Transactions;
+import io.restante.jms.server.JtaTransactions;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Refusal;
 import jakarta.jms.JMSException;
@@ -62,7 +62,7 @@ final class LocalProvider extends AmqpProvider {
         () -> {
           if (resource instanceof JmsConsumerInfo consumer && consumer.isListener()) {
             ((MessageConsumer) consumer.getDispatcher()).setMessageListener(null);
-            throw Errors.forbidden("setMessageListener. Use a message-driven bean");
+            throw JmsExceptions.forbidden("setMessageListener. Use a message-driven bean");
           }
         });
   }
@@ -85,7 +85,7 @@ final class LocalProvider extends AmqpProvider {
         () -> {
           try {
             ServerSession session = session(envelope.getProducerId().getParentId());
-            Place target = Destinations.placeOf(envelope.getDestination());
+            Place target = DestinationMapper.placeOf(envelope.getDestination());
             byte[] message = ByteBufUtil.getBytes((ByteBuf) envelope.getPayload());
             session.store(target, message);
           } finally {
@@ -125,12 +125,12 @@ final class LocalProvider extends AmqpProvider {
   }
 
   /** Qpid JMS throws the cause of a failure if that is an exception of JMS. */
-  private static void answer(AsyncResult request, Transactions.Call call) {
+  private static void answer(AsyncResult request, JtaTransactions.Call call) {
     try {
       call.run();
       request.onSuccess();
     } catch (Refusal refusal) {
-      request.onFailure(new ProviderException(refusal.getMessage(), Errors.of(refusal)));
+      request.onFailure(new ProviderException(refusal.getMessage(), JmsExceptions.of(refusal)));
     } catch (JMSException failure) {
       request.onFailure(new ProviderException(failure.getMessage(), failure));
     }

@@ -1,6 +1,6 @@
 package io.restante.jms.connection;
 
-import io.restante.jms.server.Transactions;
+import io.restante.jms.server.JtaTransactions;
 import io.restante.jms.spi.Refusal;
 import jakarta.jms.JMSException;
 import jakarta.transaction.HeuristicMixedException;
@@ -41,16 +41,16 @@ final class LocalTransaction {
   }
 
   /** Runs a send or an acknowledgement in the transaction. */
-  synchronized void add(Transactions.Call call) throws JMSException {
+  synchronized void add(JtaTransactions.Call call) throws JMSException {
     if (closed) {
-      throw Errors.illegal("The session is closed.");
+      throw JmsExceptions.illegal("The session is closed.");
     }
     apart(
         manager -> {
           if (open == null) {
             manager.begin();
             open = manager.getTransaction();
-            Transactions.markAsLocal();
+            JtaTransactions.markAsLocal();
           } else {
             manager.resume(open);
           }
@@ -62,8 +62,8 @@ final class LocalTransaction {
    * Runs an acknowledgement of {@code CLIENT_ACKNOWLEDGE}. Such a session has no unit of work that
    * a timeout could break. So it continues in a new transaction.
    */
-  synchronized void addOrRestart(Transactions.Call acknowledgement) throws JMSException {
-    if (open != null && !Transactions.isActive(open)) {
+  synchronized void addOrRestart(JtaTransactions.Call acknowledgement) throws JMSException {
+    if (open != null && !JtaTransactions.isActive(open)) {
       LOG.warn(
           "A session with CLIENT_ACKNOWLEDGE has not acknowledged within the transaction timeout, so its messages are delivered again. Acknowledge earlier.");
       rollback();
@@ -105,10 +105,10 @@ final class LocalTransaction {
 
   /** Runs a step without the thread's own transaction, and takes ours off the thread afterwards. */
   private static void apart(Step step) throws JMSException {
-    Transactions.outside(
+    JtaTransactions.outside(
         () -> {
           try {
-            TransactionManager manager = Transactions.manager();
+            TransactionManager manager = JtaTransactions.manager();
             try {
               step.run(manager);
             } finally {
@@ -132,7 +132,7 @@ final class LocalTransaction {
 
   private static JMSException error(String code, String text, Exception failure) {
     Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-    JMSException error = Errors.of(new Refusal(code, text + " " + cause.getMessage(), false));
+    JMSException error = JmsExceptions.of(new Refusal(code, text + " " + cause.getMessage(), false));
     error.setLinkedException(failure);
     return error;
   }

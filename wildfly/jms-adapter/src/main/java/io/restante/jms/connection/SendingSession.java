@@ -43,14 +43,14 @@ abstract class SendingSession extends JmsSession {
       CompletionListener listener)
       throws JMSException {
     if (listener != null) {
-      throw Errors.forbidden("send with a CompletionListener");
+      throw JmsExceptions.forbidden("send with a CompletionListener");
     }
-    Message message = (Message) GivenDestinations.inside(given);
+    Message message = (Message) MessageDestinationProxy.inside(given);
     if (message instanceof JmsMessage
         && message.getJMSReplyTo() instanceof JmsDestination replyTo
         && !replyTo.isTemporary()) {
       // Clients of AMQP and REST must find the resource, so it loses the prefix of Artemis.
-      message.setJMSReplyTo(Destinations.of(Destinations.placeOf(replyTo)));
+      message.setJMSReplyTo(DestinationMapper.of(DestinationMapper.placeOf(replyTo)));
     }
     Destination named = producer.getDestination() == null ? destination : producer.getDestination();
     super.send(
@@ -85,41 +85,41 @@ abstract class SendingSession extends JmsSession {
 
   @Override
   public Message createMessage() throws JMSException {
-    return GivenDestinations.around(super.createMessage(), null);
+    return MessageDestinationProxy.around(super.createMessage(), null);
   }
 
   @Override
   public TextMessage createTextMessage() throws JMSException {
-    return (TextMessage) GivenDestinations.around(super.createTextMessage(), null);
+    return (TextMessage) MessageDestinationProxy.around(super.createTextMessage(), null);
   }
 
   @Override
   public TextMessage createTextMessage(String text) throws JMSException {
-    return (TextMessage) GivenDestinations.around(super.createTextMessage(text), null);
+    return (TextMessage) MessageDestinationProxy.around(super.createTextMessage(text), null);
   }
 
   @Override
   public BytesMessage createBytesMessage() throws JMSException {
-    return (BytesMessage) GivenDestinations.around(super.createBytesMessage(), null);
+    return (BytesMessage) MessageDestinationProxy.around(super.createBytesMessage(), null);
   }
 
   @Override
   public MapMessage createMapMessage() throws JMSException {
-    return (MapMessage) GivenDestinations.around(super.createMapMessage(), null);
+    return (MapMessage) MessageDestinationProxy.around(super.createMapMessage(), null);
   }
 
   @Override
   public ObjectMessage createObjectMessage() throws JMSException {
-    return (ObjectMessage) GivenDestinations.around(super.createObjectMessage(), null);
+    return (ObjectMessage) MessageDestinationProxy.around(super.createObjectMessage(), null);
   }
 
   @Override
   public ObjectMessage createObjectMessage(Serializable object) throws JMSException {
-    return (ObjectMessage) GivenDestinations.around(super.createObjectMessage(object), null);
+    return (ObjectMessage) MessageDestinationProxy.around(super.createObjectMessage(object), null);
   }
 
   @Override
   public StreamMessage createStreamMessage() throws JMSException {
-    return (StreamMessage) GivenDestinations.around(super.createStreamMessage(), null);
+    return (StreamMessage) MessageDestinationProxy.around(super.createStreamMessage(), null);
   }
 }

@@ -21,7 +21,7 @@ import java.util.NoSuchElementException;
  * nothing before the connection is started. A browser holds only its current page.
  */
 final class ServerBrowser implements QueueBrowser {
-  private static final int PAGE = 100;
+  private static final int PAGE_SIZE = 100;
 
   private final ServerSession session;
   private final Queue queue;
@@ -53,7 +53,7 @@ final class ServerBrowser implements QueueBrowser {
     try {
       return new Messages(ServerState.afterStart(() -> Registry.engine().open(request)));
     } catch (Refusal refusal) {
-      throw Errors.of(refusal);
+      throw JmsExceptions.of(refusal);
     }
   }
 
@@ -64,7 +64,7 @@ final class ServerBrowser implements QueueBrowser {
 
   private void requireOpen() throws JMSException {
     if (isClosed()) {
-      throw Errors.illegal("The browser is closed.");
+      throw JmsExceptions.illegal("The browser is closed.");
     }
   }
 
@@ -75,7 +75,7 @@ final class ServerBrowser implements QueueBrowser {
   @SuppressWarnings("JdkObsolete") // As in the interface.
   private final class Messages implements Enumeration<Message> {
     private final Source source;
-    private final Decoder decoder = new Decoder(request.place());
+    private final JmsMessageDecoder decoder = new JmsMessageDecoder(request.place());
     private final Deque<byte[]> page = new ArrayDeque<>();
 
     Messages(Source source) {
@@ -89,11 +89,11 @@ final class ServerBrowser implements QueueBrowser {
       }
       try {
         if (page.isEmpty()) {
-          source.receive(PAGE, Duration.ZERO).forEach(this::keep);
+          source.receive(PAGE_SIZE, Duration.ZERO).forEach(this::keep);
         }
         return !page.isEmpty();
       } catch (Refusal refusal) {
-        throw Errors.unchecked(Errors.of(refusal));
+        throw JmsExceptions.unchecked(JmsExceptions.of(refusal));
       }
     }
 
@@ -105,7 +105,7 @@ final class ServerBrowser implements QueueBrowser {
       try {
         return decoder.decode(page.remove());
       } catch (JMSException malformed) {
-        throw Errors.unchecked(malformed);
+        throw JmsExceptions.unchecked(malformed);
       }
     }
 

@@ -1,6 +1,6 @@
 package io.restante.jms.connection;
 
-import io.restante.jms.server.Transactions;
+import io.restante.jms.server.JtaTransactions;
 import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.InvalidClientIDException;
@@ -23,7 +23,7 @@ import org.apache.qpid.jms.JmsDestination;
 public final class ServerConnection extends AbstractConnection
     implements QueueConnection, TopicConnection {
 
-  private static final int MOST_SESSIONS = 1_000;
+  private static final int MAX_SESSIONS = 1_000;
 
   private final String user;
   private final Demarcation demarcation;
@@ -59,7 +59,7 @@ public final class ServerConnection extends AbstractConnection
 
   /** Returns true if the calls of this thread take part in its transaction. */
   boolean isInTransaction() throws JMSException {
-    return isTransactional() && Transactions.isPresent();
+    return isTransactional() && JtaTransactions.isPresent();
   }
 
   boolean isStarted() {
@@ -87,12 +87,12 @@ public final class ServerConnection extends AbstractConnection
     requireOpen();
     sessions.removeIf(ServerSession::isClosed);
     if (demarcation != Demarcation.LOCAL && !sessions.isEmpty()) {
-      throw Errors.illegal(
+      throw JmsExceptions.illegal(
           "On the server, a connection has one session at a time. Close the other one.");
     }
-    if (sessions.size() >= MOST_SESSIONS) {
+    if (sessions.size() >= MAX_SESSIONS) {
       throw new ResourceAllocationException(
-          "A connection may have at most " + MOST_SESSIONS + " open sessions.",
+          "A connection may have at most " + MAX_SESSIONS + " open sessions.",
           "RESOURCE_EXHAUSTED");
     }
     ServerSession session =
@@ -103,7 +103,7 @@ public final class ServerConnection extends AbstractConnection
 
   private void requireLocal(String method) throws JMSException {
     if (demarcation != Demarcation.LOCAL) {
-      throw Errors.forbidden(method);
+      throw JmsExceptions.forbidden(method);
     }
     requireOpen();
   }
@@ -119,7 +119,7 @@ public final class ServerConnection extends AbstractConnection
 
   synchronized void delete(JmsDestination destination) throws JMSException {
     if (sessions.stream().anyMatch(session -> session.consumesFrom(destination))) {
-      throw Errors.illegal("The temporary destination has a consumer. Close it first.");
+      throw JmsExceptions.illegal("The temporary destination has a consumer. Close it first.");
     }
     temporary.delete(destination.getAddress());
   }
@@ -131,7 +131,7 @@ public final class ServerConnection extends AbstractConnection
 
   void requireOpen() throws JMSException {
     if (closed) {
-      throw Errors.illegal("The connection is closed.");
+      throw JmsExceptions.illegal("The connection is closed.");
     }
   }
 
@@ -180,7 +180,7 @@ public final class ServerConnection extends AbstractConnection
       throw new InvalidClientIDException("The client id is empty.");
     }
     if (clientId != null) {
-      throw Errors.illegal("The connection already has a client id.");
+      throw JmsExceptions.illegal("The connection already has a client id.");
     }
     clientId = id;
   }

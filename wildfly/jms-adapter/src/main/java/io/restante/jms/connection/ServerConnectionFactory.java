@@ -85,7 +85,7 @@ public final class ServerConnectionFactory
     try {
       return ServerContext.on(connect(user), mode);
     } catch (JMSException refused) {
-      throw Errors.unchecked(refused);
+      throw JmsExceptions.unchecked(refused);
     }
   }
 
@@ -108,7 +108,7 @@ public final class ServerConnectionFactory
     } catch (Refusal refusal) {
       // A connection needs no engine yet, so its first call reports any other refusal.
       if (refusal.code().equals("UNAUTHENTICATED")) {
-        throw Errors.of(refusal);
+        throw JmsExceptions.of(refusal);
       }
     }
     return new ServerConnection(name, clientId, demarcation);

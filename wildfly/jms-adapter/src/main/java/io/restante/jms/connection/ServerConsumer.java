@@ -18,24 +18,24 @@ import org.apache.qpid.jms.meta.JmsConsumerInfo;
 final class ServerConsumer {
 
   /** After this time, a receive checks its transaction and its grant again. */
-  private static final Duration WAIT = Duration.ofSeconds(10);
+  private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(10);
 
   /** How often a receive looks whether its stopped connection was started. */
-  private static final Duration NEXT_LOOK = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final JmsConsumerInfo info;
-  private final Reader reader;
-  private final Decoder decoder;
+  private final SourceReader reader;
+  private final JmsMessageDecoder decoder;
   private final BooleanSupplier isStarted;
 
   /** The message that Qpid JMS has, until the receive returns it. */
   private final AtomicReference<Delivery> pending = new AtomicReference<>();
 
-  ServerConsumer(JmsConsumerInfo info, Reader reader, BooleanSupplier isStarted) {
+  ServerConsumer(JmsConsumerInfo info, SourceReader reader, BooleanSupplier isStarted) {
     this.isStarted = isStarted;
     this.info = info;
     this.reader = reader;
-    this.decoder = new Decoder(info.getDestination());
+    this.decoder = new JmsMessageDecoder(info.getDestination());
   }
 
   JmsDestination destination() {
@@ -53,7 +53,7 @@ final class ServerConsumer {
     long left = limit;
     do {
       if (isStarted.getAsBoolean()) {
-        List<Delivery> page = reader.receive(1, Duration.ofNanos(Math.min(left, WAIT.toNanos())));
+        List<Delivery> page = reader.receive(1, Duration.ofNanos(Math.min(left, RECEIVE_TIMEOUT.toNanos())));
         if (!page.isEmpty() && isStarted.getAsBoolean()) {
           dispatch(page.get(0));
           return;
@@ -62,7 +62,7 @@ final class ServerConsumer {
       } else if (Thread.currentThread().isInterrupted()) {
         throw new JMSException("The receive was interrupted.", Refusal.UNAVAILABLE);
       } else {
-        LockSupport.parkNanos(Math.min(left, NEXT_LOOK.toNanos()));
+        LockSupport.parkNanos(Math.min(left, POLL_INTERVAL.toNanos()));
       }
       left = limit - (System.nanoTime() - begun);
     } while (left > 0 && !reader.isClosed());
@@ -72,7 +72,7 @@ final class ServerConsumer {
   void settle(boolean isReceived) throws JMSException {
     Delivery delivery = pending.getAndSet(null);
     if (delivery == null) {
-      throw Errors.illegal("The consumer was closed during the receive.");
+      throw JmsExceptions.illegal("The consumer was closed during the receive.");
     }
     if (isReceived) {
       delivery.acknowledge();

@@ -1,6 +1,6 @@
 package io.restante.jms.connection;
 
-import io.restante.jms.server.Transactions;
+import io.restante.jms.server.JtaTransactions;
 import jakarta.jms.Destination;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSContext;
@@ -67,7 +67,7 @@ final class ServerContext extends JmsContext {
     try {
       return connection.getClientID();
     } catch (JMSException closed) {
-      throw Errors.unchecked(closed);
+      throw JmsExceptions.unchecked(closed);
     }
   }
 
@@ -81,7 +81,7 @@ final class ServerContext extends JmsContext {
     try {
       return connection.getExceptionListener();
     } catch (JMSException closed) {
-      throw Errors.unchecked(closed);
+      throw JmsExceptions.unchecked(closed);
     }
   }
 
@@ -92,18 +92,18 @@ final class ServerContext extends JmsContext {
 
   @Override
   public synchronized JMSContext createContext(int mode) {
-    throw Errors.unchecked(Errors.forbidden("createContext of a JMSContext"));
+    throw JmsExceptions.unchecked(JmsExceptions.forbidden("createContext of a JMSContext"));
   }
 
-  private static void unchecked(Transactions.Call call) {
+  private static void unchecked(JtaTransactions.Call call) {
     try {
       call.run();
     } catch (JMSException failure) {
-      throw Errors.unchecked(failure);
+      throw JmsExceptions.unchecked(failure);
     }
   }
 
-  /** Returns the address for replies as it was given. See {@link GivenDestinations}. */
+  /** Returns the address for replies as it was given. See {@link MessageDestinationProxy}. */
   private static final class ContextProducer extends JmsProducer {
 
     private Destination given;

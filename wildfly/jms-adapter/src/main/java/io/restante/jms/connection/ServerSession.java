@@ -1,7 +1,7 @@
 package io.restante.jms.connection;
 
 import io.restante.jms.server.ServerState;
-import io.restante.jms.server.Transactions;
+import io.restante.jms.server.JtaTransactions;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.SourceRequest;
@@ -66,15 +66,15 @@ final class ServerSession extends SendingSession {
   }
 
   /** Runs a call in the transaction of the thread, if the factory follows it. */
-  void run(Transactions.Call call) throws JMSException {
+  void run(JtaTransactions.Call call) throws JMSException {
     if (owner.isTransactional()) {
       call.run();
     } else {
-      Transactions.outside(call);
+      JtaTransactions.outside(call);
     }
   }
 
-  private void runSend(Transactions.Call send) throws JMSException {
+  private void runSend(JtaTransactions.Call send) throws JMSException {
     if (mode == SESSION_TRANSACTED) {
       local.add(send);
     } else {
@@ -82,7 +82,7 @@ final class ServerSession extends SendingSession {
     }
   }
 
-  void runAcknowledgement(Transactions.Call acknowledgement) throws JMSException {
+  void runAcknowledgement(JtaTransactions.Call acknowledgement) throws JMSException {
     if (mode == SESSION_TRANSACTED) {
       local.add(acknowledgement);
     } else if (mode == CLIENT_ACKNOWLEDGE) {
@@ -102,7 +102,7 @@ final class ServerSession extends SendingSession {
   @Override
   public void recover() throws JMSException {
     if (getTransacted()) {
-      throw Errors.illegal("A transacted session has rollback in place of recover.");
+      throw JmsExceptions.illegal("A transacted session has rollback in place of recover.");
     }
     local.rollback();
   }
@@ -130,10 +130,10 @@ final class ServerSession extends SendingSession {
             ? new SourceRequest.Named(
                 owner.getClientID(), info.getSubscriptionName(), info.isDurable(), info.isShared())
             : null;
-    Reader reader =
-        new Reader(
+    SourceReader reader =
+        new SourceReader(
             SourceRequest.ofConsumer(
-                user(), Destinations.placeOf(info.getDestination()), named, selectorOf(info)));
+                user(), DestinationMapper.placeOf(info.getDestination()), named, selectorOf(info)));
     var unused = ServerState.afterStart(reader::open);
     ServerConsumer consumer = new ServerConsumer(info, reader, owner::isStarted);
     consumers.add(consumer);
@@ -155,7 +155,7 @@ final class ServerSession extends SendingSession {
     String mark = owner.mark();
     runSend(
         () ->
-            Errors.translated(
+            JmsExceptions.translated(
                 () -> Registry.engine().send(user(), target, message, clientId, mark)));
   }
 
@@ -174,7 +174,7 @@ final class ServerSession extends SendingSession {
 
   private static void requireName(String subscription) throws JMSException {
     if (subscription == null || subscription.isEmpty()) {
-      throw Errors.illegal("A durable or shared subscription needs a name.");
+      throw JmsExceptions.illegal("A durable or shared subscription needs a name.");
     }
   }
 
@@ -205,7 +205,7 @@ final class ServerSession extends SendingSession {
           "The session belongs to a transaction of the container, so " + method + " is refused.");
     }
     if (mode != SESSION_TRANSACTED) {
-      throw Errors.illegal("Not a transacted session");
+      throw JmsExceptions.illegal("Not a transacted session");
     }
   }
 
@@ -237,9 +237,9 @@ final class ServerSession extends SendingSession {
   public QueueBrowser createBrowser(Queue queue, String selector) throws JMSException {
     requireNot(Type.TOPIC);
     checkDestination(queue);
-    Place place = Destinations.placeOf(queue);
-    requireOwnIfTemporary(Destinations.of(place));
-    Errors.translated(() -> Registry.engine().requireSelector(selector));
+    Place place = DestinationMapper.placeOf(queue);
+    requireOwnIfTemporary(DestinationMapper.of(place));
+    JmsExceptions.translated(() -> Registry.engine().requireSelector(selector));
     return new ServerBrowser(this, queue, SourceRequest.ofBrowser(user(), place, selector));
   }
 
@@ -250,12 +250,12 @@ final class ServerSession extends SendingSession {
       throw new InvalidDestinationException("The name of the subscription is missing.");
     }
     String clientId = owner.getClientID();
-    Errors.translated(() -> Registry.engine().unsubscribe(user(), clientId, name));
+    JmsExceptions.translated(() -> Registry.engine().unsubscribe(user(), clientId, name));
   }
 
   @Override
   public void setMessageListener(MessageListener listener) throws JMSException {
-    throw Errors.forbidden("setMessageListener");
+    throw JmsExceptions.forbidden("setMessageListener");
   }
 
   @Override
@@ -305,7 +305,7 @@ final class ServerSession extends SendingSession {
   private void requireNot(Type other) throws JMSException {
     checkClosed();
     if (type == other) {
-      throw Errors.illegal(
+      throw JmsExceptions.illegal(
           type == Type.QUEUE ? "A QueueSession has no topics." : "A TopicSession has no queues.");
     }
   }

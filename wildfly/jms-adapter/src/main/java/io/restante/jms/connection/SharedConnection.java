@@ -29,7 +29,7 @@ public final class SharedConnection extends JmsConnection {
   private final AmqpConnection codec;
 
   /** Qpid's context makes its own session. This is how it gets one of ours instead. */
-  private static final ThreadLocal<Session> LENT = new ThreadLocal<>();
+  private static final ThreadLocal<Session> LENT_SESSION = new ThreadLocal<>();
 
   private SharedConnection(JmsConnectionInfo info, LocalProvider provider) throws JMSException {
     super(info, provider);
@@ -54,7 +54,7 @@ public final class SharedConnection extends JmsConnection {
     try {
       return new SharedConnection(info, new LocalProvider());
     } catch (JMSException failure) {
-      throw Errors.unchecked(failure);
+      throw JmsExceptions.unchecked(failure);
     }
   }
 
@@ -68,11 +68,11 @@ public final class SharedConnection extends JmsConnection {
 
   /** Runs a call of a context that makes its session. */
   void lend(Session session, Runnable call) {
-    LENT.set(session);
+    LENT_SESSION.set(session);
     try {
       call.run();
     } finally {
-      LENT.remove();
+      LENT_SESSION.remove();
     }
   }
 
@@ -107,7 +107,7 @@ public final class SharedConnection extends JmsConnection {
 
   @Override
   public Session createSession(int mode) {
-    return Objects.requireNonNull(LENT.get());
+    return Objects.requireNonNull(LENT_SESSION.get());
   }
 
   @Override

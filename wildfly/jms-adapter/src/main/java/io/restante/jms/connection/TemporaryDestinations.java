@@ -14,7 +14,7 @@ import java.util.Map;
  * The lock of the connection guards this object.
  */
 final class TemporaryDestinations {
-  private static final int MOST_TEMPORARY = 100;
+  private static final int MAX_DESTINATIONS = 100;
 
   private final String user;
 
@@ -27,9 +27,9 @@ final class TemporaryDestinations {
 
   /** Creates a queue or a topic, and returns its name. */
   String create(boolean isTopic) throws JMSException {
-    if (owners.size() >= MOST_TEMPORARY) {
+    if (owners.size() >= MAX_DESTINATIONS) {
       throw new ResourceAllocationException(
-          "A connection may have at most " + MOST_TEMPORARY + " temporary queues and topics.",
+          "A connection may have at most " + MAX_DESTINATIONS + " temporary queues and topics.",
           "RESOURCE_EXHAUSTED");
     }
     try {
@@ -38,7 +38,7 @@ final class TemporaryDestinations {
       Registry.keep(owners.computeIfAbsent(created.name(), same -> new Object()), created);
       return created.name();
     } catch (Refusal refusal) {
-      throw Errors.of(refusal);
+      throw JmsExceptions.of(refusal);
     }
   }
 

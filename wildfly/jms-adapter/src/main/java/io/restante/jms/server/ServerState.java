@@ -19,12 +19,12 @@ public final class ServerState {
   private static final String MBEAN = "jboss.root:type=state";
 
   /** Well below the five minutes after which WildFly gives up a deployment. */
-  private static final Duration LONGEST_START = Duration.ofMinutes(2);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-  private static final Duration NEXT_ATTEMPT = Duration.ofMillis(100);
-  private static final Set<String> LEAVING = Set.of("pre-suspend", "suspending", "stopping");
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+  private static final Set<String> LEAVING_STATES = Set.of("pre-suspend", "suspending", "stopping");
 
-  private static final String LIMITS =
+  private static final String TIMEOUT_HINT =
       "A call waits for two minutes after the start of the server, but a transaction ends at its timeout. Call without a transaction, or raise default-timeout of the subsystem transactions.";
   private static final AtomicBoolean HAS_LOGGED_WAIT = new AtomicBoolean();
 
@@ -54,19 +54,19 @@ public final class ServerState {
           throw refusal;
         }
         requireTimeLeft(refusal);
-        LockSupport.parkNanos(NEXT_ATTEMPT.toNanos());
+        LockSupport.parkNanos(RETRY_DELAY.toNanos());
       }
     }
   }
 
   private static void requireTimeLeft(Refusal last) {
-    if (Transactions.hasTimedOut()) {
+    if (JtaTransactions.hasTimedOut()) {
       throw new Refusal(
           Refusal.ROLLED_BACK,
-          "The transaction has timed out while it waited for the start of Restante. " + LIMITS,
+          "The transaction has timed out while it waited for the start of Restante. " + TIMEOUT_HINT,
           false);
     }
-    if (System.nanoTime() - startedAt > LONGEST_START.toNanos()) {
+    if (System.nanoTime() - startedAt > START_TIMEOUT.toNanos()) {
       throw new Refusal(
           last.code(),
           "Restante is not available two minutes after the start of the server. "
@@ -75,7 +75,7 @@ public final class ServerState {
     }
     // A transaction that the factory has suspended times out too, with an error of the server.
     if (HAS_LOGGED_WAIT.compareAndSet(false, true)) {
-      LOG.info("An application waits for the start of Restante. " + LIMITS);
+      LOG.info("An application waits for the start of Restante. " + TIMEOUT_HINT);
     }
   }
 
@@ -85,7 +85,7 @@ public final class ServerState {
 
   /** Returns true if the server is deactivating all beans, for a suspension or a stop. */
   public static boolean isLeaving() {
-    return LEAVING.contains(read("RunningState"));
+    return LEAVING_STATES.contains(read("RunningState"));
   }
 
   /** Runs a task when the server has drained, and begins to stop. Returns what cancels this. */

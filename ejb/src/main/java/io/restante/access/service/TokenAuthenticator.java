@@ -1,0 +1,65 @@
+package io.restante.access.service;
+
+import io.restante.access.Caller;
+import io.restante.dispatch.DispatchGate;
+import io.restante.ratelimit.RateLimit;
+import io.restante.ratelimit.RequestRateLimiter;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/**
+ * The check of a client's token, for all protocols. In the dispatch state RESTORED, all callers but
+ * administrators get UNAVAILABLE.
+ *
+ * <p>If an address has sent too many requests without a valid token, its next token is refused
+ * without a look-up. A token that was valid within the last ten minutes is still looked up, so that
+ * other clients with this address can continue.
+ */
+@ApplicationScoped
+public class TokenAuthenticator {
+  private static final String SCHEME = "Bearer ";
+
+  @Inject private AccessControl access;
+  @Inject private RequestRateLimiter limits;
+  @Inject private DispatchGate gate;
+
+  /**
+   * Returns the caller of a new request or connection, or nothing if the token is not valid.
+   *
+   * @param address the address of the client
+   * @throws RestanteException RATE_LIMITED if the address has sent too many requests without a
+   *     valid token
+   */
+  public Optional<Caller> authenticate(String address, Optional<String> token) {
+    if (limits.isExceeded(RateLimit.UNAUTHENTICATED, address)
+        && token.filter(access::isProven).isEmpty()) {
+      limits.require(RateLimit.UNAUTHENTICATED, address);
+    }
+    Optional<Caller> caller = token.flatMap(this::reauthenticate);
+    if (caller.isEmpty()) {
+      limits.spend(RateLimit.UNAUTHENTICATED, address);
+      access.recordUnauthenticated(address);
+    }
+    return caller;
+  }
+
+  /** Returns the caller of a token that was valid before. Does not count for a rate limit. */
+  public Optional<Caller> reauthenticate(String token) {
+    return access.authenticate(token).map(this::requireServed);
+  }
+
+  /** Returns the token in the value of a header {@code Authorization}. The value may be null. */
+  public static Optional<String> bearer(String authorization) {
+    return Optional.ofNullable(authorization)
+        .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
+        .map(header -> header.substring(SCHEME.length()).strip());
+  }
+
+  private Caller requireServed(Caller caller) {
+    if (gate.isRestored() && !access.isAdministrator(caller)) {
+      throw DispatchGate.restored();
+    }
+    return caller;
+  }
+}

@@ -1,0 +1,47 @@
+package io.restante.access.service;
+
+import io.restante.database.BoundedSweep;
+import io.restante.job.MaintenanceTask;
+import io.restante.list.ListChunks;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The days on which tokens were last used. A request only notes the first use of a day in memory,
+ * so that it needs no write. A task stores the notes. If a note is lost, the next use repeats it.
+ */
+@ApplicationScoped
+public class TokenUseTracker {
+  private static final int MAX_NOTES = 100_000;
+
+  private final Map<Long, Instant> notes = new ConcurrentHashMap<>();
+
+  @Inject private TokenUseStore store;
+
+  @Produces
+  MaintenanceTask task(TokenUseTracker uses) {
+    return MaintenanceTask.at("2/10", "store the last uses of tokens", uses::flush).alsoInAPause();
+  }
+
+  void note(AccessToken token, Instant now) {
+    Instant day = now.truncatedTo(ChronoUnit.DAYS);
+    if (!day.equals(token.state().lastUsedOn()) && notes.size() < MAX_NOTES) {
+      notes.put(token.id(), day);
+    }
+  }
+
+  void flush() {
+    List<Map.Entry<Long, Instant>> noted = List.copyOf(new TreeMap<>(notes).entrySet());
+    for (List<Map.Entry<Long, Instant>> batch : ListChunks.of(noted, BoundedSweep.BATCH_SIZE)) {
+      store.store(batch);
+      batch.forEach(use -> notes.remove(use.getKey(), use.getValue()));
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.restante.mailbox.service;
+
+import io.restante.mailbox.store.EnvelopeDraft;
+import io.restante.mailbox.store.Identity;
+import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.MailboxNames;
+import io.restante.outbox.DueOutboxEvent;
+import io.restante.outbox.EventType;
+import io.restante.outbox.OutboxIntent;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.time.Instant;
+
+/**
+ * An acknowledgement as an event of the outbox. It notifies the sender of an envelope that the
+ * envelope was finalized, but not whether it was committed or discarded.
+ *
+ * @param target the id of the mailbox that receives the acknowledgement
+ * @param acknowledger the sender of the acknowledgement: see {@link Mailbox#acknowledgerTo}
+ */
+record AcknowledgementEvent(long target, String acknowledger, String messageId) {
+  private static final String ACKNOWLEDGER = "acknowledger";
+  private static final String MESSAGE_ID = "messageId";
+
+  static AcknowledgementEvent from(DueOutboxEvent event) {
+    try (JsonReader reader = Json.createReader(new StringReader(event.detail()))) {
+      JsonObject detail = reader.readObject();
+      return new AcknowledgementEvent(
+          event.subjectId(), detail.getString(ACKNOWLEDGER), detail.getString(MESSAGE_ID));
+    }
+  }
+
+  OutboxIntent intent(Instant now) {
+    JsonObject detail =
+        Json.createObjectBuilder()
+            .add(ACKNOWLEDGER, acknowledger)
+            .add(MESSAGE_ID, messageId)
+            .build();
+    return OutboxIntent.of(
+        EventType.ACKNOWLEDGEMENT, MailboxNames.SUBJECT_TYPE, target, detail.toString(), now);
+  }
+
+  Identity identity() {
+    return new Identity(target, acknowledger, messageId);
+  }
+
+  EnvelopeDraft draft() {
+    return EnvelopeDraft.acknowledgement(acknowledger, messageId);
+  }
+}

@@ -1,0 +1,73 @@
+package io.restante.mailbox.service;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.restante.mailbox.store.ReceiverStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * When the receivers of mailboxes last pulled or finalized. A request changes only the memory of
+ * its node, so a pull stays a read. A timer stores at most one time a minute for each mailbox. A
+ * crash loses the times of the last seconds.
+ */
+@ApplicationScoped
+public class ReceiverActivity {
+  private static final Duration UPDATE_INTERVAL = Duration.ofMinutes(1);
+  private static final int MAX_MAILBOXES = 50_000;
+
+  private final Map<Long, Instant> noted =
+      Caffeine.newBuilder()
+          .maximumSize(MAX_MAILBOXES)
+          .expireAfterWrite(UPDATE_INTERVAL.multipliedBy(2))
+          .<Long, Instant>build()
+          .asMap();
+  private final Map<Long, Instant> unsaved = new ConcurrentHashMap<>();
+
+  @Inject private ReceiverStore store;
+  @Inject private Clock clock;
+
+  void note(long mailboxId) {
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    Instant last = noted.get(mailboxId);
+    boolean isNews = last == null || Duration.between(last, now).abs().compareTo(UPDATE_INTERVAL) >= 0;
+    if (isNews && unsaved.size() < MAX_MAILBOXES) {
+      noted.put(mailboxId, now);
+      unsaved.put(mailboxId, now);
+    }
+  }
+
+  /** Returns null if no receiver was seen. */
+  Instant lastSeen(long mailboxId) {
+    return lastSeen(mailboxId, store.read(mailboxId));
+  }
+
+  /** Returns the stored time, which may be null, unless this node knows a later one. */
+  public Instant lastSeen(long mailboxId, Instant stored) {
+    Instant known = noted.get(mailboxId);
+    return known != null && (stored == null || known.isAfter(stored)) ? known : stored;
+  }
+
+  /** Stores up to {@code limit} times. Returns how many. */
+  public int save(int limit) {
+    Map<Long, Instant> batch = new HashMap<>();
+    unsaved.entrySet().stream()
+        .limit(limit)
+        .forEach(seen -> batch.put(seen.getKey(), seen.getValue()));
+    if (!batch.isEmpty()) {
+      store.save(batch);
+      batch.forEach(unsaved::remove);
+    }
+    return batch.size();
+  }
+
+  void forget(long mailboxId) {
+    store.delete(mailboxId);
+  }
+}

@@ -1,0 +1,240 @@
+package io.restante.mailbox.store;
+
+import io.restante.database.OldestEntryFinder;
+import io.restante.database.JsonList;
+import io.restante.database.ResultRow;
+import io.restante.database.SqlStatement;
+import io.restante.database.TimeIndex;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * Table {@code envelope}, read in the order of sequences and by the index of expiry. All reads are
+ * without locks. If the transaction has locked the mailbox, no other transaction changes these
+ * rows.
+ */
+@ApplicationScoped
+public class PendingEnvelopeStore {
+  private static final TimeIndex BY_EXPIRY =
+      TimeIndex.of("envelope", "envelope_expires_at", "expires_at");
+
+  private static final TimeIndex QUARANTINED =
+      TimeIndex.of("quarantined_envelope", "quarantined_envelope_expires_at", "expires_at");
+
+  private static final String HEADS = "SELECT " + StoredEnvelope.WITHOUT_BODY;
+  private static final String NOT_EXPIRED = " AND (e.expires_at IS NULL OR e.expires_at > ?)";
+
+  /** Reads the rows in the order of the list. */
+  private static final String OF_SEQUENCES =
+      "SELECT "
+          + StoredEnvelope.COLUMNS
+          + " FROM JSON_TABLE(?, '$[*]' COLUMNS (sequence BIGINT PATH '$')) k"
+          + " STRAIGHT_JOIN envelope e FORCE INDEX (PRIMARY)"
+          + " ON e.mailbox_id = ? AND e.sequence = k.sequence"
+          + " WHERE (? IS NULL OR e.sender = ?)"
+          + NOT_EXPIRED
+          + " LIMIT ?";
+
+  private static final String IN_RANGE = inRange(" FORCE INDEX (PRIMARY)", "");
+
+  /** Uses the index of identities. */
+  private static final String OF_SENDER = inRange("", " AND e.sender = ?");
+
+  private static final String ACCEPTED_BY =
+      HEADS
+          + " FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = ? AND e.sequence > ?"
+          + " AND e.sequence <= ? AND e.accepted_at <= ? AND e.expires_at > ?"
+          + " ORDER BY e.sequence LIMIT ?";
+
+  private static final String HEADS_OF_SENDER =
+      HEADS
+          + " FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = ? AND e.sequence > ?"
+          + " AND e.sequence < ? AND e.sender = ? ORDER BY e.sequence LIMIT ?";
+
+  private static final SqlStatement FIRST =
+      new SqlStatement(
+          "SELECT e.sequence FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = ?"
+              + " AND e.sequence >= ? ORDER BY e.sequence LIMIT 1");
+
+  private static final String EXPIRED =
+      HEADS
+          + " FROM envelope e WHERE e.mailbox_id = ? AND e.expires_at >= ?"
+          + " AND e.expires_at <= ? LIMIT ?";
+
+  private static final SqlStatement COUNT = new SqlStatement("SELECT m.pending_count FROM mailbox m WHERE m.id = ?");
+
+  private static final SqlStatement COUNT_WITHOUT_EXPIRED =
+      new SqlStatement(
+          "SELECT m.pending_count - (SELECT COUNT(*) FROM envelope e WHERE e.mailbox_id = m.id"
+              + " AND e.expires_at >= ? AND e.expires_at <= ?) FROM mailbox m WHERE m.id = ?");
+
+  private static final SqlStatement COUNT_OF_SENDER =
+      new SqlStatement(
+          "SELECT COUNT(*) FROM envelope e WHERE e.mailbox_id = ? AND e.sender = ?" + NOT_EXPIRED);
+
+  private static final SqlStatement MAILBOXES_WITH_EXPIRED =
+      new SqlStatement(
+          "SELECT DISTINCT e.mailbox_id FROM envelope e WHERE e.expires_at >= ?"
+              + " AND e.expires_at <= ? AND e.mailbox_id NOT IN"
+              + " (SELECT m.id FROM mailbox m WHERE m.inconsistent_since IS NOT NULL) LIMIT ?");
+
+  /** Ranges up to this length are read by single sequences. */
+  private static final int SHORT_RANGE = 256;
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private OldestEntryFinder oldestEntries;
+  @Inject private QuarantineStore quarantine;
+
+  /**
+   * A range of envelopes of a mailbox.
+   *
+   * @param sender selects only envelopes of this sender; null selects all
+   * @param limit the greatest number of envelopes
+   * @param largest larger bodies are not read
+   */
+  public record Range(
+      long mailboxId, long after, long before, String sender, int limit, long largest) {}
+
+  /**
+   * Returns pending envelopes between two sequences, oldest first.
+   *
+   * <p>Near the end of the mailbox, each sequence is looked up on its own. InnoDB reads rows ahead,
+   * so a range would continue behind the mailbox, over all rows that are kept there for a backup.
+   */
+  public List<StoredEnvelope> pending(Range range, Instant now) {
+    long mailboxId = range.mailboxId();
+    long after = range.after();
+    long before = range.before();
+    String sender = range.sender();
+    if (after >= before - 1) {
+      return List.of();
+    }
+    if (before - after <= SHORT_RANGE) {
+      List<Long> sequences = LongStream.range(after + 1, before).boxed().toList();
+      return StoredEnvelope.ROWS.list(
+          entities,
+          OF_SEQUENCES,
+          range.largest(),
+          JsonList.of(sequences, (sequence, json) -> json.write(sequence)),
+          mailboxId,
+          sender,
+          sender,
+          now,
+          range.limit());
+    }
+    return sender == null
+        ? StoredEnvelope.ROWS.list(
+            entities, IN_RANGE, range.largest(), mailboxId, after, before, now, range.limit())
+        : StoredEnvelope.ROWS.list(
+            entities,
+            OF_SENDER,
+            range.largest(),
+            mailboxId,
+            after,
+            before,
+            now,
+            sender,
+            range.limit());
+  }
+
+  /**
+   * Returns the envelopes of the sender of a range, also expired ones. It reads by sequence, so all
+   * batches of a large range together pass each envelope once.
+   */
+  public List<EnvelopeHead> headsOfSender(Range range) {
+    return StoredEnvelope.heads(
+        entities,
+        HEADS_OF_SENDER,
+        range.mailboxId(),
+        range.after(),
+        range.before(),
+        range.sender(),
+        range.limit());
+  }
+
+  /** Returns a pending envelope by its sequence. */
+  public Optional<StoredEnvelope> find(long mailboxId, long sequence, Instant now) {
+    Range only = new Range(mailboxId, sequence - 1, sequence + 1, null, 1, Integer.MAX_VALUE);
+    return pending(only, now).stream().findFirst();
+  }
+
+  /**
+   * Returns pending envelopes in a range of sequences that were accepted up to a time, oldest
+   * first.
+   */
+  public List<EnvelopeHead> acceptedBy(
+      Instant acceptedBy, long mailboxId, long after, long last, Instant now, int limit) {
+    return StoredEnvelope.heads(
+        entities, ACCEPTED_BY, mailboxId, after, last, acceptedBy, now, limit);
+  }
+
+  /** Returns the sequence of the first envelope from {@code from} on, if there is one. */
+  public Optional<Long> firstSequence(long mailboxId, long from) {
+    return FIRST.list(entities, ResultRow::number, mailboxId, from).stream().findFirst();
+  }
+
+  /** Returns up to {@code limit} pending envelopes of a mailbox that have expired. */
+  public List<EnvelopeHead> expired(long mailboxId, Instant now, int limit) {
+    return oldestEntries
+        .find(BY_EXPIRY, now)
+        .map(first -> StoredEnvelope.heads(entities, EXPIRED, mailboxId, first, now, limit))
+        .orElse(List.of());
+  }
+
+  /**
+   * Returns how many pending envelopes a mailbox has, without expired ones that are not removed
+   * yet. Returns 0 if there is no such mailbox.
+   */
+  public long count(long mailboxId, Instant now) {
+    return oldestEntries
+        .find(BY_EXPIRY, now)
+        .map(first -> number(COUNT_WITHOUT_EXPIRED, first, now, mailboxId))
+        .orElseGet(() -> number(COUNT, mailboxId));
+  }
+
+  /** Returns how many pending envelopes of a sender a mailbox has. */
+  public long count(long mailboxId, String sender, Instant now) {
+    return number(COUNT_OF_SENDER, mailboxId, sender, now);
+  }
+
+  /**
+   * Returns mailboxes with expired envelopes, also quarantined ones. Mailboxes with inconsistent
+   * counters are left out, because they would take the place of others.
+   */
+  public Set<Long> mailboxesWithExpired(Instant now, int limit) {
+    Set<Long> found = new LinkedHashSet<>();
+    oldestEntries
+        .find(QUARANTINED, now)
+        .ifPresent(first -> found.addAll(quarantine.mailboxesWithExpired(first, now, limit)));
+    oldestEntries
+        .find(BY_EXPIRY, now)
+        .ifPresent(
+            first ->
+                found.addAll(
+                    MAILBOXES_WITH_EXPIRED.list(entities, ResultRow::number, first, now, limit)));
+    return found;
+  }
+
+  private long number(SqlStatement count, Object... parameters) {
+    return count.list(entities, ResultRow::number, parameters).stream().findFirst().orElse(0L);
+  }
+
+  private static String inRange(String index, String condition) {
+    return "SELECT "
+        + StoredEnvelope.COLUMNS
+        + " FROM envelope e"
+        + index
+        + " WHERE e.mailbox_id = ? AND e.sequence > ? AND e.sequence < ?"
+        + NOT_EXPIRED
+        + condition
+        + " ORDER BY e.sequence LIMIT ?";
+  }
+}

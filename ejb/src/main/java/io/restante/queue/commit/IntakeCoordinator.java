@@ -1,0 +1,132 @@
+package io.restante.queue.commit;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.restante.command.CommandBus;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.installation.StorageFeature;
+import io.restante.installation.FeatureStore;
+import io.restante.notification.ArrivalNotifier;
+import io.restante.queue.intake.IntakeStore;
+import io.restante.queue.message.QueueCounterRow;
+import io.restante.queue.service.QueueChangeCommand;
+import io.restante.queue.store.QueueEntry;
+import io.restante.queue.store.QueueStore;
+import io.restante.resource.MessageVolume;
+import io.restante.time.Ticker;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+
+/**
+ * The queues that applications use on this node. After each commit, it lets a shared batch finish
+ * the marks and take in the rows. No method waits for a batch.
+ */
+@ApplicationScoped
+class IntakeCoordinator {
+  private static final Logger LOG = Logger.getLogger("io.restante.queue.commit.UsedQueues");
+
+  @Inject private QueueStore queues;
+  @Inject private IntakeStore intake;
+  @Inject private FeatureStore features;
+  @Inject private CommandBus bus;
+  @Inject private ArrivalNotifier arrivals;
+  @Inject private Ticker ticker;
+
+  private final Cache<Long, IntakeTracker> used =
+      Caffeine.newBuilder().maximumSize(100_000).expireAfterAccess(Duration.ofMinutes(5)).build();
+
+  IntakeTracker of(QueueEntry queue) {
+    return used.get(queue.id(), id -> new IntakeTracker(queue));
+  }
+
+  Collection<IntakeTracker> all() {
+    return used.asMap().values();
+  }
+
+  /** Returns a look of the last second, or nothing if the queue is deleted. */
+  Optional<QueueStateSnapshot> snapshot(IntakeTracker queue) {
+    return queue.snapshot(ticker.nanos()).or(() -> refreshSnapshot(queue));
+  }
+
+  /** Reads the gate first, so that its version is outdated if the policy is newer. */
+  Optional<QueueStateSnapshot> refreshSnapshot(IntakeTracker queue) {
+    long now = ticker.nanos();
+    long id = queue.entry().id();
+    boolean isOn = features.isUsable(StorageFeature.QUEUE_INTAKE);
+    Optional<IntakeStore.Gate> gate = isOn ? intake.gate(id) : Optional.empty();
+    return queues.readSnapshot(id).map(read -> queue.cacheSnapshot(snapshot(read, gate, isOn), now));
+  }
+
+  private static QueueStateSnapshot snapshot(QueueStore.Locked read, Optional<IntakeStore.Gate> gate, boolean isOn) {
+    QueueCounterRow counters = read.counters();
+    MessageVolume reserved = counters.reservations().all();
+    MessageVolume stored =
+        new MessageVolume(
+            counters.counters().storedMessages() + reserved.messages(),
+            counters.storedBytes() + reserved.bytes());
+    return new QueueStateSnapshot(
+        isOn && !counters.isInconsistent(),
+        gate.filter(found -> counters.hasGate()).map(IntakeStore.Gate::version).orElse(null),
+        read.queue().incarnation(),
+        read.queue().policy(),
+        stored.plus(gate.map(IntakeStore.Gate::waiting).orElse(MessageVolume.NONE)));
+  }
+
+  /** Lets a batch give the queue its gate. If that fails, the next transaction asks again. */
+  void addGate(IntakeTracker queue) {
+    var unused =
+        bus.run(new QueueChangeCommand<>(queue.entry(), locked -> locked.admission().addGate()))
+            .whenComplete((answer, failure) -> queue.forgetSnapshot());
+  }
+
+  /**
+   * Adds the work of a commit. In a busy queue it waits for more, unless a consumer waits for it.
+   */
+  void committed(IntakeTracker queue, IntakeTracker.FollowUpWork work) {
+    queue.add(work);
+    if (arrivals.isAwaited(queue.entry().resource())) {
+      followUp(queue);
+    } else {
+      schedule(queue);
+    }
+  }
+
+  /** Starts a follow-up, if the queue has work for one. */
+  void followUp(IntakeTracker queue) {
+    queue.begin(ticker.nanos()).ifPresent(work -> run(queue, work));
+  }
+
+  private void schedule(IntakeTracker queue) {
+    queue
+        .schedule(ticker.nanos())
+        .ifPresent(
+            delay -> bus.withNextCommand(queue.entry().resource(), delay, () -> followUp(queue)));
+  }
+
+  private void run(IntakeTracker queue, IntakeTracker.FollowUpWork work) {
+    var unused =
+        bus.run(new PostCommitCommand(queue.entry(), work.marks(), true))
+            .whenComplete(
+                (answer, failure) -> {
+                  if (failure != null || answer.outcome()) {
+                    queue.forgetSnapshot();
+                  }
+                  queue.end(work, failure != null && mayPass(queue, failure.getCause()));
+                  if (failure == null) {
+                    schedule(queue);
+                  }
+                });
+  }
+
+  /** After a repair, timers find the work. A deleted queue needs none. */
+  private static boolean mayPass(IntakeTracker queue, Throwable failure) {
+    LOG.debugf("A batch has not followed the commits in %s: %s", queue.entry().address(), failure);
+    return !(failure instanceof RestanteException refusal)
+        || (refusal.code() != ErrorCode.NOT_FOUND && refusal.code() != ErrorCode.RECOVERY_REQUIRED);
+  }
+}

@@ -1,0 +1,37 @@
+package io.restante.queue.commit;
+
+import io.restante.command.UnitOfWork;
+import io.restante.pipeline.RequestSize;
+import io.restante.queue.message.AcknowledgementMark;
+import io.restante.queue.service.LockedQueues;
+import io.restante.queue.service.QueueCommand;
+import io.restante.queue.store.QueueEntry;
+import java.util.List;
+
+/**
+ * A command that finishes marked messages, and takes in the intake. Its queue does both when it is
+ * locked. Returns true if rows remain, because the queue is full.
+ */
+record PostCommitCommand(QueueEntry queue, List<AcknowledgementMark> marks, boolean waitsForLocks)
+    implements QueueCommand<Boolean> {
+  @Override
+  public Phase phase() {
+    return Phase.SETTLE;
+  }
+
+  @Override
+  public RequestSize size() {
+    return new RequestSize(Math.max(1, marks.size()), 0);
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    LockedQueues.of(work).expect(queue);
+    LockedQueues.of(work).expectMarks(marks);
+  }
+
+  @Override
+  public Boolean execute(UnitOfWork work) {
+    return LockedQueues.of(work).queue(queue).admission().hasRestInIntake();
+  }
+}

@@ -1,6 +1,0 @@
-package io.restante.queue.message;
-
-import java.time.Instant;
-
-/** The acknowledgement of a lease that an application has written to the row of its message. */
-public record MessageMark(MessageKey message, long fence, Instant time) {}

@@ -1,0 +1,125 @@
+package io.restante.topic.group;
+
+import io.restante.config.DedicatedExecutor;
+import io.restante.notification.ArrivalNotifier;
+import io.restante.resource.ResourceKind;
+import io.restante.topic.group.store.TopicSegment;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+
+/**
+ * Notifies a waiting consumer when the topic has an event that the filter of its group selects. The
+ * node reads each new event once, and compares it in memory with the filters of all groups that
+ * wait.
+ */
+@ApplicationScoped
+class FilterMatchNotifier {
+
+  private static final Logger LOG = Logger.getLogger("io.restante.topic.group.SelectedArrivals");
+
+  /** If there are more events, {@link ArrivalNotifier} notices this within 50 ms. */
+  private static final int FETCH_SIZE = 2_000;
+
+  /** A watch without consumers ends after this time. */
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Map<Long, Watch> watches = new ConcurrentHashMap<>();
+
+  @Inject private ArrivalNotifier arrivals;
+  @Inject private GroupReader reader;
+  @Inject @DedicatedExecutor private ManagedExecutorService executor;
+
+  /** A consumer that waits. */
+  static final class WaitingConsumer {
+
+    /** Completes when there may be an event. The consumer completes it to stop waiting. */
+    final CompletableFuture<Void> arrival = new CompletableFuture<>();
+
+    /** The events that were published since the wait began, up to the first selected one. */
+    volatile ExcludedEventRange excluded;
+  }
+
+  /** Begins to wait for a selected event after the examined ones. */
+  WaitingConsumer await(long topicId, ExcludedEventRange examined) {
+    WaitingConsumer wait = new WaitingConsumer();
+    wait.excluded = examined;
+    watches
+        .compute(
+            topicId,
+            (id, present) -> {
+              Watch watch = present == null ? new Watch(id) : present;
+              watch.waits.add(wait);
+              return watch;
+            })
+        .joined
+        .complete(null);
+    return wait;
+  }
+
+  /** The consumers that wait for one topic. At most one thread works for them. */
+  private final class Watch {
+
+    private final long topicId;
+    private final Set<WaitingConsumer> waits = ConcurrentHashMap.newKeySet();
+
+    /** Starts the next comparison, because a new consumer may have missed events. */
+    private volatile CompletableFuture<Void> joined = new CompletableFuture<>();
+
+    private Watch(long topicId) {
+      this.topicId = topicId;
+      compareAfter(joined);
+    }
+
+    private void compareAfter(CompletionStage<?> signal) {
+      signal.thenRunAsync(this::compare, executor).exceptionally(this::stop);
+    }
+
+    private void compare() {
+      joined = new CompletableFuture<>();
+      waits.removeIf(wait -> wait.arrival.isDone());
+      if (watches.compute(topicId, (id, watch) -> waits.isEmpty() ? null : watch) == null) {
+        return;
+      }
+      ArrivalNotifier.Waiter waiter = arrivals.listen(ResourceKind.TOPIC.resource(topicId));
+      try {
+        compareAfter(
+            waiter.await(notifySelected(), IDLE_TIMEOUT).runAfterEither(joined, waiter::leave));
+      } catch (RuntimeException failure) {
+        waiter.leave();
+        throw failure;
+      }
+    }
+
+    /** Returns the position after the last event that it has compared. */
+    private long notifySelected() {
+      List<WaitingConsumer> present = List.copyOf(waits);
+      long after = present.stream().mapToLong(wait -> wait.excluded.through()).min().orElseThrow();
+      TopicSegment events = reader.eventsFrom(topicId, after, FETCH_SIZE);
+      for (WaitingConsumer wait : present) {
+        ExcludedEventRange excluded = wait.excluded.extend(events);
+        wait.excluded = excluded;
+        if (!excluded.covers(events)) {
+          wait.arrival.complete(null);
+        }
+      }
+      return events.end();
+    }
+
+    /** Lets all consumers receive again. If the failure lasts, their receives report it. */
+    private Void stop(Throwable failure) {
+      LOG.debugf("Cannot compare new events with filters: %s", failure.getClass().getName());
+      watches.remove(topicId, this);
+      waits.forEach(wait -> wait.arrival.complete(null));
+      return null;
+    }
+  }
+}

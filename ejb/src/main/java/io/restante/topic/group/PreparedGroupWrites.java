@@ -1,0 +1,99 @@
+package io.restante.topic.group;
+
+import io.restante.command.ItemsCommand;
+import io.restante.command.UnitOfWork;
+import io.restante.command.prepared.CommitOutcome;
+import io.restante.command.prepared.CommitPart;
+import io.restante.command.prepared.PendingWrite;
+import io.restante.prepared.PreparedPartRow;
+import io.restante.queue.message.PinSettlement;
+import io.restante.resource.ResourceId;
+import io.restante.resource.ResourceKind;
+import io.restante.topic.group.store.GroupEntry;
+import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.group.store.UnfinishedEvent;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** The acknowledgements of groups in prepared commits. */
+@ApplicationScoped
+public class PreparedGroupWrites implements CommitPart.Reader {
+  @Inject private GroupStore store;
+
+  /**
+   * @param acknowledgement a command of {@link GroupCommands#acknowledge}
+   */
+  public static PendingWrite of(ItemsCommand<?> acknowledgement) {
+    return new PendingAck((SettleEventsCommand) acknowledgement);
+  }
+
+  @Override
+  public ResourceKind kind() {
+    return ResourceKind.GROUP;
+  }
+
+  @Override
+  public List<CommitPart> read(long resourceId, List<PreparedPartRow> rows) {
+    return store.entries(List.of(resourceId)).stream()
+        .<CommitPart>flatMap(
+            group -> rows.stream().map(row -> new PreparedAck(group, row.pinned(), row.fence())))
+        .toList();
+  }
+
+  private record PendingAck(SettleEventsCommand command) implements PendingWrite {
+    @Override
+    public void announce(UnitOfWork work) {
+      command.announce(work);
+    }
+
+    @Override
+    public Optional<CommitPart> check(UnitOfWork work, List<CommitPart> before) {
+      UnfinishedEvent leased =
+          LockedGroups.of(work)
+              .group(command.group())
+              .requireLeased(command.items().get(0).token());
+      return Optional.of(new PreparedAck(command.group(), leased.position(), leased.fence()));
+    }
+  }
+
+  /**
+   * The fence names the pin. The generation does not, because a restore raises it and keeps pins.
+   */
+  private record PreparedAck(GroupEntry group, long position, long fence) implements CommitPart.Pinned {
+    @Override
+    public ResourceId resource() {
+      return group.resource();
+    }
+
+    @Override
+    public PreparedPartRow row() {
+      return PreparedPartRow.ofPin(resource(), position, fence);
+    }
+
+    @Override
+    public void announce(UnitOfWork work) {
+      LockedGroups.of(work).expect(new UnfinishedEvent.Key(group.id(), position));
+    }
+
+    @Override
+    public CommitPart hold(UnitOfWork work) {
+      LockedGroup locked = LockedGroups.of(work).group(group);
+      return new PreparedAck(group, position, locked.pin(locked.events().find(position)).fence());
+    }
+
+    @Override
+    public boolean isPinned(UnitOfWork work) {
+      UnfinishedEvent event = LockedGroups.of(work).group(group).events().find(position);
+      return event != null && event.isPinned() && event.fence() == fence;
+    }
+
+    @Override
+    public void settle(UnitOfWork work, CommitOutcome ending) {
+      LockedGroup locked = LockedGroups.of(work).group(group);
+      PinSettlement end = PinSettlement.of(ending);
+      locked.settle(locked.events().find(position), end.how(), end.delivery());
+    }
+  }
+}

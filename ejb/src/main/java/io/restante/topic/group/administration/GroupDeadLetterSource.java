@@ -1,0 +1,36 @@
+package io.restante.topic.group.administration;
+
+import io.restante.access.Capability;
+import io.restante.deadletter.DeadLetterSource;
+import io.restante.deadletter.DeadLetterResourceQuery;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.util.List;
+
+/** The dead letters of groups, for their count by reason. Their time is the first delivery. */
+@ApplicationScoped
+class GroupDeadLetterSource implements DeadLetterSource {
+  @PersistenceContext private EntityManager entities;
+
+  @Override
+  public String collection() {
+    return "topics";
+  }
+
+  @Override
+  public Capability reader() {
+    return Capability.DEADLETTER_READ;
+  }
+
+  @Override
+  public List<RankedResource> resources(DeadLetterResourceQuery search) {
+    return search.byCounter(entities, GroupDiagnosisSql.TABLES, "g.id", GroupDiagnosisSql.NAME, "p.dead_letters");
+  }
+
+  @Override
+  public String newest() {
+    return "SELECT x.reason, x.first_at AS sent_at FROM topic_dead_letter x"
+        + " FORCE INDEX (topic_dead_letter_group) WHERE x.group_id = ? ORDER BY x.position DESC";
+  }
+}

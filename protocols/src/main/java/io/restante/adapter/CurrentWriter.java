@@ -1,0 +1,27 @@
+package io.restante.adapter;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Names the writer of a thread's sends, whose commits keep their order. Beans share their threads.
+ * So during a delivery it is the bean if that has one slot, and otherwise the delivery.
+ */
+final class CurrentWriter {
+  private static final ThreadLocal<String> OF_DELIVERY = new ThreadLocal<>();
+  private static final AtomicLong DELIVERIES = new AtomicLong();
+
+  private CurrentWriter() {}
+
+  static void beginDelivery(String source, boolean hasOneSlot) {
+    OF_DELIVERY.set(hasOneSlot ? "slot " + source : "delivery " + DELIVERIES.incrementAndGet());
+  }
+
+  static void endDelivery() {
+    OF_DELIVERY.remove();
+  }
+
+  static String current() {
+    String ofDelivery = OF_DELIVERY.get();
+    return ofDelivery == null ? "thread " + Thread.currentThread().getId() : ofDelivery;
+  }
+}

@@ -1,0 +1,81 @@
+package io.restante.adapter;
+
+import io.restante.command.DelegatingCommand;
+import io.restante.command.ItemsCommand;
+import io.restante.command.UnitOfWork;
+import io.restante.command.prepared.PendingWrite;
+import io.restante.command.prepared.PrepareCommand;
+import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
+import io.restante.pipeline.RequestDecision;
+import io.restante.protocol.resource.TemporaryResources;
+import io.restante.queue.intake.DeferredQueueWrite;
+import io.restante.queue.service.PreparedQueueWrites;
+import java.time.Instant;
+import java.util.function.Function;
+
+/**
+ * A command for one send or acknowledgement of an application. It throws the refusal of its item,
+ * unless the item no longer matters.
+ *
+ * @param expiresAt null if the item does not expire
+ * @param atCommit the same for a queue, which may need no lock; or null for other resources
+ * @param pending the same for a prepared commit
+ * @param hasKey whether it is a send whose key or mailbox gives it an order
+ */
+record TransactedOperation(
+    ItemsCommand<?> command,
+    Address resource,
+    Instant expiresAt,
+    DeferredQueueWrite atCommit,
+    PendingWrite pending,
+    boolean hasKey)
+    implements DelegatingCommand<Void>, PrepareCommand.Write {
+  static TransactedOperation ofQueue(DeferredQueueWrite write, Instant expiresAt, boolean hasKey) {
+    return new TransactedOperation(
+        write.command(), write.queue().address(), expiresAt, write, PreparedQueueWrites.of(write), hasKey);
+  }
+
+  /** Throws a refusal that is clear before the transaction. */
+  static TransactedOperation of(
+      ItemsCommand<?> command,
+      Address resource,
+      Function<ItemsCommand<?>, PendingWrite> pending,
+      boolean hasKey) {
+    command.requireNotRefused();
+    return new TransactedOperation(command, resource, null, null, pending.apply(command), hasKey);
+  }
+
+  @Override
+  public Void execute(UnitOfWork work) {
+    RestanteException refusal =
+        RequestDecision.from(() -> command.execute(work).get(0).require()).refusal();
+    if (refusal != null) {
+      refuse(refusal, work.now());
+    }
+    return null;
+  }
+
+  @Override
+  public void refuse(RestanteException refusal, Instant now) {
+    if (!isWithoutEffect(refusal, now)) {
+      throw new ItemRefusal(resource, refusal);
+    }
+  }
+
+  boolean isSend() {
+    return command.phase() != Phase.SETTLE;
+  }
+
+  /**
+   * A message may expire before the commit, and find its queue full. And an application may close
+   * its connection before the commit, which deletes its temporary resources.
+   */
+  private boolean isWithoutEffect(RestanteException refusal, Instant now) {
+    return refusal instanceof ValidationFailedException invalid
+        ? invalid.field().equals("expiresAt") && expiresAt != null && !expiresAt.isAfter(now)
+        : refusal instanceof NotFoundException && TemporaryResources.hasTemporaryName(resource);
+  }
+}

@@ -1,0 +1,35 @@
+package io.restante.amqp.link;
+
+import io.restante.amqp.AmqpConfig;
+import io.restante.amqp.AmqpMetrics;
+import io.restante.body.LargeMessageMemory;
+import io.restante.config.MemoryBudget;
+import io.restante.protocol.resource.FeedFactory;
+import io.restante.protocol.resource.ResourceAutoCreator;
+import io.restante.protocol.resource.SubscriberRegistry;
+import io.restante.protocol.resource.SendTargets;
+import io.restante.protocol.resource.TemporaryResources;
+import io.restante.protocol.resource.SubscriptionRemover;
+import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.time.Ticker;
+import java.time.Clock;
+
+/**
+ * What all links of a node share.
+ *
+ * @param transactionMemory the bytes of messages in open transactions
+ */
+public record LinkServices(
+    AmqpConfig config,
+    SendTargets targets,
+    FeedFactory feeds,
+    SubscriberRegistry subscribers,
+    SubscriptionRemover unsubscribes,
+    TemporaryResources temporary,
+    ResourceAutoCreator missing,
+    LargeMessageMemory large,
+    RequestRateLimiter rates,
+    AmqpMetrics metrics,
+    MemoryBudget transactionMemory,
+    Clock clock,
+    Ticker ticker) {}

@@ -1,0 +1,125 @@
+package io.restante.protocol.resource;
+
+import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
+import io.restante.database.TransactionRetry;
+import io.restante.identifier.Address;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.service.EnvelopeReader;
+import io.restante.mailbox.service.EnvelopeService;
+import io.restante.notification.ArrivalNotifier;
+import io.restante.notification.LargeReceiveRetry;
+import io.restante.protocol.ErrorConditions;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.selection.QueueBrowsers;
+import io.restante.queue.selection.SelectorReceiveService;
+import io.restante.queue.service.QueueDirectory;
+import io.restante.queue.service.QueueService;
+import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.group.GroupDirectory;
+import io.restante.topic.group.GroupService;
+import io.restante.topic.service.TopicReader;
+import io.restante.topic.service.TopicService;
+import io.restante.topic.store.TopicDirectory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+
+/** Opens the sources of links. */
+@ApplicationScoped
+public class FeedFactory {
+  @Inject private AccessControl access;
+  @Inject private QueueService queues;
+  @Inject private QueueDirectory queueDirectory;
+  @Inject private SelectorReceiveService selected;
+  @Inject private QueueBrowsers browsers;
+  @Inject private TopicDirectory topicDirectory;
+  @Inject private GroupDirectory groupDirectory;
+  @Inject private LargeReceiveRetry large;
+  @Inject private TopicService topics;
+  @Inject private TopicReader events;
+  @Inject private GroupService groups;
+  @Inject private EnvelopeService envelopes;
+  @Inject private EnvelopeReader mail;
+  @Inject private ArrivalNotifier arrivals;
+  @Inject private TransactionRetry retry;
+  @Inject private Clock clock;
+
+  /** What the feeds use. */
+  record Services(
+      QueueService queues,
+      SelectorReceiveService selected,
+      QueueBrowsers browsers,
+      LargeReceiveRetry large,
+      TransactionRetry retry,
+      TopicService topics,
+      TopicReader events,
+      EnvelopeService envelopes,
+      EnvelopeReader mail,
+      ArrivalNotifier arrivals,
+      Clock clock) {}
+
+  /** Opens a source, if it exists and the caller may receive from it. */
+  public MessageFeed open(Caller caller, FeedRequest request) {
+    Services services =
+        new Services(
+            queues, selected, browsers, large, retry, topics, events, envelopes, mail, arrivals,
+            clock);
+    Address source = request.source();
+    if (source instanceof TopicAddress topic) {
+      return new TopicFeed(services, topics.requireReader(caller, topic), request.selector());
+    }
+    if (source instanceof MailboxAddress mailbox) {
+      if (request.selector() != null) {
+        throw ErrorConditions.unsupported("An envelope has no headers, so a mailbox takes no selector.");
+      }
+      return new MailboxFeed(services, mailbox, envelopes.requireReceiver(caller, mailbox));
+    }
+    if (source instanceof QueueAddress queue && request.browses()) {
+      return new BrowserFeed(
+          services, retry.call(() -> browsers.open(caller, queue, request.selector())));
+    }
+    MessageFeed feed =
+        source instanceof QueueAddress queue
+            ? new QueueFeed(services, queue, request)
+            : new GroupFeed(groups, (GroupAddress) source, request.showsTokens(), clock);
+    access.require(caller, feed.capability(), source);
+    feed.readSettings();
+    if (request.selector() != null) {
+      requireSelectable(request);
+    }
+    return feed;
+  }
+
+  public boolean allows(Caller caller, MessageFeed feed) {
+    return access.allows(caller, feed.capability(), feed.address());
+  }
+
+  /**
+   * Requires that a source still exists, and that the caller still has its grant. Usually reads no
+   * row.
+   */
+  public void require(Caller caller, MessageFeed feed) {
+    access.require(caller, feed.capability(), feed.address());
+    if (feed.address() instanceof QueueAddress queue) {
+      queueDirectory.require(queue);
+    } else if (feed.address() instanceof TopicAddress topic) {
+      topicDirectory.require(topic);
+    } else if (feed.address() instanceof GroupAddress group) {
+      groupDirectory.require(group);
+    } else {
+      envelopes.requireReceiver(caller, (MailboxAddress) feed.address());
+    }
+  }
+
+  /** A group has no place for an event that one of its consumers does not want. */
+  private void requireSelectable(FeedRequest request) {
+    if (!(request.source() instanceof GroupAddress group)) {
+      selected.requireUsable();
+    } else if (!request.selectorText().equals(groups.settings(group).filter().selector())) {
+      throw ErrorConditions.unsupported(
+          "All consumers of a group get the same events. Set filter.selector of the group, or use a subscription.");
+    }
+  }
+}

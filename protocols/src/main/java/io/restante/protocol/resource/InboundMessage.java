@@ -1,0 +1,226 @@
+package io.restante.protocol.resource;
+
+import com.github.f4b6a3.uuid.UuidCreator;
+import io.restante.access.Caller;
+import io.restante.body.AmqpBodies;
+import io.restante.body.AmqpMessage;
+import io.restante.body.MessageBody;
+import io.restante.config.WarningOnce;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Address;
+import io.restante.identifier.Ids;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Submission;
+import io.restante.pipeline.RequestDecision;
+import io.restante.protocol.ErrorConditions;
+import io.restante.queue.OutgoingMessage;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.Subqueue;
+import io.restante.queue.message.DelayedEvent;
+import io.restante.selector.MessageFields;
+import io.restante.selector.PublisherIdentity;
+import io.restante.topic.OutgoingEvent;
+import io.restante.topic.TopicAddress;
+import io.restante.topic.store.EventContent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import org.apache.qpid.proton.amqp.Symbol;
+
+/**
+ * A transfer as its service takes it. Exactly one of message, event and envelope is present.
+ *
+ * @param to the address that the message names itself, or null
+ * @param hasDuplicateId whether the sender has chosen the id, by {@code _AMQ_DUPL_ID}
+ */
+public record InboundMessage(
+    OutgoingMessage message,
+    OutgoingEvent event,
+    Submission envelope,
+    String to,
+    boolean hasDuplicateId) {
+  private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
+  private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
+  private static final String REPLACE_KEY = "restanteReplaceKey";
+
+  /**
+   * The connection that has sent a message.
+   *
+   * @param hasStrictIds whether {@code _AMQ_DUPL_ID} is the id of its messages
+   */
+  public record Sender(Caller caller, PublisherIdentity publisher, boolean hasStrictIds, SendTargets targets) {}
+
+  /**
+   * Converts a message. A delayed event becomes a message for the queue in which it waits.
+   *
+   * @param now the time of its arrival
+   * @throws RestanteException if its target cannot take it
+   */
+  public static InboundMessage of(Address target, AmqpMessage sent, Instant now, Sender sender) {
+    ArtemisProperties artemis =
+        ArtemisProperties.of(sent, sender.hasStrictIds(), target instanceof QueueAddress);
+    String id = artemis.id() == null ? id(sent) : artemis.id();
+    Instant notBefore = notBefore(sent, artemis, now);
+    String to = sent.properties().getTo();
+    if (target instanceof QueueAddress queue) {
+      return new InboundMessage(
+          message(queue, id, sent, now, notBefore), null, null, to, artemis.id() != null);
+    }
+    if (notBefore != null && !(target instanceof TopicAddress)) {
+      throw ErrorConditions.unsupported("Only queues and topics delay a message. Use a schedule.");
+    }
+    if (sent.applicationProperties().containsKey(REPLACE_KEY)) {
+      WarningOnce.log(
+          "Only a queue replaces messages. Topics and mailboxes ignore " + REPLACE_KEY + ".");
+    }
+    if (target instanceof TopicAddress topic) {
+      OutgoingEvent event = EventContent.ofAmqp(topic, id, sender.publisher().mark(sent));
+      if (notBefore == null) {
+        return new InboundMessage(null, event, null, to, artemis.id() != null);
+      }
+      OutgoingMessage waiting =
+          sender
+              .targets()
+              .delay(sender.caller(), event, notBefore, expiresAt(sent, now, notBefore));
+      return new InboundMessage(waiting, null, null, AmqpAddresses.of(topic), artemis.id() != null);
+    }
+    if (target instanceof MailboxAddress mailbox) {
+      return new InboundMessage(null, null, envelope(mailbox, id, sent, now), to, artemis.id() != null);
+    }
+    throw SendTargets.noTarget();
+  }
+
+  public Address target() {
+    if (message != null) {
+      return message.queue();
+    }
+    return event != null ? event.topic() : envelope.mailbox();
+  }
+
+  public boolean isDelayedEvent() {
+    return message != null && DelayedEvent.in(message.queue(), message.amqp()).isPresent();
+  }
+
+  /** Returns the address for an error. */
+  public String address() {
+    return to == null ? AmqpAddresses.of(target()) : to;
+  }
+
+  /** Returns true if the time to live has ended since the arrival. */
+  public boolean isExpired(Instant now) {
+    return message != null && message.expiresAt() != null && !message.expiresAt().isAfter(now);
+  }
+
+  /** Returns true if one command can have both items. A submit refuses a repeated id. */
+  public boolean fitsWith(InboundMessage other) {
+    return target().getClass().equals(other.target().getClass())
+        && (envelope == null || !envelope.messageId().equals(other.envelope.messageId()));
+  }
+
+  /** Returns the items of one kind. */
+  static <T> List<RequestDecision<T>> all(List<InboundMessage> items, Function<InboundMessage, T> kind) {
+    return items.stream().map(kind).filter(Objects::nonNull).map(RequestDecision::of).toList();
+  }
+
+  private static OutgoingMessage message(
+      QueueAddress queue, String id, AmqpMessage sent, Instant now, Instant notBefore) {
+    Instant expiresAt = expiresAt(sent, now, notBefore);
+    MessageBody content = AmqpBodies.content(sent);
+    String group = sent.properties().getGroupId();
+    return new OutgoingMessage(
+        queue,
+        id,
+        content.payload(),
+        content.headers(),
+        Ids.isValid(group) ? group : null,
+        notBefore,
+        expiresAt,
+        null,
+        content.contentType(),
+        content.amqp(),
+        subqueue(sent),
+        replaceKey(sent));
+  }
+
+  private static String replaceKey(AmqpMessage sent) {
+    Object key = sent.applicationProperties().get(REPLACE_KEY);
+    return key == null ? null : Ids.require(REPLACE_KEY, key.toString());
+  }
+
+  /** AMQP has priorities up to 255, of which the higher ones count as 9. */
+  private static Subqueue subqueue(AmqpMessage sent) {
+    Number priority = sent.header().getPriority();
+    Object key = sent.applicationProperties().get(MessageFields.FAIRNESS_KEY);
+    return Subqueue.of(
+        priority == null
+            ? null
+            : (Integer) Math.min(priority.intValue(), Subqueue.HIGHEST_PRIORITY),
+        key == null ? null : Ids.require(MessageFields.FAIRNESS_KEY, key.toString()));
+  }
+
+  private static Submission envelope(
+      MailboxAddress mailbox, String id, AmqpMessage sent, Instant now) {
+    byte[] body =
+        sent.data()
+            .orElseThrow(
+                () ->
+                    new ValidationFailedException(
+                        "body", "must be bytes for a mailbox: data, or a BytesMessage"));
+    Instant expiresAt = expiresAt(sent, now, null);
+    String type = Objects.toString(sent.properties().getContentType(), "");
+    return new Submission(
+        mailbox,
+        id,
+        body,
+        Submission.DEFAULT_PROTOCOL_VERSION,
+        type.isEmpty() ? null : type,
+        expiresAt == null ? null : Duration.between(now, expiresAt).plusMillis(999).toSeconds(),
+        null);
+  }
+
+  /** A number is no id, because programs count from 1 again after each start. */
+  private static String id(AmqpMessage sent) {
+    Object id = sent.properties().getMessageId();
+    boolean usable = id instanceof UUID || (id instanceof String text && Ids.isValid(text));
+    return usable ? id.toString() : UuidCreator.getTimeOrderedEpochFast().toString();
+  }
+
+  private static Instant expiresAt(AmqpMessage sent, Instant now, Instant notBefore) {
+    Instant time = sent.expiresAt(now);
+    if (time != null && time.toEpochMilli() <= now.toEpochMilli()) {
+      throw new ValidationFailedException("absolute-expiry-time", "must be in the future");
+    }
+    if (time != null && notBefore != null && !time.isAfter(notBefore)) {
+      throw new ValidationFailedException("ttl", "must end after the time of the delivery");
+    }
+    return time;
+  }
+
+  /** A message that is sent again still has its property of Artemis, so the send's delay wins. */
+  private static Instant notBefore(AmqpMessage sent, ArtemisProperties artemis, Instant now) {
+    long time = millis(sent.annotation(DELIVERY_TIME));
+    long delay = millis(sent.annotation(DELIVERY_DELAY));
+    Instant wanted = time != 0 ? Instant.ofEpochMilli(time) : now.plusMillis(delay);
+    if (!wanted.isAfter(now) && artemis.deliveryTime() != 0) {
+      wanted = Instant.ofEpochMilli(artemis.deliveryTime());
+    }
+    return wanted.isAfter(now) ? wanted : null;
+  }
+
+  /** Returns 0 for null. */
+  @SuppressWarnings("JavaUtilDate") // The decoder's type for times.
+  private static long millis(Object value) {
+    if (value instanceof Date time) {
+      return time.getTime();
+    }
+    if (value != null && !(value instanceof Number)) {
+      throw new ValidationFailedException(
+          "x-opt-delivery-time and x-opt-delivery-delay", "must be milliseconds");
+    }
+    return value == null ? 0 : ((Number) value).longValue();
+  }
+}
