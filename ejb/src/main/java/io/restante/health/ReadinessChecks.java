@@ -2,7 +2,7 @@ package io.restante.health;
 
 import io.restante.database.DatabaseErrors;
 import io.restante.database.MixedVersions;
-import io.restante.database.SchemaMigration;
+import io.restante.database.migration.SchemaMigration;
 import io.restante.database.Start;
 import io.restante.database.pool.ConnectionPools;
 import io.restante.dispatch.DispatchGate;

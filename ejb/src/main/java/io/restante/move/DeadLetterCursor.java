@@ -1,7 +1,7 @@
 package io.restante.move;
 
 import io.restante.command.Command;
-import io.restante.queue.route.DeadLetterRouting;
+import io.restante.engine.route.DeadLetterRouting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -7,7 +7,7 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Subqueue;
 import io.restante.queue.route.DeadLetterCopies;
-import io.restante.queue.route.DeadLetterRouting;
+import io.restante.engine.route.DeadLetterRouting;
 import io.restante.topic.GroupAddress;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.restante.move;
 
 import io.restante.command.Command;
 import io.restante.command.CommandTransaction;
-import io.restante.queue.route.DeadLetterRoute;
-import io.restante.queue.route.DeadLetterRouteStore;
+import io.restante.engine.route.DeadLetterRoute;
+import io.restante.engine.route.DeadLetterRouteStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

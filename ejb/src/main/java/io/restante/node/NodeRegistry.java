@@ -1,8 +1,8 @@
 package io.restante.node;
 
-import io.restante.database.EntityLookup;
+import io.restante.database.entity.EntityLookup;
 import io.restante.database.MixedVersions.NodeBuild;
-import io.restante.database.SchemaMigration;
+import io.restante.database.migration.SchemaMigration;
 import io.restante.keys.KeyRing;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

@@ -2,7 +2,7 @@ package io.restante.node;
 
 import io.restante.access.service.AdministratorBootstrap;
 import io.restante.database.DatabaseErrors;
-import io.restante.database.SchemaMigration;
+import io.restante.database.migration.SchemaMigration;
 import io.restante.database.Start;
 import io.restante.due.service.DueTimer;
 import io.restante.encryption.EncryptionKeys;

@@ -1,7 +1,7 @@
 package io.restante.outbox;
 
 import io.restante.database.BulkInsert;
-import io.restante.database.EntityLookup;
+import io.restante.database.entity.EntityLookup;
 import io.restante.database.OldestEntryFinder;
 import io.restante.database.JsonList;
 import io.restante.database.ResultRow;

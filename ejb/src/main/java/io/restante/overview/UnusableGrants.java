@@ -1,5 +1,7 @@
 package io.restante.overview;
 
+import io.restante.access.service.GrantWarnings;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.access.Capability;

@@ -3,7 +3,7 @@ package io.restante.push;
 import io.restante.backoff.BackOff;
 import io.restante.backoff.SendReport;
 import io.restante.config.RateLimitedLog;
-import io.restante.database.EntityLookup;
+import io.restante.database.entity.EntityLookup;
 import io.restante.database.ResultRow;
 import io.restante.database.SqlStatement;
 import io.restante.identifier.Address;

@@ -2,7 +2,7 @@ package io.restante.transfer;
 
 import io.restante.backoff.BackOff;
 import io.restante.backoff.SendReport;
-import io.restante.database.EntityLookup;
+import io.restante.database.entity.EntityLookup;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import jakarta.ejb.Stateless;

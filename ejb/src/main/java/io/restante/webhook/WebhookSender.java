@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Counter;
 import io.restante.database.FailureLog;
 import io.restante.database.TransactionRetry;
 import io.restante.dispatch.DispatchGate;
-import io.restante.http.RetryAfterCache;
 import io.restante.keys.MissingKeyException;
 import io.restante.metrics.MeterFactory;
 import io.restante.metrics.MetricDefinition;

@@ -1,6 +1,6 @@
 package io.restante.webhook;
 
-import io.restante.database.EntityLookup;
+import io.restante.database.entity.EntityLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;

@@ -3,7 +3,7 @@ package io.restante.test.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.database.MigrationRunner;
+import io.restante.database.migration.MigrationRunner;
 import io.restante.format1.Format1Upgrade;
 import io.restante.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.RestanteClient;
-import io.restante.database.MigrationRunner;
+import io.restante.database.migration.MigrationRunner;
 import io.restante.driver.PrimaryDriver;
 import io.restante.test.durability.Retries;
 import io.restante.test.fixture.TestDomain;

@@ -1,6 +1,6 @@
 package io.restante.test.schema;
 
-import io.restante.database.MigrationRunner;
+import io.restante.database.migration.MigrationRunner;
 import io.restante.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
 import java.io.File;

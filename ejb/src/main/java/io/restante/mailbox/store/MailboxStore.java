@@ -1,7 +1,7 @@
 package io.restante.mailbox.store;
 
 import io.restante.database.BulkUpdate;
-import io.restante.database.EntityLookup;
+import io.restante.database.entity.EntityLookup;
 import io.restante.database.JsonList;
 import io.restante.database.RowLock;
 import io.restante.error.NotFoundException;

@@ -24,7 +24,7 @@ import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.route.QueuePolicyChange;
 import io.restante.queue.route.QueueRoutes;
-import io.restante.queue.route.DeadLetterRouting;
+import io.restante.engine.route.DeadLetterRouting;
 import io.restante.queue.service.DueTransitions;
 import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.service.QueueDirectory;

@@ -1,7 +1,7 @@
 package io.restante.queue.administration;
 
 import io.restante.idempotency.StoredReceiveStore;
-import io.restante.queue.message.QueueConfig;
+import io.restante.queue.service.QueueConfig;
 import io.restante.queue.redrive.RedriveStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

@@ -1,6 +1,6 @@
 package io.restante.queue.redrive;
 
-import io.restante.database.EntityLookup;
+import io.restante.database.entity.EntityLookup;
 import io.restante.database.OldestEntryFinder;
 import io.restante.database.SqlStatement;
 import io.restante.database.TimeIndex;

@@ -16,7 +16,7 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.route.DeadLetterCopies;
-import io.restante.queue.route.DeadLetterRouteStore;
+import io.restante.engine.route.DeadLetterRouteStore;
 import io.restante.queue.service.MessageChange;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.RedriveToQueue;

@@ -1,5 +1,7 @@
 package io.restante.queue.route;
 
+import io.restante.engine.route.DeadLetterRouting;
+
 import io.restante.access.Caller;
 import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;

@@ -17,7 +17,7 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.MessageKey;
-import io.restante.queue.message.PageLimit;
+import io.restante.body.PageLimit;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChangeCommand;

@@ -7,7 +7,6 @@ import io.restante.failure.FailureDetailStore;
 import io.restante.idempotency.StoredReceiveStore;
 import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
-import io.restante.queue.message.QueueConfig;
 import io.restante.queue.replace.LastValueStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;

@@ -6,7 +6,7 @@ import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageChangeSet;
 import io.restante.queue.store.TimerStore;
-import io.restante.queue.store.UnionAllQuery;
+import io.restante.database.UnionAllQuery;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -12,7 +12,7 @@ import io.restante.queue.Subqueue;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
-import io.restante.queue.message.PinSettlement;
+import io.restante.command.prepared.PinSettlement;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.ReplacementTerms;

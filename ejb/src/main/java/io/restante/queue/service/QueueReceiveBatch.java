@@ -10,7 +10,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.message.MessageKey;
-import io.restante.queue.message.PageLimit;
+import io.restante.body.PageLimit;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.QueueScanOffsets;

@@ -9,7 +9,7 @@ import io.restante.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.SelectorCandidates;
 import io.restante.queue.message.LeasedMessage;
-import io.restante.queue.message.PageLimit;
+import io.restante.body.PageLimit;
 import io.restante.queue.store.MessageBodyBuffer;
 import io.restante.queue.store.QueueEntry;
 import java.time.Instant;

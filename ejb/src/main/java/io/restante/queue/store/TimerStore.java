@@ -1,5 +1,7 @@
 package io.restante.queue.store;
 
+import io.restante.database.UnionAllQuery;
+
 import io.restante.database.JsonList;
 import io.restante.database.ResultRow;
 import io.restante.database.SqlStatement;

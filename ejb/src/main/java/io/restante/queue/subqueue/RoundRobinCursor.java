@@ -7,7 +7,7 @@ import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageBodyBuffer;
 import io.restante.queue.store.ReadyMessageCursor;
-import io.restante.queue.store.UnionAllQuery;
+import io.restante.database.UnionAllQuery;
 import io.restante.resource.MessageVolume;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.restante.database.SqlStatement;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageStore;
-import io.restante.queue.store.UnionAllQuery;
+import io.restante.database.UnionAllQuery;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.EntityManager;

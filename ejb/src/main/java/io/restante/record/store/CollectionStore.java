@@ -2,7 +2,7 @@ package io.restante.record.store;
 
 import io.restante.access.Protection;
 import io.restante.database.BulkUpdate;
-import io.restante.database.EntityLookup;
+import io.restante.database.entity.EntityLookup;
 import io.restante.database.ResultRow;
 import io.restante.database.RowLock;
 import io.restante.database.SqlStatement;

@@ -3,7 +3,7 @@ package io.restante.topic.group;
 import io.restante.error.ErrorCode;
 import io.restante.keys.MissingKeyException;
 import io.restante.queue.ReceiveRequest;
-import io.restante.queue.message.PageLimit;
+import io.restante.body.PageLimit;
 import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.store.EventFilterEvaluator;

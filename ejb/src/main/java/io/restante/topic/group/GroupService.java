@@ -17,7 +17,7 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
-import io.restante.queue.message.PageLimit;
+import io.restante.body.PageLimit;
 import io.restante.selector.Selector;
 import io.restante.time.Deadline;
 import io.restante.topic.EventDelivery;

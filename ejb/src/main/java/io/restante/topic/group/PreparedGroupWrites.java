@@ -6,7 +6,7 @@ import io.restante.command.prepared.CommitOutcome;
 import io.restante.command.prepared.CommitPart;
 import io.restante.command.prepared.PendingWrite;
 import io.restante.prepared.PreparedPartRow;
-import io.restante.queue.message.PinSettlement;
+import io.restante.command.prepared.PinSettlement;
 import io.restante.resource.ResourceId;
 import io.restante.resource.ResourceKind;
 import io.restante.topic.group.store.GroupEntry;

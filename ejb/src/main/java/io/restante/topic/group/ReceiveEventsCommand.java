@@ -8,7 +8,7 @@ import io.restante.error.RestanteException;
 import io.restante.idempotency.StoredReceive;
 import io.restante.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
-import io.restante.queue.message.PageLimit;
+import io.restante.body.PageLimit;
 import io.restante.resource.ResourceId;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.group.store.GroupEntry;

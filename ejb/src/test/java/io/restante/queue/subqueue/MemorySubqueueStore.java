@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.database.Rows;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.UnionAllQuery;
+import io.restante.database.UnionAllQuery;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -9,7 +9,7 @@ import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
-import io.restante.queue.message.PageLimit;
+import io.restante.body.PageLimit;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.selection.QueueBrowsers;
 import java.util.List;

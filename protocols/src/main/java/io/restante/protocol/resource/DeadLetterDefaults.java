@@ -12,7 +12,7 @@ import io.restante.pipeline.RequestDecision;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.administration.QueueAdministration;
-import io.restante.queue.route.DeadLetterRoute;
+import io.restante.engine.route.DeadLetterRoute;
 import io.restante.queue.service.QueueReader;
 import io.restante.time.Ticker;
 import io.restante.topic.GroupAddress;

@@ -7,7 +7,7 @@ import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
 import io.restante.dispatch.DispatchState;
 import io.restante.node.ThisNode;
-import io.restante.overview.GrantWarnings;
+import io.restante.access.service.GrantWarnings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
-import io.restante.queue.route.DeadLetterRouting;
+import io.restante.engine.route.DeadLetterRouting;
 import io.restante.resource.UpsertResult;
 import io.restante.resource.ResourceKind;
 import io.restante.resource.ResourceLists;

@@ -1,9 +1,8 @@
-package io.restante.overview;
+package io.restante.access.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Grant;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,4 +1,4 @@
-package io.restante.database;
+package io.restante.database.entity;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityTransaction;

@@ -1,4 +1,4 @@
-package io.restante.database;
+package io.restante.database.migration;
 
 import io.restante.config.SettingsReader;
 import io.restante.database.pool.ConnectionPools;

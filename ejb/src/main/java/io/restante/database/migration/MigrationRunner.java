@@ -1,6 +1,5 @@
-package io.restante.database;
+package io.restante.database.migration;
 
-import io.restante.database.migration.MigrationHistory;
 import io.restante.format1.Format1Upgrade;
 import io.restante.keys.KeyRing;
 import java.sql.Connection;

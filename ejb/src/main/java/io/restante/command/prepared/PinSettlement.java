@@ -1,6 +1,5 @@
-package io.restante.queue.message;
+package io.restante.command.prepared;
 
-import io.restante.command.prepared.CommitOutcome;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 

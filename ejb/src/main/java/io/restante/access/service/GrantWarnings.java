@@ -1,7 +1,6 @@
-package io.restante.overview;
+package io.restante.access.service;
 
 import io.restante.access.Capability;
-import io.restante.access.service.Grant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.restante.http;
+package io.restante.webhook;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.restante.queue.message;
+package io.restante.queue.service;
 
 import io.restante.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;

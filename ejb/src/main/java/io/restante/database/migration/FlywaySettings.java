@@ -1,4 +1,4 @@
-package io.restante.database;
+package io.restante.database.migration;
 
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,6 +1,5 @@
-package io.restante.queue.store;
+package io.restante.database;
 
-import io.restante.database.SqlStatement;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,12 +1,8 @@
-package io.restante.deadletter;
+package io.restante.outbox;
 
 import io.restante.database.BoundedSweep;
 import io.restante.database.FailureLog;
 import io.restante.job.MaintenanceTask;
-import io.restante.outbox.ArtemisBroker;
-import io.restante.outbox.DeadLetterReference;
-import io.restante.outbox.OutboxMessages;
-import io.restante.outbox.RedriveService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;

@@ -1,4 +1,4 @@
-package io.restante.queue.route;
+package io.restante.engine.route;
 
 import io.restante.access.Protection;
 import io.restante.queue.QueueAddress;

@@ -1,4 +1,4 @@
-package io.restante.database;
+package io.restante.database.migration;
 
 import static io.restante.config.Injection.inject;
 

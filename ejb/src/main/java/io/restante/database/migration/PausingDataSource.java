@@ -1,4 +1,6 @@
-package io.restante.database;
+package io.restante.database.migration;
+
+import io.restante.database.DatabaseErrors;
 
 import io.restante.time.Deadline;
 import java.lang.reflect.InvocationTargetException;

@@ -1,6 +1,5 @@
-package io.restante.queue.message;
+package io.restante.body;
 
-import io.restante.body.LargeMessageMemory;
 import io.restante.queue.ReceiveRequest;
 
 /**
