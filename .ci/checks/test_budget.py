@@ -11,7 +11,7 @@ SUITES = [QUEUES, PUSH, RELEASE]
 
 class BudgetTest(unittest.TestCase):
     def test_each_suite_is_first_once_in_as_many_commits_as_there_are_suites(self):
-        changed = ["ejb/src/main/java/io/restante/push/PushWorker.java"]
+        changed = ["ejb/src/main/java/io/restante/delivery/push/PushWorker.java"]
 
         self.assertCountEqual(SUITES, [in_order(SUITES, commits, changed)[0] for commits in range(100, 103)])
 

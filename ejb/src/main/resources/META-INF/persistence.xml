@@ -7,7 +7,7 @@
     <validation-mode>NONE</validation-mode>
     <properties>
       <!-- Only the transactions of applications use the datasource above. All other work has its own pool. -->
-      <property name="hibernate.connection.provider_class" value="io.restante.database.pool.PoolsProvider"/>
+      <property name="hibernate.connection.provider_class" value="io.restante.platform.database.pool.PoolsProvider"/>
       <!-- The schema is Flyway's alone. -->
       <property name="jakarta.persistence.schema-generation.database.action" value="none"/>
       <!-- WildFly registers the unit before CDI looks for it, not in a race with it, in which the deployment
@@ -24,7 +24,7 @@
       <property name="hibernate.jdbc.batch_size" value="256"/>
       <property name="hibernate.order_inserts" value="true"/>
       <property name="hibernate.order_updates" value="true"/>
-      <property name="hibernate.session_factory.statement_inspector" value="io.restante.database.entity.BulkMarks"/>
+      <property name="hibernate.session_factory.statement_inspector" value="io.restante.platform.database.entity.BulkMarks"/>
       <!-- One connection from a transaction's first statement to its last, instead of one from the pool for each. -->
       <property name="hibernate.connection.handling_mode" value="DELAYED_ACQUISITION_AND_RELEASE_BEFORE_TRANSACTION_COMPLETION"/>
       <!-- Few lengths of IN lists, so that prepared statements are found again. -->

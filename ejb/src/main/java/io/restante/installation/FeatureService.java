@@ -1,12 +1,12 @@
 package io.restante.installation;
 
 import io.restante.access.Caller;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.database.MixedVersions;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.platform.database.MixedVersions;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

@@ -1,8 +1,8 @@
 package io.restante.installation;
 
-import io.restante.database.MixedVersions;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.MixedVersions;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -13,7 +13,8 @@ import java.util.Optional;
 /** Table {@code feature}, whose rows are only inserted. */
 @ApplicationScoped
 public class FeatureStore {
-  private static final SqlStatement READ = new SqlStatement("SELECT enabled_at FROM feature WHERE name = ?");
+  private static final SqlStatement READ =
+      new SqlStatement("SELECT enabled_at FROM feature WHERE name = ?");
   private static final SqlStatement INSERT =
       new SqlStatement("INSERT IGNORE INTO feature (name, enabled_at) VALUES (?, ?)");
 

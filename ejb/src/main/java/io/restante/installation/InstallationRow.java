@@ -1,6 +1,6 @@
 package io.restante.installation;
 
-import io.restante.dispatch.DispatchState;
+import io.restante.platform.dispatch.DispatchState;
 import java.time.Instant;
 
 /**

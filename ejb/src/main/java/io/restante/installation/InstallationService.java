@@ -1,19 +1,19 @@
 package io.restante.installation;
 
 import io.restante.access.Caller;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.config.SettingsReader;
-import io.restante.consistency.ConsistencyTransaction;
-import io.restante.database.AfterCommitAction;
-import io.restante.database.MixedVersions;
-import io.restante.dispatch.DispatchGate;
-import io.restante.dispatch.DispatchState;
+import io.restante.engine.consistency.ConsistencyTransaction;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.resource.ResourceKind;
-import io.restante.sample.Sampler;
+import io.restante.monitoring.sample.Sampler;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.database.AfterCommitAction;
+import io.restante.platform.database.MixedVersions;
+import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.dispatch.DispatchState;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -109,7 +109,8 @@ public class InstallationService {
   public Map<ResourceKind, Integer> restored(Caller caller, long skipped, Boolean resumes) {
     Map<ResourceKind, Integer> raised = resources.restored(caller, skipped);
     sampler.forgetGrowth();
-    InstallationRow row = store.lock(clock.instant()).nextBeat().aboveLostBeats(store.databaseTime());
+    InstallationRow row =
+        store.lock(clock.instant()).nextBeat().aboveLostBeats(store.databaseTime());
     boolean runs =
         switch (row.dispatch()) {
           case RUNNING -> true;

@@ -1,8 +1,8 @@
 package io.restante.installation;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.dispatch.DispatchState;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.dispatch.DispatchState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -15,14 +15,16 @@ import java.util.UUID;
 @ApplicationScoped
 class InstallationStore {
   private static final SqlStatement READ =
-      new SqlStatement("SELECT id, beat, dispatch, dispatch_since FROM installation WHERE slot = 1");
+      new SqlStatement(
+          "SELECT id, beat, dispatch, dispatch_since FROM installation WHERE slot = 1");
   private static final SqlStatement LOCK = new SqlStatement(READ.text() + " FOR UPDATE");
   private static final SqlStatement INSERT =
       new SqlStatement(
           "INSERT INTO installation (slot, id, beat, dispatch, dispatch_since)"
               + " VALUES (1, ?, 0, 'RUNNING', ?) ON DUPLICATE KEY UPDATE slot = slot");
   private static final SqlStatement UPDATE =
-      new SqlStatement("UPDATE installation SET beat = ?, dispatch = ?, dispatch_since = ? WHERE slot = 1");
+      new SqlStatement(
+          "UPDATE installation SET beat = ?, dispatch = ?, dispatch_since = ? WHERE slot = 1");
   private static final SqlStatement NOW = new SqlStatement("SELECT UTC_TIMESTAMP(3)");
   private static final SqlStatement WAITING =
       new SqlStatement(

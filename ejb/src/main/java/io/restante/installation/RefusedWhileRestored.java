@@ -2,7 +2,7 @@ package io.restante.installation;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
-import io.restante.dispatch.DispatchGate;
+import io.restante.platform.dispatch.DispatchGate;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;

@@ -1,12 +1,12 @@
 package io.restante.installation;
 
-import io.restante.config.SettingsReader;
-import io.restante.database.TransactionRetry;
-import io.restante.dispatch.DispatchGate;
-import io.restante.dispatch.DispatchState;
-import io.restante.job.MaintenanceTask;
-import io.restante.metrics.MeterFactory;
-import io.restante.metrics.MetricDefinition;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.dispatch.DispatchState;
+import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.metrics.MetricDefinition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -49,7 +49,8 @@ public class RestoreDetector {
     file = new BeatFile(Path.of(System.getProperty("jboss.server.data.dir"), "restante-beat"));
     last = file.read();
     meters.gauge(
-        new MetricDefinition("restante_dispatch_paused", "1 if the dispatch state is PAUSED or RESTORED"),
+        new MetricDefinition(
+            "restante_dispatch_paused", "1 if the dispatch state is PAUSED or RESTORED"),
         () -> gate.isRunning() ? 0 : 1);
     if (startedRestored && last.startedRestored()) {
       LOG.warnf(

@@ -1,5 +1,6 @@
 package io.restante.keys;
 
+import io.restante.platform.keys.KeyFileEditor;
 import java.util.List;
 
 /** Starts the {@link KeyFileEditor}. Scripts of administrators name this class and its package. */

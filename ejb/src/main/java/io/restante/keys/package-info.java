@@ -1,2 +1,2 @@
-/** Platform layer. Encryption and hashing, with keys in a file outside the database. */
+/** Keeps the released class name of the command for key files. */
 package io.restante.keys;

@@ -1,7 +1,7 @@
 package io.restante.node;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -22,7 +22,8 @@ import java.util.List;
 public class ClientClaims {
 
   private static final SqlStatement LOCK =
-      new SqlStatement("SELECT c.node_instance FROM amqp_client c WHERE c.client_hash = ? FOR UPDATE");
+      new SqlStatement(
+          "SELECT c.node_instance FROM amqp_client c WHERE c.client_hash = ? FOR UPDATE");
   private static final SqlStatement RUNNING =
       new SqlStatement(
           "SELECT n.instance FROM node n WHERE n.instance = ? AND n.seen_at > ?"
@@ -31,7 +32,8 @@ public class ClientClaims {
       new SqlStatement(
           "INSERT INTO amqp_client (node_instance, connection_id, client_hash) VALUES (?, ?, ?)");
   private static final SqlStatement TAKE_OVER =
-      new SqlStatement("UPDATE amqp_client SET node_instance = ?, connection_id = ? WHERE client_hash = ?");
+      new SqlStatement(
+          "UPDATE amqp_client SET node_instance = ?, connection_id = ? WHERE client_hash = ?");
   private static final SqlStatement DELETE =
       new SqlStatement("DELETE FROM amqp_client WHERE client_hash = ? AND connection_id = ?");
   private static final SqlStatement OWN_OR_FORGOTTEN =
@@ -73,7 +75,11 @@ public class ClientClaims {
 
   private boolean isRunning(String instance) {
     return !RUNNING
-        .list(entities, ResultRow::text, instance, clock.instant().minus(NodeRegistry.HEARTBEAT_TIMEOUT))
+        .list(
+            entities,
+            ResultRow::text,
+            instance,
+            clock.instant().minus(NodeRegistry.HEARTBEAT_TIMEOUT))
         .isEmpty();
   }
 }

@@ -1,8 +1,8 @@
 package io.restante.node;
 
-import io.restante.command.Command;
+import io.restante.engine.command.Command;
+import io.restante.engine.resource.HolderStore;
 import io.restante.queue.service.QueueCommands;
-import io.restante.resource.HolderStore;
 import io.restante.topic.group.GroupCommands;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

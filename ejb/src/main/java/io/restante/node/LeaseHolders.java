@@ -4,17 +4,17 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
-import io.restante.command.Command;
-import io.restante.command.CommandBus;
-import io.restante.database.MixedVersions;
-import io.restante.database.TransactionRetry;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.resource.HolderStore;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.platform.database.MixedVersions;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.time.Deadline;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.service.QueueDirectory;
-import io.restante.resource.HolderStore;
-import io.restante.time.Deadline;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -131,7 +131,9 @@ public class LeaseHolders {
     List<? extends Command<?>> commands = retry.call(() -> dead.expireLeases(holder, until));
     try {
       for (Command<?> command : commands) {
-        bus.run(command).toCompletableFuture().get(EXPIRE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        bus.run(command)
+            .toCompletableFuture()
+            .get(EXPIRE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (TimeoutException late) {
       throw notEnded();

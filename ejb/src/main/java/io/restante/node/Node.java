@@ -1,6 +1,6 @@
 package io.restante.node;
 
-import io.restante.database.MixedVersions.NodeBuild;
+import io.restante.platform.database.MixedVersions.NodeBuild;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;

@@ -1,9 +1,9 @@
 package io.restante.node;
 
-import io.restante.database.entity.EntityLookup;
-import io.restante.database.MixedVersions.NodeBuild;
-import io.restante.database.migration.SchemaMigration;
-import io.restante.keys.KeyRing;
+import io.restante.platform.database.MixedVersions.NodeBuild;
+import io.restante.platform.database.entity.EntityLookup;
+import io.restante.platform.database.migration.SchemaMigration;
+import io.restante.platform.keys.KeyRing;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

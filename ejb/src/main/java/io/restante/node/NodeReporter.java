@@ -1,9 +1,9 @@
 package io.restante.node;
 
-import io.restante.database.MixedVersions;
-import io.restante.database.TransactionRetry;
 import io.restante.installation.RestoreDetector;
-import io.restante.job.MaintenanceTask;
+import io.restante.platform.database.MixedVersions;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;

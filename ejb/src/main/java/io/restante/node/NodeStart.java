@@ -1,13 +1,13 @@
 package io.restante.node;
 
 import io.restante.access.service.AdministratorBootstrap;
-import io.restante.database.DatabaseErrors;
-import io.restante.database.migration.SchemaMigration;
-import io.restante.database.Start;
-import io.restante.due.service.DueTimer;
-import io.restante.encryption.EncryptionKeys;
+import io.restante.engine.encryption.EncryptionKeys;
 import io.restante.installation.RestoreDetector;
-import io.restante.job.MaintenanceTimers;
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.platform.database.Start;
+import io.restante.platform.database.migration.SchemaMigration;
+import io.restante.platform.job.MaintenanceTimers;
+import io.restante.scheduling.due.DueTimer;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;

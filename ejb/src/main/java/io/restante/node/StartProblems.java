@@ -1,7 +1,7 @@
 package io.restante.node;
 
-import io.restante.config.SettingsReader;
-import io.restante.database.DatabaseErrors;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.database.DatabaseErrors;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 

@@ -1,7 +1,7 @@
 package io.restante.node;
 
-import io.restante.database.pool.ConnectionPools;
-import io.restante.time.ShutdownTimeout;
+import io.restante.platform.database.pool.ConnectionPools;
+import io.restante.platform.time.ShutdownTimeout;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.Dependent;

@@ -1,9 +1,9 @@
 package io.restante.node;
 
-import io.restante.config.SettingsReader;
-import io.restante.keys.Sha256;
-import io.restante.prepared.PreparedCommit;
-import io.restante.resource.HolderStore;
+import io.restante.engine.prepared.PreparedCommit;
+import io.restante.engine.resource.HolderStore;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.keys.Sha256;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.restante.adapter;
 
+import io.restante.engine.selector.Selector;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.jms.spi.Refusal;
-import io.restante.selector.Selector;
 import java.util.function.Supplier;
 
 /** The errors of the engine, as the adapter takes them. */

@@ -2,14 +2,14 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
-import io.restante.body.LargeMessageMemory;
-import io.restante.consumer.LocalConsumers;
-import io.restante.decision.CommitFindings;
+import io.restante.engine.body.LargeMessageMemory;
 import io.restante.node.LeaseHolders;
+import io.restante.node.consumer.LocalConsumers;
+import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.DeadLetterDefaults;
 import io.restante.protocol.resource.TemporaryResources;
-import io.restante.time.Ticker;
+import io.restante.transaction.lastresource.CommitFindings;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;

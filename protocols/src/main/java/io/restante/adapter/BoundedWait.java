@@ -1,10 +1,10 @@
 package io.restante.adapter;
 
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.time.Deadline;
 import io.restante.protocol.ErrorConditions;
-import io.restante.time.Deadline;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

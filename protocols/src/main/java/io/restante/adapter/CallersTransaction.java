@@ -1,23 +1,23 @@
 package io.restante.adapter;
 
-import io.restante.command.DeferredCommands;
-import io.restante.config.MemoryBudget;
-import io.restante.config.HeapShare;
-import io.restante.database.pool.CallersConnection;
-import io.restante.database.pool.ConnectionPools;
-import io.restante.decision.CommitFindings;
-import io.restante.decision.DatabaseOutages;
-import io.restante.decision.PreparedCommits;
-import io.restante.decision.table.ApplicationDatabases;
+import io.restante.engine.command.DeferredCommands;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.jms.spi.Engine;
+import io.restante.platform.config.HeapShare;
+import io.restante.platform.config.MemoryBudget;
+import io.restante.platform.database.pool.CallersConnection;
+import io.restante.platform.database.pool.ConnectionPools;
+import io.restante.platform.time.Deadline;
+import io.restante.platform.time.ShutdownTimeout;
 import io.restante.queue.commit.QueueWriteBuffer;
-import io.restante.resource.MessageVolume;
-import io.restante.resource.ResourceId;
-import io.restante.time.Deadline;
-import io.restante.time.ShutdownTimeout;
+import io.restante.transaction.lastresource.CommitFindings;
+import io.restante.transaction.lastresource.DatabaseOutages;
+import io.restante.transaction.lastresource.PreparedCommits;
+import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -73,7 +73,8 @@ class CallersTransaction {
    * @param isCommitted false also if the outcome is unknown. A prepared commit can contradict it
    * @param sent what the transaction has sent to each target
    */
-  record TransactionEnd(boolean isCommitted, Map<Address, MessageVolume> sent, CommitPathChooser choice) {}
+  record TransactionEnd(
+      boolean isCommitted, Map<Address, MessageVolume> sent, CommitPathChooser choice) {}
 
   @Inject private DeferredCommands deferred;
   @Inject private QueueWriteBuffer queues;
@@ -137,12 +138,17 @@ class CallersTransaction {
    */
   boolean send(TransactedOperation command, MessageVolume size) {
     return add(
-        command, CommitPathChooser.Owner.NO_BEAN, (work, choice) -> work.tally(command.resource(), size));
+        command,
+        CommitPathChooser.Owner.NO_BEAN,
+        (work, choice) -> work.tally(command.resource(), size));
   }
 
   /** Adds an acknowledgement, as {@link #send} adds a send. */
   boolean acknowledge(
-      TransactedOperation command, DatabaseOutages.ReceivedMessageId message, CommitPathChooser.Owner owner, Completion then) {
+      TransactedOperation command,
+      DatabaseOutages.ReceivedMessageId message,
+      CommitPathChooser.Owner owner,
+      Completion then) {
     return add(
         command,
         owner,
@@ -153,7 +159,9 @@ class CallersTransaction {
   }
 
   private boolean add(
-      TransactedOperation command, CommitPathChooser.Owner owner, BiPredicate<TransactionWork, CommitPathChooser> lastStep) {
+      TransactedOperation command,
+      CommitPathChooser.Owner owner,
+      BiPredicate<TransactionWork, CommitPathChooser> lastStep) {
     try {
       TransactionWork work = work();
       work.count(command);
@@ -258,7 +266,9 @@ class CallersTransaction {
       boolean isCommitted = connection.isCommitted(status);
       CompletableFuture<?>[] settlements =
           completions.stream()
-              .map(each -> each.getKey().after(new TransactionEnd(isCommitted, sent, each.getValue())))
+              .map(
+                  each ->
+                      each.getKey().after(new TransactionEnd(isCommitted, sent, each.getValue())))
               .toArray(CompletableFuture<?>[]::new);
       BoundedWait.decision(CompletableFuture.allOf(settlements), Deadline.in(NACK_TIMEOUT));
       if (choices.stream().noneMatch(CommitPathChooser::isOfBean)) {

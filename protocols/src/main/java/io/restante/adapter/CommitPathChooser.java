@@ -1,23 +1,23 @@
 package io.restante.adapter;
 
-import io.restante.command.AlternativeCommitPath;
-import io.restante.database.pool.CallersConnection;
-import io.restante.database.pool.ConnectionPools;
-import io.restante.decision.CommitFindings;
-import io.restante.decision.CommitPath;
-import io.restante.decision.DatabaseOutages;
-import io.restante.decision.InFlightCommit;
-import io.restante.decision.PreparedCommits;
-import io.restante.decision.table.ApplicationDatabases;
-import io.restante.decision.table.DecidingTransaction;
-import io.restante.decision.table.EnlistedResources;
-import io.restante.decision.table.OnePhaseCheck;
+import io.restante.engine.command.AlternativeCommitPath;
+import io.restante.engine.prepared.CommitId;
+import io.restante.engine.prepared.PreparedCommit;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.prepared.CommitId;
-import io.restante.prepared.PreparedCommit;
-import io.restante.resource.ResourceId;
-import io.restante.time.Deadline;
+import io.restante.platform.database.pool.CallersConnection;
+import io.restante.platform.database.pool.ConnectionPools;
+import io.restante.platform.time.Deadline;
+import io.restante.transaction.lastresource.CommitFindings;
+import io.restante.transaction.lastresource.CommitPath;
+import io.restante.transaction.lastresource.DatabaseOutages;
+import io.restante.transaction.lastresource.InFlightCommit;
+import io.restante.transaction.lastresource.PreparedCommits;
+import io.restante.transaction.lastresource.table.ApplicationDatabases;
+import io.restante.transaction.lastresource.table.DecidingTransaction;
+import io.restante.transaction.lastresource.table.EnlistedResources;
+import io.restante.transaction.lastresource.table.OnePhaseCheck;
 import jakarta.transaction.Status;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,7 +155,8 @@ final class CommitPathChooser implements AlternativeCommitPath {
       check.remove();
     }
     if (open != null) {
-      DecidingTransaction.CommitReport report = transaction.report(status == Status.STATUS_COMMITTED);
+      DecidingTransaction.CommitReport report =
+          transaction.report(status == Status.STATUS_COMMITTED);
       if (isPrepared
           && report.failure() != null
           && DatabaseOutages.isLostConnection(report.failure())

@@ -2,35 +2,35 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.decision.PreparedReader;
+import io.restante.engine.prepared.CommitId;
+import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.prepared.CommitId;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.resource.AmqpAddresses;
-import io.restante.protocol.resource.MessageFeed;
-import io.restante.protocol.resource.FeedRequest;
 import io.restante.protocol.resource.FeedFactory;
+import io.restante.protocol.resource.FeedRequest;
 import io.restante.protocol.resource.JmsPolicies;
+import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.ResourceAutoCreator;
 import io.restante.protocol.resource.SubscriberRegistry;
-import io.restante.protocol.resource.TemporaryResources;
 import io.restante.protocol.resource.SubscriptionRemover;
+import io.restante.protocol.resource.TemporaryResources;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.service.QueueCommands;
 import io.restante.queue.service.QueueDirectory;
-import io.restante.resource.TemporaryResource;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.GroupCommands;
 import io.restante.topic.group.GroupDirectory;
 import io.restante.topic.group.PreparedGroupWrites;
 import io.restante.topic.group.administration.NamedSubscription;
+import io.restante.transaction.lastresource.PreparedReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -96,7 +96,9 @@ class ConsumerService {
    */
   void enter(Object consumer, NamedSubscription subscription, boolean isShared) {
     subscribers.enter(
-        consumer, subscription, isShared ? SubscriberRegistry.Sharing.SAME : SubscriberRegistry.Sharing.NONE);
+        consumer,
+        subscription,
+        isShared ? SubscriberRegistry.Sharing.SAME : SubscriberRegistry.Sharing.NONE);
   }
 
   /**
@@ -104,7 +106,8 @@ class ConsumerService {
    *
    * @param isNew whether the subscription takes the selector, and loses its groups of other topics
    */
-  MessageFeed subscribe(Object consumer, Caller caller, NamedSubscription subscription, boolean isNew) {
+  MessageFeed subscribe(
+      Object consumer, Caller caller, NamedSubscription subscription, boolean isNew) {
     if (isNew) {
       subscribers.requireNoOtherTopic(subscription);
     }
@@ -128,7 +131,8 @@ class ConsumerService {
   }
 
   void unsubscribe(Caller caller, String clientId, String name) {
-    subscriptionRemover.delete(caller, new SubscriptionRemover.Name(clientId, name, Identifiers.MAIN_DOMAIN));
+    subscriptionRemover.delete(
+        caller, new SubscriptionRemover.Name(clientId, name, Identifiers.MAIN_DOMAIN));
   }
 
   /** Returns the end of a consumer's subscription. Any thread may run it, also after the stop. */
@@ -139,7 +143,8 @@ class ConsumerService {
   TransactedOperation acknowledgement(Caller caller, Address source, String token) {
     DeliverySettlement delivery = DeliverySettlement.of(token);
     return source instanceof QueueAddress queue
-        ? TransactedOperation.ofQueue(queues.acknowledgeAtCommit(caller, queue, delivery), null, false)
+        ? TransactedOperation.ofQueue(
+            queues.acknowledgeAtCommit(caller, queue, delivery), null, false)
         : TransactedOperation.of(
             groups.acknowledge(caller, (GroupAddress) source, delivery),
             source,
@@ -161,7 +166,10 @@ class ConsumerService {
   }
 
   Address createTemporary(Caller caller, boolean isTopic) {
-    Address any = isTopic ? TopicAddress.of(TemporaryResource.PREFIX) : QueueAddress.of(TemporaryResource.PREFIX);
+    Address any =
+        isTopic
+            ? TopicAddress.of(TemporaryResource.PREFIX)
+            : QueueAddress.of(TemporaryResource.PREFIX);
     applications.require(caller, ResourceAutoCreator.manager(any), any);
     return temporary.create(caller, isTopic).address();
   }

@@ -1,28 +1,28 @@
 package io.restante.adapter;
 
 import io.restante.access.Caller;
-import io.restante.body.LargeMessageMemory;
-import io.restante.decision.DatabaseOutages;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.notification.WaitingClient;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.jms.spi.Delivery;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.Source;
-import io.restante.notification.WaitingClient;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.time.Deadline;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.SerialExecutor;
-import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.lease.ConsumerLeases;
+import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.OutboundDelivery;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
-import io.restante.resource.MessageVolume;
-import io.restante.resource.ResourceId;
-import io.restante.time.Deadline;
+import io.restante.transaction.lastresource.DatabaseOutages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,8 @@ import java.util.function.Supplier;
 final class ConsumerSource implements Source, LeaseOwner {
 
   /** How much longer than its wait a receive may take. */
-  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30).plus(LargeMessageMemory.ACQUIRE_TIMEOUT);
+  private static final Duration COMMAND_TIMEOUT =
+      Duration.ofSeconds(30).plus(LargeMessageMemory.ACQUIRE_TIMEOUT);
 
   /** How often a receive looks at a queue or group that is paused. */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -69,12 +70,14 @@ final class ConsumerSource implements Source, LeaseOwner {
    * @param user the name of the caller, or null for the default
    * @param onClose also keeps the consumer of a durable subscription reachable
    */
-  record OpenedFeed(String user, Caller caller, MessageFeed feed, boolean isOwnGroup, Runnable onClose) {}
+  record OpenedFeed(
+      String user, Caller caller, MessageFeed feed, boolean isOwnGroup, Runnable onClose) {}
 
   /**
    * @param holder the holder of the leases, or null for the principal
    */
-  ConsumerSource(EngineServices services, EngineThreads threads, OpenedFeed opening, String holder) {
+  ConsumerSource(
+      EngineServices services, EngineThreads threads, OpenedFeed opening, String holder) {
     this.holder = holder;
     this.services = services;
     this.threads = threads;
@@ -157,7 +160,8 @@ final class ConsumerSource implements Source, LeaseOwner {
     }
     threads.watch(next.result);
     executor.execute(() -> ask(new MessageFeed.Demand(messages, wait, next), next.result));
-    if (BoundedWait.decision(next.result, Deadline.in(wait.plus(COMMAND_TIMEOUT))).refusal() != null) {
+    if (BoundedWait.decision(next.result, Deadline.in(wait.plus(COMMAND_TIMEOUT))).refusal()
+        != null) {
       next.result.completeExceptionally(
           new RestanteException(
               ErrorCode.UNAVAILABLE, "The receive was interrupted, or took too long. Try again."));
@@ -253,7 +257,8 @@ final class ConsumerSource implements Source, LeaseOwner {
   }
 
   /** Lets a message wait without an attempt. If that is refused, the message is released. */
-  void postpone(ConsumerLeases.Lease lease, DeliverySettlement delivery, CompletableFuture<Void> done) {
+  void postpone(
+      ConsumerLeases.Lease lease, DeliverySettlement delivery, CompletableFuture<Void> done) {
     executor.execute(
         () ->
             call(
@@ -329,7 +334,9 @@ final class ConsumerSource implements Source, LeaseOwner {
 
   private void forgetAcknowledged() {
     forgets.set(false);
-    for (ConsumerLeases.Lease lease = acknowledged.poll(); lease != null; lease = acknowledged.poll()) {
+    for (ConsumerLeases.Lease lease = acknowledged.poll();
+        lease != null;
+        lease = acknowledged.poll()) {
       leases.forget(lease);
     }
   }
@@ -358,7 +365,9 @@ final class ConsumerSource implements Source, LeaseOwner {
             ask(demand, result);
           } else if (refusal.code() == ErrorCode.DISPATCH_PAUSED) {
             Duration wait = demand.patience();
-            later(wait.compareTo(RETRY_DELAY) < 0 ? wait : RETRY_DELAY, () -> result.complete(List.of()));
+            later(
+                wait.compareTo(RETRY_DELAY) < 0 ? wait : RETRY_DELAY,
+                () -> result.complete(List.of()));
           } else {
             result.completeExceptionally(AmqpAddresses.named(refusal, List.of(address())));
           }

@@ -1,6 +1,6 @@
 package io.restante.adapter;
 
-import io.restante.body.AmqpMessage;
+import io.restante.engine.body.AmqpMessage;
 import io.restante.identifier.Address;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package io.restante.adapter;
 
-import io.restante.body.ByteSemaphore;
+import io.restante.engine.body.ByteSemaphore;
 import io.restante.node.LeaseHolders;
+import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.TemporaryResources;
-import io.restante.time.Ticker;
 
 /** What the engine uses. */
 record EngineServices(

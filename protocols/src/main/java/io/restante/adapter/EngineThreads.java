@@ -1,7 +1,7 @@
 package io.restante.adapter;
 
+import io.restante.platform.time.ShutdownTimeout;
 import io.restante.protocol.SerialExecutor;
-import io.restante.time.ShutdownTimeout;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,12 @@
 package io.restante.adapter;
 
-import io.restante.command.prepared.CommitOutcome;
-import io.restante.database.DatabaseErrors;
-import io.restante.decision.table.DecisionFailure;
+import io.restante.engine.command.prepared.CommitOutcome;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.jms.spi.Refusal;
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.transaction.lastresource.table.DecisionFailure;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;

@@ -1,21 +1,20 @@
 package io.restante.adapter;
 
-import io.restante.command.prepared.CommitOutcome;
-import io.restante.decision.CommitPath;
-import io.restante.decision.DatabaseOutages;
-import io.restante.decision.InFlightCommit;
+import io.restante.engine.command.prepared.CommitOutcome;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.failure.FailureKey;
 import io.restante.identifier.Address;
 import io.restante.jms.spi.Delivery;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.time.Deadline;
 import io.restante.protocol.lease.ConsumerLeases;
 import io.restante.protocol.resource.OutboundDelivery;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
-import io.restante.resource.MessageVolume;
-import io.restante.time.Deadline;
+import io.restante.transaction.lastresource.CommitPath;
+import io.restante.transaction.lastresource.DatabaseOutages;
+import io.restante.transaction.lastresource.InFlightCommit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,10 @@ final class LeasedDelivery implements Delivery {
   private volatile TransactedOperation acknowledgement;
 
   LeasedDelivery(
-      ConsumerSource source, CallersTransaction transaction, ConsumerLeases.Lease lease, OutboundDelivery message) {
+      ConsumerSource source,
+      CallersTransaction transaction,
+      ConsumerLeases.Lease lease,
+      OutboundDelivery message) {
     this.source = source;
     this.transaction = transaction;
     this.lease = lease;
@@ -105,7 +107,9 @@ final class LeasedDelivery implements Delivery {
       AdapterErrors.translated(
           () ->
               addToTransaction(
-                  source.hasOneSlot() ? CommitPathChooser.Owner.ONE_SLOT : CommitPathChooser.Owner.SEVERAL_SLOTS,
+                  source.hasOneSlot()
+                      ? CommitPathChooser.Owner.ONE_SLOT
+                      : CommitPathChooser.Owner.SEVERAL_SLOTS,
                   ended -> {
                     end = ended;
                     if (!ended.isCommitted() && !Thread.currentThread().equals(ofBean)) {
@@ -210,7 +214,8 @@ final class LeasedDelivery implements Delivery {
               true));
     }
     BoundedWait.decision(commit.end(), deadline);
-    if (ending.equals(InFlightCommit.SILENT_ROLLBACK) || ending.equals(InFlightCommit.REPEATED_LOSS)) {
+    if (ending.equals(InFlightCommit.SILENT_ROLLBACK)
+        || ending.equals(InFlightCommit.REPEATED_LOSS)) {
       return Optional.of(new Delivery.Failure(ending.detail(), false));
     }
     return Optional.of(
@@ -277,7 +282,8 @@ final class LeasedDelivery implements Delivery {
 
   private RequestDecision<Void> acknowledgeNow() {
     return BoundedWait.decision(
-        settle(Settlement.ACK, DeliverySettlement.of(lease.token())), Deadline.in(ACKNOWLEDGE_TIMEOUT));
+        settle(Settlement.ACK, DeliverySettlement.of(lease.token())),
+        Deadline.in(ACKNOWLEDGE_TIMEOUT));
   }
 
   private CompletableFuture<Void> nack(String reason, String detail) {

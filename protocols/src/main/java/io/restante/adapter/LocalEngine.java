@@ -1,9 +1,11 @@
 package io.restante.adapter;
 
 import io.restante.access.Caller;
-import io.restante.body.ByteSemaphore;
-import io.restante.body.LargeMessageMemory;
-import io.restante.database.FailureLog;
+import io.restante.engine.body.ByteSemaphore;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.resource.TemporaryResource;
+import io.restante.engine.selector.PublisherIdentity;
+import io.restante.engine.selector.Selector;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
@@ -15,14 +17,12 @@ import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.Source;
 import io.restante.jms.spi.SourceRequest;
+import io.restante.platform.database.FailureLog;
 import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.AmqpAddresses;
-import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.FeedRequest;
+import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.TemporaryResources;
-import io.restante.resource.TemporaryResource;
-import io.restante.selector.PublisherIdentity;
-import io.restante.selector.Selector;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.administration.NamedSubscription;
@@ -95,7 +95,8 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
       sendNow(user, target, message, publisher);
       return;
     }
-    ByteSemaphore.Share memory = AdapterErrors.translated(() -> services.largeSends().await(message.length));
+    ByteSemaphore.Share memory =
+        AdapterErrors.translated(() -> services.largeSends().await(message.length));
     try {
       sendNow(user, target, message, publisher);
     } finally {
@@ -147,7 +148,8 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   public String withoutLocal(String selector, boolean isDurable, String id) {
     return AdapterErrors.translated(
         () ->
-            PublisherIdentity.skipping(Selector.parseForJms(selector).orElse(null), isDurable, id).text());
+            PublisherIdentity.skipping(Selector.parseForJms(selector).orElse(null), isDurable, id)
+                .text());
   }
 
   @Override
@@ -283,7 +285,8 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
                   subscription.temporaryGroup(),
                   subscription.selector(),
                   request.consumerId());
-      return new ConsumerSource.OpenedFeed(request.user(), caller, feed, !subscription.isDurable(), leave);
+      return new ConsumerSource.OpenedFeed(
+          request.user(), caller, feed, !subscription.isDurable(), leave);
     } catch (RuntimeException refused) {
       leave.run();
       throw refused;

@@ -8,8 +8,8 @@ import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
-import io.restante.body.AmqpMessage;
 import io.restante.content.AmqpForm;
+import io.restante.engine.body.AmqpMessage;
 import io.restante.identifier.Address;
 import io.restante.identifier.Headers;
 import io.restante.topic.GroupAddress;
@@ -39,7 +39,9 @@ final class OpenTelemetryTraces implements DeliveryTraces {
     Context sender =
         W3CTraceContextPropagator.getInstance()
             .extract(
-                Context.root(), AmqpMessage.readUpToBody(new AmqpForm(message)), MessagePropertyGetter.GETTER);
+                Context.root(),
+                AmqpMessage.readUpToBody(new AmqpForm(message)),
+                MessagePropertyGetter.GETTER);
     String name = (source instanceof GroupAddress group ? group.topic() : source).resource();
     Span span =
         tracer

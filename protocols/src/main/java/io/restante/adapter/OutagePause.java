@@ -1,8 +1,8 @@
 package io.restante.adapter;
 
-import io.restante.database.DatabaseErrors;
-import io.restante.decision.DatabaseOutages;
-import io.restante.decision.table.ApplicationDatabases;
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.transaction.lastresource.DatabaseOutages;
+import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

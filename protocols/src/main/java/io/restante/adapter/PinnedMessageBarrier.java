@@ -1,9 +1,9 @@
 package io.restante.adapter;
 
+import io.restante.engine.prepared.CommitId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.prepared.CommitId;
-import io.restante.time.Deadline;
+import io.restante.platform.time.Deadline;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,7 +27,8 @@ final class PinnedMessageBarrier {
   /**
    * @param pinning returns the commits that pin a message of the source
    */
-  PinnedMessageBarrier(Supplier<Set<CommitId>> pinning, UnaryOperator<Set<CommitId>> stillPrepared) {
+  PinnedMessageBarrier(
+      Supplier<Set<CommitId>> pinning, UnaryOperator<Set<CommitId>> stillPrepared) {
     this.pinning = pinning;
     this.stillPrepared = stillPrepared;
   }

@@ -3,26 +3,26 @@ package io.restante.adapter;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.access.Caller;
-import io.restante.body.AmqpMessage;
-import io.restante.command.CommandBus;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.selector.PublisherIdentity;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.service.EnvelopeCommands;
 import io.restante.mailbox.service.PreparedEnvelopes;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.time.Deadline;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.InboundMessage;
 import io.restante.protocol.resource.SendTargets;
 import io.restante.queue.service.QueueCommands;
-import io.restante.resource.MessageVolume;
-import io.restante.selector.PublisherIdentity;
-import io.restante.time.Deadline;
-import io.restante.topic.service.TopicCommands;
 import io.restante.topic.service.PreparedTopicWrites;
+import io.restante.topic.service.TopicCommands;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -57,14 +57,21 @@ class ProducerService {
 
   /** Returns the command for a message. Takes no lock, and ignores whether there is room. */
   TransactedOperation prepare(
-      Caller caller, Address target, boolean isTemporary, byte[] message, PublisherIdentity publisher) {
+      Caller caller,
+      Address target,
+      boolean isTemporary,
+      byte[] message,
+      PublisherIdentity publisher) {
     applications.require(caller, SendTargets.capability(target), target);
     try {
       resources.ensure(caller, target, isTemporary);
       int room = requireSize(target, message.length + FRAMING_BYTES);
       AmqpMessage sent = AmqpMessage.read(message);
       return command(
-          caller, target, room < DeliveryTraces.MAX_CONTEXT_BYTES ? sent : traces.continuedBy(sent), publisher);
+          caller,
+          target,
+          room < DeliveryTraces.MAX_CONTEXT_BYTES ? sent : traces.continuedBy(sent),
+          publisher);
     } catch (NotFoundException missing) {
       throw AmqpAddresses.named(missing, List.of(AmqpAddresses.of(target)));
     }
@@ -81,7 +88,8 @@ class ProducerService {
       }
       doubt = refusal.code() == ErrorCode.UNKNOWN_OUTCOME ? refusal : doubt;
       boolean repeats =
-          refusal.code() == ErrorCode.OVERLOADED || (doubt != null && ErrorConditions.mayPass(refusal));
+          refusal.code() == ErrorCode.OVERLOADED
+              || (doubt != null && ErrorConditions.mayPass(refusal));
       if (!repeats || deadline.isOver() || Thread.currentThread().isInterrupted()) {
         throw doubt == null ? refusal : doubt;
       }
@@ -98,9 +106,14 @@ class ProducerService {
     return new MessageVolume(1, message.length + FRAMING_BYTES);
   }
 
-  private TransactedOperation command(Caller caller, Address target, AmqpMessage sent, PublisherIdentity publisher) {
+  private TransactedOperation command(
+      Caller caller, Address target, AmqpMessage sent, PublisherIdentity publisher) {
     InboundMessage item =
-        InboundMessage.of(target, sent, clock.instant(), new InboundMessage.Sender(caller, publisher, true, targets));
+        InboundMessage.of(
+            target,
+            sent,
+            clock.instant(),
+            new InboundMessage.Sender(caller, publisher, true, targets));
     if (item.message() != null) {
       return TransactedOperation.ofQueue(
           queues.sendAtCommit(caller, item.message(), item.hasDuplicateId()),

@@ -1,15 +1,15 @@
 package io.restante.adapter;
 
-import io.restante.command.DelegatingCommand;
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
-import io.restante.command.prepared.PendingWrite;
-import io.restante.command.prepared.PrepareCommand;
+import io.restante.engine.command.DelegatingCommand;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.command.prepared.PendingWrite;
+import io.restante.engine.command.prepared.PrepareCommand;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
-import io.restante.pipeline.RequestDecision;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.service.PreparedQueueWrites;
@@ -35,7 +35,12 @@ record TransactedOperation(
     implements DelegatingCommand<Void>, PrepareCommand.Write {
   static TransactedOperation ofQueue(DeferredQueueWrite write, Instant expiresAt, boolean hasKey) {
     return new TransactedOperation(
-        write.command(), write.queue().address(), expiresAt, write, PreparedQueueWrites.of(write), hasKey);
+        write.command(),
+        write.queue().address(),
+        expiresAt,
+        write,
+        PreparedQueueWrites.of(write),
+        hasKey);
   }
 
   /** Throws a refusal that is clear before the transaction. */

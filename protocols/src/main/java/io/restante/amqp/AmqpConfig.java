@@ -1,7 +1,7 @@
 package io.restante.amqp;
 
-import io.restante.config.HeapShare;
-import io.restante.config.SettingsReader;
+import io.restante.platform.config.HeapShare;
+import io.restante.platform.config.SettingsReader;
 import java.time.Duration;
 
 /**

@@ -2,8 +2,8 @@ package io.restante.amqp;
 
 import io.micrometer.core.instrument.Counter;
 import io.restante.error.ErrorCode;
-import io.restante.metrics.MeterFactory;
-import io.restante.metrics.MetricDefinition;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.metrics.MetricDefinition;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -14,13 +14,17 @@ import java.util.function.Supplier;
 public final class AmqpMetrics {
   private static final MetricDefinition CONNECTIONS =
       new MetricDefinition("restante_amqp_connections", "Open AMQP connections");
-  private static final MetricDefinition LINKS = new MetricDefinition("restante_amqp_links", "Attached AMQP links");
+  private static final MetricDefinition LINKS =
+      new MetricDefinition("restante_amqp_links", "Attached AMQP links");
   private static final MetricDefinition UNSETTLED =
-      new MetricDefinition("restante_amqp_unsettled", "Messages that AMQP receivers have not settled");
+      new MetricDefinition(
+          "restante_amqp_unsettled", "Messages that AMQP receivers have not settled");
   private static final MetricDefinition MEMORY =
-      new MetricDefinition("restante_amqp_memory_bytes", "Bytes that the node holds for AMQP connections");
+      new MetricDefinition(
+          "restante_amqp_memory_bytes", "Bytes that the node holds for AMQP connections");
   private static final MetricDefinition TRANSFERS =
-      new MetricDefinition("restante_amqp_transfers_total", "Messages from AMQP senders, by their outcome");
+      new MetricDefinition(
+          "restante_amqp_transfers_total", "Messages from AMQP senders, by their outcome");
   private static final MetricDefinition DELIVERIES =
       new MetricDefinition("restante_amqp_deliveries_total", "Messages sent to AMQP receivers");
   private static final MetricDefinition REFUSALS =

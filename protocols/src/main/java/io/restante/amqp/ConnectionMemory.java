@@ -1,6 +1,6 @@
 package io.restante.amqp;
 
-import io.restante.config.MemoryBudget;
+import io.restante.platform.config.MemoryBudget;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

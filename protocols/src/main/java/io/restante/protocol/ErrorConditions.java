@@ -1,9 +1,9 @@
 package io.restante.protocol;
 
-import io.restante.database.TransactionRetry;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.UnicodeText;
+import io.restante.platform.database.TransactionRetry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;

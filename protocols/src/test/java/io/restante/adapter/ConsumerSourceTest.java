@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.identifier.Address;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.time.Ticker;
 import io.restante.protocol.lease.ConsumerLeases;
 import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.OutboundDelivery;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Settlement;
-import io.restante.time.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +39,14 @@ class ConsumerSourceTest {
     try {
       ConsumerSource source =
           new ConsumerSource(
-              new EngineServices(null, null, null, null, null, null, null, ticker, DeliveryTraces.NONE),
+              new EngineServices(
+                  null, null, null, null, null, null, null, ticker, DeliveryTraces.NONE),
               threads,
               new ConsumerSource.OpenedFeed(null, new Caller("principal"), feed, false, () -> {}),
               null);
 
-      CompletableFuture.runAsync(() -> new ConsumerLeases(source, feed).add("token"), source.executor())
+      CompletableFuture.runAsync(
+              () -> new ConsumerLeases(source, feed).add("token"), source.executor())
           .join();
       now = Duration.ofMinutes(31).toNanos();
 

@@ -2,7 +2,7 @@ package io.restante.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.time.Ticker;
+import io.restante.platform.time.Ticker;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

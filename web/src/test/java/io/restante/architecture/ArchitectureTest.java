@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,13 +20,13 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.restante.database.StartupGateInterceptor;
-import io.restante.database.pool.CallersConnectionInterceptor;
-import io.restante.job.MaintenanceTimers;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.outbox.OutboxConsumer;
 import io.restante.node.NodeStart;
-import io.restante.outbox.OutboxConsumer;
-import io.restante.ratelimit.RateLimit;
-import io.restante.time.ServerClock;
+import io.restante.platform.database.StartupGateInterceptor;
+import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.job.MaintenanceTimers;
+import io.restante.platform.time.ServerClock;
 import io.restante.web.access.WhoAmIResource;
 import io.restante.web.request.Limited;
 import jakarta.ejb.ActivationConfigProperty;
@@ -45,9 +44,6 @@ import jakarta.persistence.Entity;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.Path;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Paths;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -58,28 +54,46 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The architecture rules for all classes of the modules api, ejb and web. */
 @AnalyzeClasses(packages = "io.restante", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-  /** The packages of each layer. */
-  private static final Map<String, String> LAYERS =
-      Map.of(
+  /** The top folders of the module ejb. Each may use only itself and those before it. */
+  private static final List<String> LAYERS =
+      List.of(
           "platform",
-          "config content database error format1 http identifier keys list metrics time",
+          "access",
           "engine",
-          "access audit backoff body command consistency deadletter dispatch encryption "
-              + "failure gauge idempotency installation job jwt notification outbox overview "
-              + "pipeline prepared ratelimit resource sample selector",
-          "kinds",
-          "mailbox queue record retention topic",
-          "edges",
-          "atomic consumer decision delay due health inbox move node push saga "
-              + "schedule transfer webhook",
-          "web",
-          "adapter amqp prefetch protocol web");
+          "monitoring",
+          "installation",
+          "inbox",
+          "mailbox",
+          "queue",
+          "record",
+          "topic",
+          "delivery",
+          "scheduling",
+          "node",
+          "transaction",
+          "keys");
+
+  /** A feature is a top package, or a subpackage of a layer that only groups features. */
+  private static final Pattern FEATURE =
+      Pattern.compile(
+          "^io\\.restante\\.((?:(?:platform|engine|monitoring|delivery|scheduling|transaction)\\.)?"
+              + "\\w+).*");
+
+  private static final DescribedPredicate<JavaClass> IN_EJB =
+      DescribedPredicate.describe(
+          "are in the module ejb",
+          type ->
+              type.getName().startsWith("io.restante.")
+                  && !type.isArray()
+                  && type.getSource().isPresent()
+                  && module(type).matches(".*/(ejb/target/classes/|restante-ejb[^/]*/)"));
 
   private static final Set<Class<?>> DATES =
       Set.of(
@@ -90,12 +104,12 @@ class ArchitectureTest {
           ZonedDateTime.class);
 
   @ArchTest
-  static final ArchRule featuresAreFreeOfCycles =
-      slices().matching("io.restante.(*)..").namingSlices("feature $1").should().beFreeOfCycles();
+  static final ArchRule topPackagesAreFreeOfCycles =
+      slices().matching("io.restante.(*)..").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule webFeaturesAreFreeOfCycles =
-      slices().matching("io.restante.web.(*)..").should().beFreeOfCycles();
+  static final ArchRule featuresOfALayerAreFreeOfCycles =
+      slices().matching("io.restante.(*).(*)..").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule subpackagesAreFreeOfCycles =
@@ -141,52 +155,37 @@ class ArchitectureTest {
     return file.substring(0, file.lastIndexOf("io/restante/"));
   }
 
-  /** Mailboxes and queues use the engine, which does not know them. */
   @ArchTest
-  static final ArchRule layersUseOnlyLowerLayers =
-      layeredArchitecture()
-          .consideringAllDependencies()
-          .layer("platform")
-          .definedBy(packages("platform"))
-          .layer("engine")
-          .definedBy(packages("engine"))
-          .layer("kinds")
-          .definedBy(packages("kinds"))
-          .layer("edges")
-          .definedBy(packages("edges"))
-          .layer("web")
-          .definedBy(packages("web"))
-          .whereLayer("web")
-          .mayNotBeAccessedByAnyLayer()
-          .whereLayer("edges")
-          .mayOnlyBeAccessedByLayers("web")
-          .whereLayer("kinds")
-          .mayOnlyBeAccessedByLayers("web", "edges")
-          .whereLayer("engine")
-          .mayOnlyBeAccessedByLayers("web", "edges", "kinds")
-          .ensureAllClassesAreContainedInArchitectureIgnoring("io.restante.architecture..");
-
-  /** The packages of all layers lie side by side, so their names do not show the layer. */
-  @ArchTest
-  static void eachPackageOfTheEjbModuleNamesItsLayer(JavaClasses all) throws IOException {
-    var sources = Paths.get("../ejb/src/main/java/io/restante");
-    try (var files = Files.walk(sources)) {
-      assertThat(files.filter(file -> file.endsWith("package-info.java")))
-          .isNotEmpty()
-          .allSatisfy(
-              file ->
-                  assertThat(file)
-                      .content()
-                      .containsIgnoringCase(
-                          layerOf(sources.relativize(file).getName(0).toString()) + " layer."));
-    }
+  static void eachTopFolderIsALayer(JavaClasses all) {
+    assertThat(all.that(IN_EJB).stream().map(ArchitectureTest::layer).distinct())
+        .containsExactlyInAnyOrderElementsOf(LAYERS);
   }
 
-  private static String layerOf(String feature) {
-    return LAYERS.keySet().stream()
-        .filter(layer -> List.of(LAYERS.get(layer).split(" ")).contains(feature))
-        .findFirst()
-        .orElseThrow();
+  @ArchTest
+  static void layersUseOnlyLowerLayers(JavaClasses all) {
+    assertThat(
+            all.that(IN_EJB).stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> IN_EJB.test(use.getTargetClass()))
+                .filter(
+                    use ->
+                        LAYERS.indexOf(layer(use.getOriginClass()))
+                            < LAYERS.indexOf(layer(use.getTargetClass()))))
+        .isEmpty();
+  }
+
+  /** Groups share only released types with queues, such as the retry policy. */
+  @ArchTest
+  static final ArchRule topicsDoNotUseQueues =
+      noClasses()
+          .that()
+          .resideInAPackage("io.restante.topic..")
+          .should()
+          .dependOnClassesThat(IN_EJB.and(resideInAPackage("io.restante.queue..")));
+
+  /** Returns {@code engine} for a class of {@code io.restante.engine.outbox}. */
+  private static String layer(JavaClass type) {
+    return type.getPackageName().replaceFirst("^io\\.restante\\.(\\w+).*", "$1");
   }
 
   /** The upgrade always produces the same schema, so it must not follow changes of other code. */
@@ -194,17 +193,19 @@ class ArchitectureTest {
   static final ArchRule format1UsesOnlyTheKeys =
       noClasses()
           .that()
-          .resideInAPackage("io.restante.format1")
+          .resideInAPackage("io.restante.platform.format1")
           .should()
           .dependOnClassesThat(
               resideInAPackage("io.restante..")
-                  .and(resideOutsideOfPackages("io.restante.format1", "io.restante.keys")));
+                  .and(
+                      resideOutsideOfPackages(
+                          "io.restante.platform.format1", "io.restante.platform.keys")));
 
   @ArchTest
   static final ArchRule format1HasThreeUsers =
       classes()
           .that()
-          .resideInAPackage("io.restante.format1")
+          .resideInAPackage("io.restante.platform.format1")
           .should()
           .onlyHaveDependentClassesThat()
           .haveNameMatching(".*\\.(format1\\..*|MigrationRunner|DeliveryTokens|IdempotencyKey)");
@@ -398,9 +399,9 @@ class ArchitectureTest {
             });
   }
 
-  /** Returns {@code mailbox} for {@code io.restante.mailbox.store.Envelope}. */
+  /** Returns the feature of a class, such as {@code mailbox} or {@code engine.outbox}. */
   private static String feature(JavaClass type) {
-    return type.getPackageName().replaceFirst("^io\\.restante\\.(\\w+).*", "$1");
+    return FEATURE.matcher(type.getPackageName()).replaceFirst("$1");
   }
 
   @ArchTest
@@ -412,12 +413,6 @@ class ArchitectureTest {
                       "called Impl, Manager, Helper or Util",
                       (JavaClass c) ->
                           c.getSimpleName().matches(".*(Impl|Manager|Helper|Utils?)"))));
-
-  private static String[] packages(String layer) {
-    return Stream.of(LAYERS.get(layer).split(" "))
-        .map(name -> "io.restante." + name + "..")
-        .toArray(String[]::new);
-  }
 
   private static boolean readsSystemTime(JavaCall<?> call) {
     String name = call.getName();

@@ -1,8 +1,8 @@
 package io.restante.test.commit;
 
 import io.restante.access.Caller;
-import io.restante.database.DatabaseErrors;
 import io.restante.error.RestanteException;
+import io.restante.platform.database.DatabaseErrors;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;

@@ -3,9 +3,9 @@ package io.restante.test.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.database.migration.MigrationRunner;
-import io.restante.format1.Format1Upgrade;
-import io.restante.keys.KeyRing;
+import io.restante.platform.database.migration.MigrationRunner;
+import io.restante.platform.format1.Format1Upgrade;
+import io.restante.platform.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.test.compatibility.fixture.Fixture;
 import io.restante.test.harness.OnOwnServer;

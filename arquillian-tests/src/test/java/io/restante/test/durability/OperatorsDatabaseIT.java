@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.restante.database.pool.DriverOptions;
+import io.restante.platform.database.pool.DriverOptions;
 import io.restante.test.fixture.RestResource;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;

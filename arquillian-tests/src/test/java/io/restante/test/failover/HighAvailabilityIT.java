@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.RestanteClient;
-import io.restante.database.migration.MigrationRunner;
 import io.restante.driver.PrimaryDriver;
+import io.restante.platform.database.migration.MigrationRunner;
 import io.restante.test.durability.Retries;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;

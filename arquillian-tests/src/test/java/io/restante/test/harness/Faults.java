@@ -16,7 +16,7 @@ public final class Faults {
       """
       RULE batch begins %1$d
       CLASS %2$s
-      METHOD run(java.util.List, io.restante.pipeline.BatchTransaction$Attempt)
+      METHOD run(java.util.List, io.restante.engine.pipeline.BatchTransaction$Attempt)
       AT ENTRY
       IF $1.size() > 1
       DO flag("batch %1$d")
@@ -24,7 +24,7 @@ public final class Faults {
 
       RULE single begins %1$d
       CLASS %2$s
-      METHOD run(java.util.List, io.restante.pipeline.BatchTransaction$Attempt)
+      METHOD run(java.util.List, io.restante.engine.pipeline.BatchTransaction$Attempt)
       AT ENTRY
       IF $1.size() == 1
       DO clear("batch %1$d")

@@ -5,10 +5,12 @@ import io.restante.test.harness.Hold;
 /** A moment in the life of an outbox event at which a test kills the node. */
 enum Moment {
   /** The dispatcher has claimed the events. The broker has none of them. */
-  CLAIMED("io.restante.outbox.OutboxPublisher", "publish(java.util.List)", "ENTRY", "TRUE", 1),
+  CLAIMED(
+      "io.restante.engine.outbox.OutboxPublisher", "publish(java.util.List)", "ENTRY", "TRUE", 1),
 
   /** The broker has the events. Their rows are not PUBLISHED yet. */
-  PUBLISHED("io.restante.outbox.OutboxPublisher", "publish(java.util.List)", "EXIT", "TRUE", 1),
+  PUBLISHED(
+      "io.restante.engine.outbox.OutboxPublisher", "publish(java.util.List)", "EXIT", "TRUE", 1),
 
   /** The consumer has the message, but has done nothing yet. */
   RECEIVED("io.restante.mailbox.service.AcknowledgementConsumer", "carryOut", "ENTRY", "TRUE", 1),
@@ -19,7 +21,7 @@ enum Moment {
    * become DONE before.
    */
   HANDLED(
-      "io.restante.outbox.Outbox",
+      "io.restante.engine.outbox.Outbox",
       "done(java.util.SortedSet, java.time.Instant)",
       "EXIT",
       "NOT $1.isEmpty()",

@@ -51,8 +51,8 @@ class BothKindsKillIT {
     APPLICATION(new Beginning(BothKindsServlet.class.getName(), "doPost", "TRUE")),
     ATOMIC_COMMAND(
         new Beginning(
-            "io.restante.command.CommandTransaction",
-            "run(java.util.List, io.restante.pipeline.BatchTransaction$Attempt)",
+            "io.restante.engine.command.CommandTransaction",
+            "run(java.util.List, io.restante.engine.pipeline.BatchTransaction$Attempt)",
             "$1.toString().startsWith(\"[AtomicCommand[\")"));
 
     private final Beginning transaction;

@@ -59,7 +59,7 @@ class InjectedFailureIT {
 
   @BeforeAll
   static void openManagement() {
-    faults = new Faults("io.restante.command.CommandTransaction");
+    faults = new Faults("io.restante.engine.command.CommandTransaction");
     own = FaultServer.running();
     management = own.management(0);
   }

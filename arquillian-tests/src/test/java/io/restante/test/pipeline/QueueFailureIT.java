@@ -62,7 +62,7 @@ class QueueFailureIT {
 
   @BeforeAll
   static void openManagement() {
-    faults = new Faults("io.restante.command.CommandTransaction");
+    faults = new Faults("io.restante.engine.command.CommandTransaction");
     own = FaultServer.running();
     management = own.management(0);
     domain = TestDomain.newDomain(own.admin(0));

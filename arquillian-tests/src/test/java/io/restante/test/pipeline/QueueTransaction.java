@@ -14,8 +14,8 @@ enum QueueTransaction {
   /** All commands of producers and consumers in one batch, in the order in which they run. */
   BATCH(
       new Beginning(
-          "io.restante.command.CommandTransaction",
-          "run(java.util.List, io.restante.pipeline.BatchTransaction$Attempt)",
+          "io.restante.engine.command.CommandTransaction",
+          "run(java.util.List, io.restante.engine.pipeline.BatchTransaction$Attempt)",
           // Timers also make batches, for the queues that other tests have left.
           "$1.size() > 1 AND $1.toString().contains(\"requestId=again\")"),
       stock ->
@@ -85,8 +85,8 @@ enum QueueTransaction {
   /** The expiry of a lease by the timer, a second after the lease was renewed. */
   EXPIRE_LEASE(
       new Beginning(
-          "io.restante.command.CommandTransaction",
-          "run(java.util.List, io.restante.pipeline.BatchTransaction$Attempt)",
+          "io.restante.engine.command.CommandTransaction",
+          "run(java.util.List, io.restante.engine.pipeline.BatchTransaction$Attempt)",
           "$1.toString().startsWith(\"[SweepCommand[\")"),
       stock -> List.of(renew(stock.held("acked"))),
       Map.of("acked", "DEAD_LETTERED")),
@@ -123,8 +123,8 @@ enum QueueTransaction {
   private static final class Transactions {
     private static final Beginning OF_ADMINISTRATORS =
         new Beginning(
-            "io.restante.idempotency.IdempotentTransaction",
-            "run(io.restante.idempotency.IdempotentWrite, java.util.function.Supplier)",
+            "io.restante.engine.idempotency.IdempotentTransaction",
+            "run(io.restante.engine.idempotency.IdempotentWrite, java.util.function.Supplier)",
             "TRUE");
   }
 

@@ -1,7 +1,7 @@
 package io.restante.test.schema;
 
-import io.restante.database.migration.MigrationRunner;
-import io.restante.keys.KeyRing;
+import io.restante.platform.database.migration.MigrationRunner;
+import io.restante.platform.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +16,8 @@ final class MigratingProcess {
   private MigratingProcess() {}
 
   public static void main(String[] arguments) throws SQLException {
-    new MigrationRunner(dataSource(System.getenv("DB_URL"), "restante", System.getenv("DB_PASSWORD")))
+    new MigrationRunner(
+            dataSource(System.getenv("DB_URL"), "restante", System.getenv("DB_PASSWORD")))
         .apply(KeyRing.at(Path.of(System.getenv("KEY_FILE"))));
   }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.restante.database.migration.MigrationRunner;
-import io.restante.keys.KeyRing;
+import io.restante.platform.database.migration.MigrationRunner;
+import io.restante.platform.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.Together;

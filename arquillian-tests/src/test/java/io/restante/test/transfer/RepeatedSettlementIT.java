@@ -14,7 +14,7 @@ class RepeatedSettlementIT extends ForwardCase {
   private static final String OVERLOAD =
       """
       RULE overload %1$d
-      CLASS io.restante.pipeline.WritePipeline
+      CLASS io.restante.engine.pipeline.WritePipeline
       METHOD submit
       AT ENTRY
       IF $1.getClass().getName().endsWith("SettleBatchCommand")

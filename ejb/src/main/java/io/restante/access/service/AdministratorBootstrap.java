@@ -1,8 +1,8 @@
 package io.restante.access.service;
 
-import io.restante.config.ConfigurationException;
-import io.restante.config.SettingsReader;
-import io.restante.database.TransactionRetry;
+import io.restante.platform.config.ConfigurationException;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.database.TransactionRetry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;

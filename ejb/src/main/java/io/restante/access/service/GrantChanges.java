@@ -1,6 +1,6 @@
 package io.restante.access.service;
 
-import io.restante.audit.AuditEntry;
+import io.restante.access.audit.AuditEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.restante.access.service;
 
 import io.restante.access.Caller;
-import io.restante.jwt.VerifiedSubject;
+import io.restante.access.jwt.VerifiedSubject;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

@@ -3,13 +3,13 @@ package io.restante.access.service;
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.database.MixedVersions;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.database.MixedVersions;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -321,7 +321,8 @@ public class PrincipalService {
     return UuidCreator.getTimeOrderedEpoch().toString();
   }
 
-  private record CacheInvalidation(AccessControl access, String principalId) implements Synchronization {
+  private record CacheInvalidation(AccessControl access, String principalId)
+      implements Synchronization {
     @Override
     public void beforeCompletion() {}
 

@@ -1,9 +1,9 @@
 package io.restante.access.service;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;

@@ -1,6 +1,6 @@
 package io.restante.access.service;
 
-import io.restante.keys.Sha256;
+import io.restante.platform.keys.Sha256;
 import java.security.SecureRandom;
 import java.util.Base64;
 

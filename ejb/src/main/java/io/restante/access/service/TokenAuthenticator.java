@@ -1,9 +1,9 @@
 package io.restante.access.service;
 
 import io.restante.access.Caller;
-import io.restante.dispatch.DispatchGate;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
+import io.restante.platform.dispatch.DispatchGate;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.restante.access.service;
 
-import io.restante.config.SettingsReader;
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
@@ -22,7 +22,10 @@ record TokenConfig(Optional<Duration> maxLifetime) {
     return new TokenConfig(
         settings
             .text(MAX_LIFETIME_SETTING)
-            .map(value -> settings.duration(MAX_LIFETIME_SETTING, MAX_LIFETIME, Duration.ofMinutes(1), MAX_LIFETIME)));
+            .map(
+                value ->
+                    settings.duration(
+                        MAX_LIFETIME_SETTING, MAX_LIFETIME, Duration.ofMinutes(1), MAX_LIFETIME)));
   }
 
   /**

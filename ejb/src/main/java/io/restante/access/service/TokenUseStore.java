@@ -1,6 +1,6 @@
 package io.restante.access.service;
 
-import io.restante.database.BulkInsert;
+import io.restante.platform.database.BulkInsert;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

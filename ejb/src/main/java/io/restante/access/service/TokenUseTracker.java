@@ -1,8 +1,8 @@
 package io.restante.access.service;
 
-import io.restante.database.BoundedSweep;
-import io.restante.job.MaintenanceTask;
-import io.restante.list.ListChunks;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.list.ListChunks;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;

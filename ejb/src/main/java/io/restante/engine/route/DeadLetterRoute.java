@@ -1,7 +1,7 @@
 package io.restante.engine.route;
 
 import io.restante.access.Caller;
-import io.restante.resource.ResourceId;
+import io.restante.engine.resource.ResourceId;
 
 /**
  * A {@code deadLetterQueue} or an {@code expiryQueue}.

@@ -1,11 +1,11 @@
 package io.restante.engine.route;
 
 import io.restante.access.Caller;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.QueueAddress;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;

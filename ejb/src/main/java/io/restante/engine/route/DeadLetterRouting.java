@@ -4,7 +4,9 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
-import io.restante.body.MixedVersionGuard;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -12,8 +14,6 @@ import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.RetryPolicy;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -172,7 +172,8 @@ public class DeadLetterRouting {
     boolean isQueue = source.resource().kind() == ResourceKind.QUEUE;
     List<RequiredGrant> needs = new ArrayList<>();
     needs.add(
-        new RequiredGrant(isQueue ? Capability.QUEUE_CONSUME : Capability.GROUP_CONSUME, source.address()));
+        new RequiredGrant(
+            isQueue ? Capability.QUEUE_CONSUME : Capability.GROUP_CONSUME, source.address()));
     needs.add(new RequiredGrant(Capability.QUEUE_ENQUEUE, target));
     if (!source.protection().isEmpty()) {
       needs.add(new RequiredGrant(Capability.PROTECTED_READ, source.content()));

@@ -1,8 +1,5 @@
 package io.restante.inbox.service;
 
-import io.restante.database.StartupGateInterceptor;
-import io.restante.database.TransactionRetry;
-import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -17,6 +14,9 @@ import io.restante.inbox.InboxRecord;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
 import io.restante.inbox.NotClaimedException;
+import io.restante.platform.database.StartupGateInterceptor;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

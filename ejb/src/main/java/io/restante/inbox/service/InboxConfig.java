@@ -1,8 +1,8 @@
 package io.restante.inbox.service;
 
-import io.restante.config.SettingsReader;
 import io.restante.inbox.Inbox;
 import io.restante.inbox.InboxPurgeRequest;
+import io.restante.platform.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.restante.inbox.service;
 
 import io.restante.access.Capability;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.deadletter.DeadLetterSource;
-import io.restante.deadletter.DeadLetterResourceQuery;
 import io.restante.inbox.InboxScope;
+import io.restante.monitoring.deadletter.DeadLetterResourceQuery;
+import io.restante.monitoring.deadletter.DeadLetterSource;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -37,7 +37,10 @@ class InboxDeadLetterSource implements DeadLetterSource {
   public List<RankedResource> resources(DeadLetterResourceQuery search) {
     // Grants name encoded scopes, so the database cannot select or sort them.
     return SCOPES.list(entities, ResultRow::text, search.domain()).stream()
-        .map(scope -> new RankedResource(0, name(search.domain(), scope), List.of(search.domain(), scope)))
+        .map(
+            scope ->
+                new RankedResource(
+                    0, name(search.domain(), scope), List.of(search.domain(), scope)))
         .filter(
             holder ->
                 search.names().contains(holder.name())

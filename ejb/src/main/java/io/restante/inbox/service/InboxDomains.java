@@ -1,8 +1,8 @@
 package io.restante.inbox.service;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.restante.engine.resource.DomainService;
 import io.restante.error.NotFoundException;
-import io.restante.resource.DomainService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;

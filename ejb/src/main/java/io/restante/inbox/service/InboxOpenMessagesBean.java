@@ -1,12 +1,12 @@
 package io.restante.inbox.service;
 
-import io.restante.database.StartupGateInterceptor;
-import io.restante.database.TransactionRetry;
-import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.inbox.InboxOpenMessages;
 import io.restante.inbox.InboxRecord;
 import io.restante.inbox.OpenMessagePage;
 import io.restante.inbox.OpenMessageQuery;
+import io.restante.platform.database.StartupGateInterceptor;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

@@ -1,11 +1,11 @@
 package io.restante.inbox.service;
 
-import io.restante.database.StartupGateInterceptor;
-import io.restante.database.TransactionRetry;
-import io.restante.database.pool.CallersConnectionInterceptor;
 import io.restante.inbox.InboxPurge;
 import io.restante.inbox.InboxPurgeReport;
 import io.restante.inbox.InboxPurgeRequest;
+import io.restante.platform.database.StartupGateInterceptor;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

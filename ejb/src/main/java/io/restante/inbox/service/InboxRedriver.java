@@ -1,11 +1,11 @@
 package io.restante.inbox.service;
 
+import io.restante.engine.outbox.DeadLetterRedriver;
+import io.restante.engine.outbox.DeadLetterReference;
 import io.restante.error.ValidationFailedException;
 import io.restante.inbox.InboxDeadLetters;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
-import io.restante.outbox.DeadLetterReference;
-import io.restante.outbox.DeadLetterRedriver;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;

@@ -1,8 +1,8 @@
 package io.restante.inbox.service;
 
+import io.restante.engine.outbox.DeadLetterReference;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
-import io.restante.outbox.DeadLetterReference;
 
 /** Creates references to dead messages, which administrators see in {@code restante.dlq.inbox}. */
 final class InboxReference {

@@ -1,12 +1,12 @@
 package io.restante.inbox.service;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.DatabaseErrors;
-import io.restante.database.JsonList;
 import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxRecord;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.platform.database.JsonList;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

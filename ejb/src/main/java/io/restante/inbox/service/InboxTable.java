@@ -1,14 +1,14 @@
 package io.restante.inbox.service;
 
-import io.restante.database.DatabaseErrors;
-import io.restante.database.TransactionRetry;
-import io.restante.database.pool.ConnectionPools;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxRecord;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.pool.ConnectionPools;
 import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

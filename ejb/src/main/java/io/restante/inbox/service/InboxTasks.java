@@ -1,7 +1,7 @@
 package io.restante.inbox.service;
 
-import io.restante.database.BoundedSweep;
-import io.restante.job.MaintenanceTask;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import org.jboss.logging.Logger;

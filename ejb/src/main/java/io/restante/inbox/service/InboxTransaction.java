@@ -1,11 +1,11 @@
 package io.restante.inbox.service;
 
-import io.restante.database.OldestEntryFinder;
-import io.restante.database.TimeIndex;
+import io.restante.engine.outbox.Outbox;
 import io.restante.inbox.InboxFailure;
 import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxScope;
-import io.restante.outbox.Outbox;
+import io.restante.platform.database.OldestEntryFinder;
+import io.restante.platform.database.TimeIndex;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

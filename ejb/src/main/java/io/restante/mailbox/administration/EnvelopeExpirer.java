@@ -1,12 +1,12 @@
 package io.restante.mailbox.administration;
 
-import io.restante.command.CommandBus;
-import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.CountStore;
-import io.restante.database.BoundedSweep;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.consistency.ConsistencyCheck;
+import io.restante.engine.consistency.CountStore;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.mailbox.service.EnvelopeReader;
+import io.restante.platform.database.BoundedSweep;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.concurrent.CompletionException;

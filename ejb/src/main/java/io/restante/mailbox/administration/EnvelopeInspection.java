@@ -54,7 +54,8 @@ public class EnvelopeInspection {
         taken.stream()
             .map(
                 envelope ->
-                    new InspectedEnvelope(envelope.head(), !decryption.canRead(query.mailbox(), envelope)))
+                    new InspectedEnvelope(
+                        envelope.head(), !decryption.canRead(query.mailbox(), envelope)))
             .toList(),
         taken.isEmpty() ? query.after() : taken.get(taken.size() - 1).head().sequence(),
         found.size() > taken.size());

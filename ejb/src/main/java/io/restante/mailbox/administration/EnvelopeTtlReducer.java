@@ -1,6 +1,6 @@
 package io.restante.mailbox.administration;
 
-import io.restante.command.CommandTransaction;
+import io.restante.engine.command.CommandTransaction;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.service.LockedMailboxes;

@@ -1,10 +1,10 @@
 package io.restante.mailbox.administration;
 
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.pipeline.RequestSize;
 import io.restante.mailbox.service.LockedMailboxes;
 import io.restante.mailbox.service.MailboxCommand;
 import io.restante.mailbox.store.Mailbox;
-import io.restante.pipeline.RequestSize;
 
 /**
  * A command that removes at most {@code limit} expired envelopes of a mailbox. It runs in the same

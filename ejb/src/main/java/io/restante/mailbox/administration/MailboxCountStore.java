@@ -1,12 +1,12 @@
 package io.restante.mailbox.administration;
 
-import io.restante.consistency.CountStore;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.consistency.CountStore;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.SenderStore;
-import io.restante.resource.ResourceKind;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
@@ -50,7 +50,8 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
             WHERE id = ?1
           """);
 
-  private static final SqlStatement SKIP = new SqlStatement("UPDATE mailbox SET next_sequence = next_sequence + ?");
+  private static final SqlStatement SKIP =
+      new SqlStatement("UPDATE mailbox SET next_sequence = next_sequence + ?");
 
   @Inject private MailboxStore store;
   @Inject private SenderStore senders;

@@ -2,9 +2,7 @@ package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.database.ResultRow;
-import io.restante.gauge.GaugedKind;
-import io.restante.gauge.GaugeDefinition;
+import io.restante.engine.resource.ListedKind;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
@@ -12,14 +10,16 @@ import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.service.ReceiverActivity;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.overview.AttentionReason;
-import io.restante.overview.AttentionCondition;
-import io.restante.overview.OverviewPart;
-import io.restante.overview.OverviewBuilder;
-import io.restante.overview.DomainTotal;
-import io.restante.resource.ListedKind;
-import io.restante.sample.SampledKind;
-import io.restante.sample.ChartSeries;
+import io.restante.monitoring.gauge.GaugeDefinition;
+import io.restante.monitoring.gauge.GaugedKind;
+import io.restante.monitoring.overview.AttentionCondition;
+import io.restante.monitoring.overview.AttentionReason;
+import io.restante.monitoring.overview.DomainTotal;
+import io.restante.monitoring.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewPart;
+import io.restante.monitoring.sample.ChartSeries;
+import io.restante.monitoring.sample.SampledKind;
+import io.restante.platform.database.ResultRow;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -129,7 +129,8 @@ public class MailboxDescription
         SAMPLE_CODE,
         "mailbox",
         COUNTERS,
-        EnumSet.of(ChartSeries.SENT, ChartSeries.FINISHED, ChartSeries.EXPIRED, ChartSeries.STORED));
+        EnumSet.of(
+            ChartSeries.SENT, ChartSeries.FINISHED, ChartSeries.EXPIRED, ChartSeries.STORED));
   }
 
   @Override
@@ -145,7 +146,8 @@ public class MailboxDescription
         "mailbox r",
         List.of(
             GaugeDefinition.sum("pending_envelopes", "Pending envelopes", PENDING),
-            GaugeDefinition.sum("pending_bytes", "Bytes of the pending envelopes", "r.pending_bytes"),
+            GaugeDefinition.sum(
+                "pending_bytes", "Bytes of the pending envelopes", "r.pending_bytes"),
             GaugeDefinition.sum("quarantined_envelopes", "Envelopes in quarantine", QUARANTINED),
             GaugeDefinition.quota("Used share of the fullest quota", FULL_PERCENT)));
   }
@@ -157,7 +159,9 @@ public class MailboxDescription
         .sum(Map.of(DomainTotal.PENDING_ENVELOPES, PENDING))
         .check(
             AttentionCondition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
-            AttentionCondition.since(AttentionReason.FAILING, "w.failing_since").withCode("w.last_error"),
-            AttentionCondition.nearlyFull(MailboxLimits.NEAR_PERCENT).withCode(MailboxLimits.NEAR_LIMIT));
+            AttentionCondition.since(AttentionReason.FAILING, "w.failing_since")
+                .withCode("w.last_error"),
+            AttentionCondition.nearlyFull(MailboxLimits.NEAR_PERCENT)
+                .withCode(MailboxLimits.NEAR_LIMIT));
   }
 }

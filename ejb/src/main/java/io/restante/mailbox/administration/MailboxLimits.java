@@ -1,6 +1,6 @@
 package io.restante.mailbox.administration;
 
-import io.restante.overview.AttentionCondition;
+import io.restante.monitoring.overview.AttentionCondition;
 
 /** The SQL for how much of its limits the mailbox {@code r} uses. */
 final class MailboxLimits {
@@ -40,6 +40,7 @@ final class MailboxLimits {
   /** A quota comes first, because it affects all senders. */
   private static String ifNear(String ofQuota, String ofShare) {
     return "CASE WHEN %2$s >= %1$d THEN %3$s WHEN %4$s >= %1$d THEN %5$s END"
-        .formatted(AttentionCondition.NEARLY_FULL_PERCENT, FULL_PERCENT, ofQuota, SHARE_PERCENT, ofShare);
+        .formatted(
+            AttentionCondition.NEARLY_FULL_PERCENT, FULL_PERCENT, ofQuota, SHARE_PERCENT, ofShare);
   }
 }

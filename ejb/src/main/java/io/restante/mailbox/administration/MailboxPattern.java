@@ -1,8 +1,8 @@
 package io.restante.mailbox.administration;
 
+import io.restante.engine.resource.NameRange;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
-import io.restante.resource.NameRange;
 
 /**
  * A pattern for names of mailboxes, as in grants: a name, or a prefix and {@code *}.

@@ -1,10 +1,10 @@
 package io.restante.mailbox.administration;
 
-import io.restante.database.BoundedSweep;
-import io.restante.job.MaintenanceTask;
+import io.restante.engine.notification.ArrivalCounterColumn;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.mailbox.service.ReceiverActivity;
-import io.restante.notification.ArrivalCounterColumn;
-import io.restante.resource.ResourceKind;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 

@@ -1,6 +1,6 @@
 package io.restante.mailbox.administration;
 
-import io.restante.consistency.ResourceTotals;
+import io.restante.engine.consistency.ResourceTotals;
 
 /**
  * The numbers of a mailbox, by its counters or by its rows.

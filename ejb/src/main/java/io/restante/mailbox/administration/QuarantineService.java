@@ -2,10 +2,10 @@ package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.command.CommandTransaction;
+import io.restante.engine.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;

@@ -2,10 +2,10 @@ package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.command.CommandTransaction;
+import io.restante.engine.command.CommandTransaction;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.MailboxAddress;
@@ -71,7 +71,8 @@ public class SenderDiscard {
     List<EnvelopeHead> found = search(id, selection);
     List<EnvelopeHead> batch = found.subList(0, Math.min(BATCH_SIZE, found.size()));
     int discarded = transaction.runWithCaller(new DiscardFoundCommand(id, batch, reason));
-    Long nextAfter = found.size() > BATCH_SIZE ? Long.valueOf(batch.get(BATCH_SIZE - 1).sequence()) : null;
+    Long nextAfter =
+        found.size() > BATCH_SIZE ? Long.valueOf(batch.get(BATCH_SIZE - 1).sequence()) : null;
     String detail =
         "sender %s, discarded %d among the sequences %d to %d, reason %s"
             .formatted(

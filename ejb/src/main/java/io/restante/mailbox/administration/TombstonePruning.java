@@ -1,8 +1,8 @@
 package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
-import io.restante.database.BoundedSweep;
-import io.restante.database.TransactionRetry;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.database.TransactionRetry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;

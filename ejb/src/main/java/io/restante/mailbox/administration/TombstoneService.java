@@ -1,9 +1,9 @@
 package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.MailboxConfig;

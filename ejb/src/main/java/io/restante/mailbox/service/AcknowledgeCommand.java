@@ -1,14 +1,14 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.UnitOfWork;
-import io.restante.idempotency.ReplayOptions;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.pipeline.RequestSize;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Tombstone;
-import io.restante.pipeline.RequestSize;
 import java.util.List;
 import java.util.Optional;
 

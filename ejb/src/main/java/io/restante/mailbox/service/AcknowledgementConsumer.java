@@ -1,8 +1,8 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.CommandBus;
-import io.restante.outbox.DueOutboxEvent;
-import io.restante.outbox.OutboxConsumer;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.outbox.DueOutboxEvent;
+import io.restante.engine.outbox.OutboxConsumer;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;

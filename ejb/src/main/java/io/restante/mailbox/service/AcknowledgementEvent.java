@@ -1,12 +1,12 @@
 package io.restante.mailbox.service;
 
+import io.restante.engine.outbox.DueOutboxEvent;
+import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxIntent;
 import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxNames;
-import io.restante.outbox.DueOutboxEvent;
-import io.restante.outbox.EventType;
-import io.restante.outbox.OutboxIntent;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;

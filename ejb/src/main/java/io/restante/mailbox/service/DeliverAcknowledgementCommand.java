@@ -1,11 +1,11 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Command;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
 import java.util.Collection;
 import java.util.List;
 

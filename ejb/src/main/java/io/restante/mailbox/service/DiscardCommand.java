@@ -1,8 +1,8 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.error.NotFoundException;
-import io.restante.idempotency.ReplayOptions;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.DiscardReceipt;
 import io.restante.mailbox.DiscardStatus;

@@ -1,6 +1,6 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWork;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Tombstone;

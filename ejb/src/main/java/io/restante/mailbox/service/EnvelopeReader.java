@@ -1,7 +1,6 @@
 package io.restante.mailbox.service;
 
-import io.restante.body.PageMemory;
-import io.restante.database.SqlStatement;
+import io.restante.engine.body.PageMemory;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PendingEnvelope;
@@ -10,6 +9,7 @@ import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.PageByteLimit;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.StoredEnvelope;
+import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

@@ -1,9 +1,9 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.UnitOfWorkSavepoint;
-import io.restante.command.UnitOfWorkParticipant;
-import io.restante.command.UnitOfWork;
-import io.restante.config.RateLimitedLog;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWorkParticipant;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -17,12 +17,12 @@ import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
+import io.restante.mailbox.store.MailboxSpace;
 import io.restante.mailbox.store.PageByteLimit;
 import io.restante.mailbox.store.PendingEnvelopeStore;
-import io.restante.mailbox.store.MailboxSpace;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
-import io.restante.resource.ResourceKind;
+import io.restante.platform.config.RateLimitedLog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +50,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private static final int SWEEP_SIZE = 500;
   private static final int MAX_SWEEPS = 20;
 
-  private static final RateLimitedLog FULL_LOG = new RateLimitedLog(Logger.getLogger(LockedMailboxes.class));
+  private static final RateLimitedLog FULL_LOG =
+      new RateLimitedLog(Logger.getLogger(LockedMailboxes.class));
 
   private final MailboxStores stores;
   private final UnitOfWork work;
@@ -119,7 +120,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   @Override
   public void read() {
     long share = PageByteLimit.PULL.limit() / Math.max(1, finalizing.size());
-    EnvelopeStore.LookupResult found = stores.envelopes().find(expected, finalizing.keySet(), share);
+    EnvelopeStore.LookupResult found =
+        stores.envelopes().find(expected, finalizing.keySet(), share);
     found.envelopes().forEach(this::add);
     found.tombstones().forEach(tombstone -> tombstones.put(tombstone.identity(), tombstone));
     if (mailboxes.values().stream().anyMatch(Mailbox::hasQuarantined)) {
@@ -359,7 +361,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   /**
    * Returns true if the body of an envelope is damaged that was announced to be finalized.
    *
-   * @throws io.restante.keys.MissingKeyException if this node lacks its key
+   * @throws io.restante.platform.keys.MissingKeyException if this node lacks its key
    */
   boolean isDamaged(EnvelopeHead envelope) {
     Identity identity = envelope.identity();

@@ -1,7 +1,8 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.ParticipantFactory;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.ParticipantFactory;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.MailboxConfig;
@@ -9,9 +10,8 @@ import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.SenderStore;
-import io.restante.metrics.MeterFactory;
-import io.restante.metrics.MetricDefinition;
-import io.restante.resource.ResourceKind;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.metrics.MetricDefinition;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWork;
 import java.util.function.Function;
 
 /** A command that changes envelopes of one mailbox in the caller's transaction. */

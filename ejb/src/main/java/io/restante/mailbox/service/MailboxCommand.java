@@ -1,9 +1,9 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.Command;
-import io.restante.command.UnitOfWork;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import java.util.Collection;
 import java.util.List;
 

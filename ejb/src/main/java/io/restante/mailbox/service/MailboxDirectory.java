@@ -1,8 +1,8 @@
 package io.restante.mailbox.service;
 
+import io.restante.engine.resource.ResourceDirectory;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.MailboxEntry;
-import io.restante.resource.ResourceDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;

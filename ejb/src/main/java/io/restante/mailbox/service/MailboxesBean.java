@@ -1,12 +1,10 @@
 package io.restante.mailbox.service;
 
 import io.restante.access.Caller;
-import io.restante.audit.AuditEntry;
-import io.restante.command.Command;
-import io.restante.command.CommandTransaction;
-import io.restante.database.StartupGateInterceptor;
-import io.restante.database.TransactionRetry;
-import io.restante.database.pool.CallersConnectionInterceptor;
+import io.restante.access.audit.AuditEntry;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.DiscardReason;
@@ -19,7 +17,9 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.database.StartupGateInterceptor;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -35,7 +35,11 @@ import org.jboss.logging.MDC;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
+@Interceptors({
+  StartupGateInterceptor.class,
+  RefusedWhileRestored.class,
+  CallersConnectionInterceptor.class
+})
 public class MailboxesBean implements Mailboxes {
   @Inject private EnvelopeCommands commands;
   @Inject private CommandTransaction transaction;

@@ -36,7 +36,8 @@ public class ReceiverActivity {
   void note(long mailboxId) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Instant last = noted.get(mailboxId);
-    boolean isNews = last == null || Duration.between(last, now).abs().compareTo(UPDATE_INTERVAL) >= 0;
+    boolean isNews =
+        last == null || Duration.between(last, now).abs().compareTo(UPDATE_INTERVAL) >= 0;
     if (isNews && unsaved.size() < MAX_MAILBOXES) {
       noted.put(mailboxId, now);
       unsaved.put(mailboxId, now);

@@ -1,6 +1,7 @@
 package io.restante.mailbox.service;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;
@@ -8,7 +9,6 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxSpace;
 import io.restante.mailbox.store.SenderStore;
 import io.restante.mailbox.store.SenderStore.SenderKey;
-import io.restante.resource.MessageVolume;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,7 +36,9 @@ final class SenderCounters {
     needed
         .computeIfAbsent(envelope.mailboxId(), id -> new HashMap<>())
         .merge(
-            new SenderKey(envelope.mailboxId(), envelope.sender()), new MailboxSpace(1, bytes), MailboxSpace::plus);
+            new SenderKey(envelope.mailboxId(), envelope.sender()),
+            new MailboxSpace(1, bytes),
+            MailboxSpace::plus);
   }
 
   /** Reads the counters of the announced senders. */

@@ -1,10 +1,10 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.SqlStatement;
-import io.restante.encryption.EncryptedTable;
-import io.restante.encryption.RowKey;
-import io.restante.keys.KeyRing;
+import io.restante.engine.encryption.EncryptedTable;
+import io.restante.engine.encryption.RowKey;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;

@@ -2,9 +2,9 @@ package io.restante.mailbox.store;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.MissingKeyException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
+import io.restante.platform.keys.MissingKeyException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;

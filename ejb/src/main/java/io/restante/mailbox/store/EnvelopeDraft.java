@@ -1,8 +1,8 @@
 package io.restante.mailbox.store;
 
-import io.restante.keys.KeyedDigest;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.Submission;
+import io.restante.platform.keys.KeyedDigest;
 import java.time.Instant;
 
 /**

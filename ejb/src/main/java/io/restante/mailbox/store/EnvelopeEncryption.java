@@ -1,11 +1,11 @@
 package io.restante.mailbox.store;
 
-import io.restante.keys.KeyedDigest;
-import io.restante.keys.KeyRing;
-import io.restante.keys.MissingKeyException;
-import io.restante.keys.Sha256;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
+import io.restante.platform.keys.KeyRing;
+import io.restante.platform.keys.KeyedDigest;
+import io.restante.platform.keys.MissingKeyException;
+import io.restante.platform.keys.Sha256;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.OldestEntryFinder;
-import io.restante.database.JsonList;
-import io.restante.database.SqlStatement;
-import io.restante.database.TimeIndex;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.OldestEntryFinder;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -55,7 +55,8 @@ public class EnvelopeStore {
           + " ON e.mailbox_id = k.mailbox_id AND e.sequence = k.sequence";
 
   private static final SqlStatement DELETE =
-      new SqlStatement("DELETE e FROM " + KEYS + OF_KEYS.formatted(EnvelopeTable.PENDING.sqlName()));
+      new SqlStatement(
+          "DELETE e FROM " + KEYS + OF_KEYS.formatted(EnvelopeTable.PENDING.sqlName()));
 
   private static final SqlStatement SHORTEN =
       new SqlStatement(
@@ -92,7 +93,8 @@ public class EnvelopeStore {
    * @param withBodies the envelopes whose bodies are read, too
    * @param largest larger bodies are not read
    */
-  public LookupResult find(Collection<Identity> identities, Set<Identity> withBodies, long largest) {
+  public LookupResult find(
+      Collection<Identity> identities, Set<Identity> withBodies, long largest) {
     if (identities.isEmpty()) {
       return new LookupResult(List.of(), List.of());
     }
@@ -169,7 +171,8 @@ public class EnvelopeStore {
   /** Deletes the envelopes and tombstones of a mailbox that is being deleted. */
   void deleteAll(long mailboxId) {
     for (String table : List.of("envelope", "tombstone")) {
-      new SqlStatement("DELETE FROM " + table + " WHERE mailbox_id = ?").execute(entities, mailboxId);
+      new SqlStatement("DELETE FROM " + table + " WHERE mailbox_id = ?")
+          .execute(entities, mailboxId);
     }
   }
 }

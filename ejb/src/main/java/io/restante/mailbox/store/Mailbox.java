@@ -2,7 +2,11 @@ package io.restante.mailbox.store;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxIntent;
+import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -12,10 +16,6 @@ import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
-import io.restante.outbox.EventType;
-import io.restante.outbox.OutboxIntent;
-import io.restante.prepared.SendReservations;
-import io.restante.resource.MessageVolume;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;

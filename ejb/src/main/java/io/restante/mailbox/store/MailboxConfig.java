@@ -1,10 +1,10 @@
 package io.restante.mailbox.store;
 
-import io.restante.config.ConfigurationException;
-import io.restante.config.SettingsReader;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Submission;
+import io.restante.platform.config.ConfigurationException;
+import io.restante.platform.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.restante.mailbox.store;
 
-import io.restante.resource.ResourceDirectory;
+import io.restante.engine.resource.ResourceDirectory;
 
 /**
  * The entry of a mailbox in the {@link ResourceDirectory}.

@@ -1,6 +1,6 @@
 package io.restante.mailbox.store;
 
-import io.restante.outbox.OutboxSubjectNames;
+import io.restante.engine.outbox.OutboxSubjectNames;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 

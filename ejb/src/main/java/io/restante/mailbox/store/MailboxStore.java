@@ -1,11 +1,11 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.BulkUpdate;
-import io.restante.database.entity.EntityLookup;
-import io.restante.database.JsonList;
-import io.restante.database.RowLock;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.database.BulkUpdate;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.RowLock;
+import io.restante.platform.database.entity.EntityLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;

@@ -1,10 +1,10 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.OldestEntryFinder;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.database.TimeIndex;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.OldestEntryFinder;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.TimeIndex;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -69,7 +69,8 @@ public class PendingEnvelopeStore {
           + " FROM envelope e WHERE e.mailbox_id = ? AND e.expires_at >= ?"
           + " AND e.expires_at <= ? LIMIT ?";
 
-  private static final SqlStatement COUNT = new SqlStatement("SELECT m.pending_count FROM mailbox m WHERE m.id = ?");
+  private static final SqlStatement COUNT =
+      new SqlStatement("SELECT m.pending_count FROM mailbox m WHERE m.id = ?");
 
   private static final SqlStatement COUNT_WITHOUT_EXPIRED =
       new SqlStatement(

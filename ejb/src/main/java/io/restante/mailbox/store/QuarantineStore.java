@@ -1,9 +1,9 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.encryption.KeyUseStore;
+import io.restante.engine.encryption.KeyUseStore;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -37,7 +37,8 @@ public class QuarantineStore {
           "INSERT INTO envelope (%1$s) SELECT %1$s FROM quarantined_envelope".formatted(MOVED)
               + OF_SEQUENCE);
 
-  private static final SqlStatement REMOVE = new SqlStatement("DELETE FROM quarantined_envelope" + OF_SEQUENCE);
+  private static final SqlStatement REMOVE =
+      new SqlStatement("DELETE FROM quarantined_envelope" + OF_SEQUENCE);
 
   private static final SqlStatement REMOVE_IDENTITY =
       new SqlStatement(
@@ -45,7 +46,8 @@ public class QuarantineStore {
               + " AND message_id = ?");
 
   private static final SqlStatement REMOVE_EXPIRED =
-      new SqlStatement("DELETE FROM quarantined_envelope WHERE mailbox_id = ? AND expires_at <= ? LIMIT ?");
+      new SqlStatement(
+          "DELETE FROM quarantined_envelope WHERE mailbox_id = ? AND expires_at <= ? LIMIT ?");
 
   private static final SqlStatement REMOVE_ALL =
       new SqlStatement("DELETE FROM quarantined_envelope WHERE mailbox_id = ?");

@@ -1,8 +1,8 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -23,7 +23,8 @@ import java.util.Map;
 public class ReceiverStore {
   private static final SqlStatement READ =
       new SqlStatement("SELECT seen_at FROM mailbox_receiver WHERE mailbox_id = ?");
-  private static final SqlStatement DELETE = new SqlStatement("DELETE FROM mailbox_receiver WHERE mailbox_id = ?");
+  private static final SqlStatement DELETE =
+      new SqlStatement("DELETE FROM mailbox_receiver WHERE mailbox_id = ?");
   private static final BulkInsert<Map.Entry<Long, Instant>> SAVE =
       new BulkInsert<>(
           "INSERT INTO mailbox_receiver (mailbox_id, seen_at) VALUES (?, ?)"

@@ -1,9 +1,9 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.EntityManager;
@@ -52,13 +52,15 @@ public class SenderStore {
         STRAIGHT_JOIN mailbox_sender s FORCE INDEX (PRIMARY)
           ON s.mailbox_id = k.mailbox_id AND s.sender = k.sender
       """;
-  private static final SqlStatement READ = new SqlStatement("SELECT " + SqlStatement.columns("s", COLUMNS) + OF_KEYS);
+  private static final SqlStatement READ =
+      new SqlStatement("SELECT " + SqlStatement.columns("s", COLUMNS) + OF_KEYS);
   private static final SqlStatement DELETE = new SqlStatement("DELETE s" + OF_KEYS);
   private static final BulkInsert<Map.Entry<SenderKey, MailboxSpace>> SAVE =
       BulkInsert.into("mailbox_sender", COLUMNS, SenderStore::bind)
           .orUpdate("pending_count", "pending_bytes");
 
-  private static final SqlStatement DELETE_ALL = new SqlStatement("DELETE FROM mailbox_sender WHERE mailbox_id = ?");
+  private static final SqlStatement DELETE_ALL =
+      new SqlStatement("DELETE FROM mailbox_sender WHERE mailbox_id = ?");
   private static final SqlStatement COUNT_ALL =
       SqlStatement.numbered(
           ("INSERT INTO mailbox_sender (%s) SELECT m.id, e.sender, COUNT(*), SUM(e.body_bytes)"
@@ -106,7 +108,8 @@ public class SenderStore {
   }
 
   private static Map.Entry<SenderKey, MailboxSpace> entry(ResultRow row) throws SQLException {
-    return Map.entry(new SenderKey(row.number(), row.text()), new MailboxSpace(row.number(), row.number()));
+    return Map.entry(
+        new SenderKey(row.number(), row.text()), new MailboxSpace(row.number(), row.number()));
   }
 
   private static void bind(Map.Entry<SenderKey, MailboxSpace> counters, PreparedStatement row)

@@ -1,6 +1,6 @@
 package io.restante.mailbox.store;
 
-import io.restante.keys.KeyedDigest;
+import io.restante.platform.keys.KeyedDigest;
 
 /**
  * The body of an envelope as the database stores it.

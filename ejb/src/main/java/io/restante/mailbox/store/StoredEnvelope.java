@@ -1,9 +1,9 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.SqlStatement;
-import io.restante.database.entity.EntityRows;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.entity.EntityRows;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;

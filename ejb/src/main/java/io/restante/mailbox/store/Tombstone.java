@@ -1,7 +1,7 @@
 package io.restante.mailbox.store;
 
-import io.restante.database.entity.EntityRows;
 import io.restante.mailbox.DiscardReason;
+import io.restante.platform.database.entity.EntityRows;
 import jakarta.persistence.Column;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;

@@ -1,7 +1,7 @@
 package io.restante.queue.administration;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;

@@ -2,13 +2,13 @@ package io.restante.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.engine.resource.DomainService;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
-import io.restante.resource.DomainService;
-import io.restante.resource.ResourceKind;
-import io.restante.sample.LastSampleStore;
-import io.restante.sample.SampledKind;
-import io.restante.sample.ChartSeries;
+import io.restante.monitoring.sample.ChartSeries;
+import io.restante.monitoring.sample.LastSampleStore;
+import io.restante.monitoring.sample.SampledKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
@@ -60,7 +60,8 @@ public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
 
   @Override
   public Source source() {
-    return new Source(CODE, "domain", COUNTERS, EnumSet.complementOf(EnumSet.of(ChartSeries.EXPIRED)));
+    return new Source(
+        CODE, "domain", COUNTERS, EnumSet.complementOf(EnumSet.of(ChartSeries.EXPIRED)));
   }
 
   @Override

@@ -3,20 +3,21 @@ package io.restante.queue.administration;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
-import io.restante.body.ProtectedContent;
-import io.restante.body.ContentRedactor;
-import io.restante.command.AllOrNothingCommand;
-import io.restante.command.CommandTransaction;
+import io.restante.engine.body.ContentRedactor;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.command.AllOrNothingCommand;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.failure.FailureDetailStore;
+import io.restante.engine.failure.FailureKey;
+import io.restante.engine.resource.HolderStore;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.failure.FailureKey;
-import io.restante.failure.FailureDetailStore;
 import io.restante.identifier.Ids;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
@@ -35,13 +36,12 @@ import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageFilter;
 import io.restante.queue.store.MessageListStore;
-import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.MessagePlaceStore;
+import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.subqueue.SubqueueBulkStore;
-import io.restante.resource.HolderStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -201,7 +201,9 @@ public class MessageAdministration {
    *     park it
    */
   public MessageDetails change(Caller caller, MessageChange change) {
-    return transaction.runWithCaller(new AllOrNothingCommand<>(commands.change(caller, change))).get(0);
+    return transaction
+        .runWithCaller(new AllOrNothingCommand<>(commands.change(caller, change)))
+        .get(0);
   }
 
   /** Redrives a message to another queue. Returns the message that stays, which is cancelled. */
@@ -228,7 +230,8 @@ public class MessageAdministration {
         new QueueChangeCommand<>(
             entry,
             locked -> {
-              List<QueueMessage> found = lists.unfinished(entry.id(), last.after(), PURGE_BATCH_SIZE);
+              List<QueueMessage> found =
+                  lists.unfinished(entry.id(), last.after(), PURGE_BATCH_SIZE);
               long purged =
                   found.stream().filter(message -> locked.actions().purge(message, before)).count();
               return last.next(found, before, purged + locked.admission().purgeIntake(before));
@@ -351,7 +354,8 @@ public class MessageAdministration {
   /**
    * Returns the details of dead letters. They may quote payloads, so only their readers get them.
    */
-  private Map<FailureKey, String> failures(Caller caller, QueueEntry queue, List<QueueMessage> found) {
+  private Map<FailureKey, String> failures(
+      Caller caller, QueueEntry queue, List<QueueMessage> found) {
     QueueAddress address = queue.address();
     boolean reads =
         access.allows(caller, Capability.QUEUE_CONSUME, address)

@@ -1,15 +1,15 @@
 package io.restante.queue.administration;
 
-import io.restante.command.CommandTransaction;
-import io.restante.outbox.DeadLetterReference;
-import io.restante.outbox.DeadLetterRedriver;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.outbox.DeadLetterRedriver;
+import io.restante.engine.outbox.DeadLetterReference;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.DeadMessageReference;
 import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ProducerMessageId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

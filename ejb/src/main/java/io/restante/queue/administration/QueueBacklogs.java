@@ -1,6 +1,6 @@
 package io.restante.queue.administration;
 
-import io.restante.database.MixedVersions;
+import io.restante.platform.database.MixedVersions;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueueState;

@@ -1,9 +1,10 @@
 package io.restante.queue.administration;
 
-import io.restante.consistency.CountStore;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.prepared.LeasePin;
+import io.restante.engine.consistency.CountStore;
+import io.restante.engine.prepared.LeasePin;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.intake.IntakeGateStore;
@@ -12,7 +13,6 @@ import io.restante.queue.replace.LastValueStore;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.subqueue.SubqueueBulkStore;
-import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
@@ -91,7 +91,11 @@ class QueueCountStore extends CountStore<QueueTotals> {
               BLOCKING,
               DUE,
               HEADS,
-              SubqueueBulkStore.FAULTS + " + " + IntakeGateStore.FAULTS + " + " + LastValueStore.FAULTS,
+              SubqueueBulkStore.FAULTS
+                  + " + "
+                  + IntakeGateStore.FAULTS
+                  + " + "
+                  + LastValueStore.FAULTS,
               ORPHAN_PIN);
 
   private static final SqlStatement COUNT =
@@ -201,7 +205,8 @@ class QueueCountStore extends CountStore<QueueTotals> {
           "UPDATE queue_counter SET next_sequence = next_sequence + ?1, next_fence = next_fence + ?1, "
               + QueueStore.NEW_STAMP);
 
-  private static final SqlStatement NEW_INCARNATIONS = new SqlStatement("UPDATE queue SET incarnation = UUID()");
+  private static final SqlStatement NEW_INCARNATIONS =
+      new SqlStatement("UPDATE queue SET incarnation = UUID()");
 
   @Inject private QueueStore store;
   @Inject private SubqueueBulkStore subqueues;

@@ -1,8 +1,8 @@
 package io.restante.queue.administration;
 
 import io.restante.access.Capability;
-import io.restante.deadletter.DeadLetterSource;
-import io.restante.deadletter.DeadLetterResourceQuery;
+import io.restante.monitoring.deadletter.DeadLetterResourceQuery;
+import io.restante.monitoring.deadletter.DeadLetterSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;

@@ -2,26 +2,26 @@ package io.restante.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.resource.ListedKind;
 import io.restante.error.NotFoundException;
-import io.restante.gauge.GaugedKind;
-import io.restante.gauge.GaugeDefinition;
-import io.restante.overview.AttentionReason;
-import io.restante.overview.AttentionCondition;
-import io.restante.overview.NewDeadLetters;
-import io.restante.overview.OverviewPart;
-import io.restante.overview.OverviewBuilder;
-import io.restante.overview.DomainTotal;
+import io.restante.monitoring.gauge.GaugeDefinition;
+import io.restante.monitoring.gauge.GaugedKind;
+import io.restante.monitoring.overview.AttentionCondition;
+import io.restante.monitoring.overview.AttentionReason;
+import io.restante.monitoring.overview.DomainTotal;
+import io.restante.monitoring.overview.NewDeadLetters;
+import io.restante.monitoring.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewPart;
+import io.restante.monitoring.sample.ChartSeries;
+import io.restante.monitoring.sample.LastSampleStore;
+import io.restante.monitoring.sample.SampledKind;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueStore;
-import io.restante.resource.ListedKind;
-import io.restante.sample.LastSampleStore;
-import io.restante.sample.SampledKind;
-import io.restante.sample.ChartSeries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -48,7 +48,8 @@ public class QueueDescription
 
   private static final String STORED = "c.stored_messages";
   private static final String IN_FLIGHT = "c.in_flight_messages";
-  private static final String OLDEST = "IF(" + BacklogAgeSql.HAS_READY + ", s.oldest_seconds, NULL)";
+  private static final String OLDEST =
+      "IF(" + BacklogAgeSql.HAS_READY + ", s.oldest_seconds, NULL)";
   private static final String SENT = "COALESCE(s.sent DIV s.minutes, 0)";
   private static final String FINISHED = "COALESCE(s.finished DIV s.minutes, 0)";
 

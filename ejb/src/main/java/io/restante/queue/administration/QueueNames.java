@@ -1,6 +1,6 @@
 package io.restante.queue.administration;
 
-import io.restante.outbox.OutboxSubjectNames;
+import io.restante.engine.outbox.OutboxSubjectNames;
 import io.restante.queue.service.DeadMessageReference;
 import io.restante.queue.store.QueueStore;
 import jakarta.enterprise.context.ApplicationScoped;

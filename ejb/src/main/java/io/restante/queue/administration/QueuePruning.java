@@ -1,8 +1,8 @@
 package io.restante.queue.administration;
 
-import io.restante.idempotency.StoredReceiveStore;
-import io.restante.queue.service.QueueConfig;
+import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.queue.redrive.RedriveStore;
+import io.restante.queue.service.QueueConfig;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

@@ -1,7 +1,7 @@
 package io.restante.queue.administration;
 
 import io.restante.access.Caller;
-import io.restante.database.TransactionRetry;
+import io.restante.platform.database.TransactionRetry;
 import io.restante.queue.QueueAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

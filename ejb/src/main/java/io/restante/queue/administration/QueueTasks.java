@@ -1,10 +1,10 @@
 package io.restante.queue.administration;
 
-import io.restante.job.MaintenanceTask;
-import io.restante.notification.ArrivalCounterColumn;
+import io.restante.engine.notification.ArrivalCounterColumn;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.engine.resource.TemporaryResource;
+import io.restante.platform.job.MaintenanceTask;
 import io.restante.queue.redrive.RedriveRunner;
-import io.restante.resource.ResourceKind;
-import io.restante.resource.TemporaryResource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 

@@ -1,8 +1,8 @@
 package io.restante.queue.administration;
 
-import io.restante.command.CommandBus;
-import io.restante.database.BoundedSweep;
-import io.restante.list.ListChunks;
+import io.restante.engine.command.CommandBus;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.list.ListChunks;
 import io.restante.queue.service.QueueReader;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,7 +26,10 @@ public class QueueTimer {
   private static final int QUEUE_PAGE_SIZE = 1_000;
   private static final int MAX_BATCHES = 20;
 
-  /** This number of commands with the limit {@link #SMALL_SWEEP_LIMIT} fills a batch of the default size. */
+  /**
+   * This number of commands with the limit {@link #SMALL_SWEEP_LIMIT} fills a batch of the default
+   * size.
+   */
   private static final int QUEUES_PER_BATCH = 32;
 
   private static final int SMALL_SWEEP_LIMIT = 8;

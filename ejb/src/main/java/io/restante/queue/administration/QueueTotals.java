@@ -1,6 +1,6 @@
 package io.restante.queue.administration;
 
-import io.restante.consistency.ResourceTotals;
+import io.restante.engine.consistency.ResourceTotals;
 import io.restante.queue.QueueCounters;
 
 /**

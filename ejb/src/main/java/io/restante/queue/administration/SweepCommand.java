@@ -1,7 +1,7 @@
 package io.restante.queue.administration;
 
-import io.restante.command.UnitOfWork;
-import io.restante.pipeline.RequestSize;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.pipeline.RequestSize;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.LockedQueues;
 import io.restante.queue.service.QueueCommand;

@@ -1,15 +1,15 @@
 package io.restante.queue.administration;
 
 import io.restante.access.Caller;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.body.MixedVersionGuard;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.resource.TemporaryResource;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.resource.TemporaryResource;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;

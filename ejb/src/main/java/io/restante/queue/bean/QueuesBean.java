@@ -2,15 +2,15 @@ package io.restante.queue.bean;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
-import io.restante.body.JsonText;
-import io.restante.command.AllOrNothingCommand;
-import io.restante.command.Command;
-import io.restante.command.CommandTransaction;
-import io.restante.database.StartupGateInterceptor;
-import io.restante.database.TransactionRetry;
-import io.restante.database.pool.CallersConnectionInterceptor;
+import io.restante.engine.body.JsonText;
+import io.restante.engine.command.AllOrNothingCommand;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.installation.RefusedWhileRestored;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.database.StartupGateInterceptor;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -45,7 +45,11 @@ import java.util.function.Supplier;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
+@Interceptors({
+  StartupGateInterceptor.class,
+  RefusedWhileRestored.class,
+  CallersConnectionInterceptor.class
+})
 public class QueuesBean implements Queues {
   @Inject private QueueCommands commands;
   @Inject private CommandTransaction transaction;

@@ -2,19 +2,19 @@ package io.restante.queue.commit;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.restante.command.CommandBus;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.installation.StorageFeature;
 import io.restante.installation.FeatureStore;
-import io.restante.notification.ArrivalNotifier;
+import io.restante.installation.StorageFeature;
+import io.restante.platform.time.Ticker;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.resource.MessageVolume;
-import io.restante.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -59,10 +59,13 @@ class IntakeCoordinator {
     long id = queue.entry().id();
     boolean isOn = features.isUsable(StorageFeature.QUEUE_INTAKE);
     Optional<IntakeStore.Gate> gate = isOn ? intake.gate(id) : Optional.empty();
-    return queues.readSnapshot(id).map(read -> queue.cacheSnapshot(snapshot(read, gate, isOn), now));
+    return queues
+        .readSnapshot(id)
+        .map(read -> queue.cacheSnapshot(snapshot(read, gate, isOn), now));
   }
 
-  private static QueueStateSnapshot snapshot(QueueStore.Locked read, Optional<IntakeStore.Gate> gate, boolean isOn) {
+  private static QueueStateSnapshot snapshot(
+      QueueStore.Locked read, Optional<IntakeStore.Gate> gate, boolean isOn) {
     QueueCounterRow counters = read.counters();
     MessageVolume reserved = counters.reservations().all();
     MessageVolume stored =

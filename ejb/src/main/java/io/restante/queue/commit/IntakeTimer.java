@@ -1,9 +1,9 @@
 package io.restante.queue.commit;
 
-import io.restante.command.CommandBus;
-import io.restante.database.DatabaseErrors;
+import io.restante.engine.command.CommandBus;
 import io.restante.error.RestanteException;
-import io.restante.job.MaintenanceTask;
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.platform.job.MaintenanceTask;
 import io.restante.queue.service.QueueReader;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;

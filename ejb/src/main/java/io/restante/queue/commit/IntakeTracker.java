@@ -1,8 +1,8 @@
 package io.restante.queue.commit;
 
+import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.message.AcknowledgementMark;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.MessageVolume;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * What this node knows of a queue that its applications use: its last look, its messages in the
  * intake, and the marks that no batch has finished. Nothing is lost with it, because timers find
- * rows and marks, too. Times are those of a {@link io.restante.time.Ticker}.
+ * rows and marks, too. Times are those of a {@link io.restante.platform.time.Ticker}.
  */
 final class IntakeTracker {
   /** The messages of a node that are not taken in, with those of transactions that commit. */
@@ -61,7 +61,9 @@ final class IntakeTracker {
 
   /** Returns the last look, unless it is older than a second. */
   synchronized Optional<QueueStateSnapshot> snapshot(long now) {
-    return now - snapshotAt < SNAPSHOT_MAX_AGE_NANOS ? Optional.ofNullable(snapshot) : Optional.empty();
+    return now - snapshotAt < SNAPSHOT_MAX_AGE_NANOS
+        ? Optional.ofNullable(snapshot)
+        : Optional.empty();
   }
 
   synchronized QueueStateSnapshot cacheSnapshot(QueueStateSnapshot seen, long now) {

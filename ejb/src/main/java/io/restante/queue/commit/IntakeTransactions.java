@@ -1,6 +1,6 @@
 package io.restante.queue.commit;
 
-import io.restante.command.CommandTransaction;
+import io.restante.engine.command.CommandTransaction;
 import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.service.QueueChangeCommand;

@@ -1,7 +1,7 @@
 package io.restante.queue.commit;
 
+import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.QueuePolicy;
-import io.restante.resource.MessageVolume;
 
 /**
  * A queue as a node has read it, without a lock.
@@ -12,7 +12,11 @@ import io.restante.resource.MessageVolume;
  * @param used the stored messages, with those in the intake
  */
 record QueueStateSnapshot(
-    boolean isUsable, Long gateVersion, String incarnation, QueuePolicy policy, MessageVolume used) {
+    boolean isUsable,
+    Long gateVersion,
+    String incarnation,
+    QueuePolicy policy,
+    MessageVolume used) {
   /** The share of each quota above which a send takes the lock, so that a full queue refuses it. */
   private static final double MAX_QUOTA_SHARE = 0.9;
 

@@ -1,15 +1,15 @@
 package io.restante.queue.commit;
 
 import io.micrometer.core.instrument.Counter;
-import io.restante.command.LockBypass;
-import io.restante.command.Command;
-import io.restante.command.DeferredCommands;
-import io.restante.database.RowLock;
-import io.restante.dispatch.DispatchGate;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.DeferredCommands;
+import io.restante.engine.command.LockBypass;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.metrics.MeterFactory;
-import io.restante.metrics.MetricDefinition;
+import io.restante.platform.database.RowLock;
+import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.metrics.MetricDefinition;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.store.MessageStore;
@@ -130,7 +130,8 @@ public class QueueWriteBuffer {
       }
       bytes += more;
       ofQueues
-          .computeIfAbsent(write.queue().id(), id -> new TransactedQueueWrites(parts, write.queue()))
+          .computeIfAbsent(
+              write.queue().id(), id -> new TransactedQueueWrites(parts, write.queue()))
           .add(write, locking);
     }
 

@@ -1,18 +1,18 @@
 package io.restante.queue.commit;
 
-import io.restante.command.Command;
+import io.restante.engine.command.Command;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.intake.IntakeRow;
-import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.AcknowledgementMark;
+import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.MessageVolume;
-import io.restante.resource.TemporaryResource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -69,7 +69,8 @@ final class TransactedQueueWrites {
   }
 
   private boolean bypass(QueueStateSnapshot snapshot) {
-    if (!snapshot.isUsable() || (!sends.isEmpty() && !MessageIndex.isInArrivalOrder(snapshot.policy()))) {
+    if (!snapshot.isUsable()
+        || (!sends.isEmpty() && !MessageIndex.isInArrivalOrder(snapshot.policy()))) {
       return false;
     }
     lacksGate = snapshot.gateVersion() == null;
@@ -107,7 +108,11 @@ final class TransactedQueueWrites {
   private boolean admit(QueueStateSnapshot snapshot, MessageVolume amount) {
     return reserve(snapshot, amount)
         || (queue.hasUsedSnapshot()
-            && parts.queues().refreshSnapshot(queue).filter(next -> reserve(next, amount)).isPresent());
+            && parts
+                .queues()
+                .refreshSnapshot(queue)
+                .filter(next -> reserve(next, amount))
+                .isPresent());
   }
 
   /** After a timeout, another thread ends the transaction. */

@@ -1,11 +1,11 @@
 package io.restante.queue.diagnosis;
 
-import io.restante.database.SqlStatement;
-import io.restante.overview.Attention;
-import io.restante.overview.AttentionReason;
-import io.restante.overview.AttentionCondition;
-import io.restante.overview.OverviewPart;
-import io.restante.overview.OverviewBuilder;
+import io.restante.monitoring.overview.Attention;
+import io.restante.monitoring.overview.AttentionCondition;
+import io.restante.monitoring.overview.AttentionReason;
+import io.restante.monitoring.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewPart;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.MessageState;
 import io.restante.queue.administration.QueueDescription;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,12 +43,15 @@ class BlockedKeyFindings implements OverviewPart {
 
   @Override
   public void addTo(OverviewBuilder overview) {
-    for (OverviewBuilder.ResourceAttention queue : overview.rows(queues).find(MAY_HAVE_BLOCKED_KEYS)) {
+    for (OverviewBuilder.ResourceAttention queue :
+        overview.rows(queues).find(MAY_HAVE_BLOCKED_KEYS)) {
       String resource = queue.entry().resource();
       COUNT
           .list(
               entities,
-              row -> new Attention(MAY_HAVE_BLOCKED_KEYS.reason(), resource, row.number(), row.instant(), null),
+              row ->
+                  new Attention(
+                      MAY_HAVE_BLOCKED_KEYS.reason(), resource, row.number(), row.instant(), null),
               queue.id(),
               MessageState.DEAD_LETTERED.code())
           .stream()

@@ -1,7 +1,7 @@
 package io.restante.queue.diagnosis;
 
 import io.restante.access.Caller;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.QueueAdministration;
 import jakarta.ejb.Stateless;

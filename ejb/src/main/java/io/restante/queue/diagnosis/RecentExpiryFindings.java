@@ -1,11 +1,11 @@
 package io.restante.queue.diagnosis;
 
-import io.restante.overview.OverviewFinding;
-import io.restante.overview.OverviewPart;
-import io.restante.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewFinding;
+import io.restante.monitoring.overview.OverviewPart;
+import io.restante.monitoring.sample.ChartSeries;
+import io.restante.monitoring.sample.SampleReader;
 import io.restante.queue.administration.QueueDescription;
-import io.restante.sample.SampleReader;
-import io.restante.sample.ChartSeries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -35,7 +35,9 @@ class RecentExpiryFindings implements OverviewPart {
                 row -> new ExpiringQueue(row.text(), row.number(), row.number(), row.flag()));
     Map<Long, Long> sampled =
         samples.recently(
-            ChartSeries.EXPIRED, queues.source().code(), found.stream().map(ExpiringQueue::id).toList());
+            ChartSeries.EXPIRED,
+            queues.source().code(),
+            found.stream().map(ExpiringQueue::id).toList());
     for (ExpiringQueue queue : found) {
       long count = queue.unsampled() + sampled.getOrDefault(queue.id(), 0L);
       String detail =

@@ -1,7 +1,7 @@
 package io.restante.queue.intake;
 
-import io.restante.body.EncryptedBody;
-import io.restante.command.ItemsCommand;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.command.ItemsCommand;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;

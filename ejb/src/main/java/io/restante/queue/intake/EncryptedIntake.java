@@ -1,8 +1,8 @@
 package io.restante.queue.intake;
 
-import io.restante.body.EncryptedBody;
-import io.restante.encryption.EncryptedTable;
-import io.restante.encryption.RowKey;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.encryption.EncryptedTable;
+import io.restante.engine.encryption.RowKey;
 import io.restante.queue.store.MessageEncryption;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

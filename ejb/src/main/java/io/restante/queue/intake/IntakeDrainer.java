@@ -1,7 +1,7 @@
 package io.restante.queue.intake;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import io.restante.keys.KeyedDigest;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.store.MessageChangeSet;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageStore;

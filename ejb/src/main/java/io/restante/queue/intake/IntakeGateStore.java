@@ -1,7 +1,7 @@
 package io.restante.queue.intake;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -19,20 +19,28 @@ public class IntakeGateStore {
   private static final String RANDOM_VERSION = "FLOOR(RAND() * 9000000000000000000)";
 
   private static final SqlStatement INSERT =
-      new SqlStatement("INSERT INTO queue_gate (queue_id, version, epoch) VALUES (?, " + RANDOM_VERSION + ", 1)");
+      new SqlStatement(
+          "INSERT INTO queue_gate (queue_id, version, epoch) VALUES (?, "
+              + RANDOM_VERSION
+              + ", 1)");
   private static final SqlStatement SET_HAS_GATE =
       new SqlStatement("UPDATE queue_counter SET has_gate = TRUE WHERE queue_id = ?");
-  private static final SqlStatement RENEW_ALL = new SqlStatement("UPDATE queue_gate SET version = " + RANDOM_VERSION);
-  private static final SqlStatement RENEW = new SqlStatement(RENEW_ALL.text() + " WHERE queue_id = ?");
-  private static final SqlStatement READ = new SqlStatement("SELECT epoch FROM queue_gate WHERE queue_id = ?");
-  private static final SqlStatement LOCK_WITH_TIMEOUT = new SqlStatement(READ.text() + " FOR UPDATE WAIT 1");
+  private static final SqlStatement RENEW_ALL =
+      new SqlStatement("UPDATE queue_gate SET version = " + RANDOM_VERSION);
+  private static final SqlStatement RENEW =
+      new SqlStatement(RENEW_ALL.text() + " WHERE queue_id = ?");
+  private static final SqlStatement READ =
+      new SqlStatement("SELECT epoch FROM queue_gate WHERE queue_id = ?");
+  private static final SqlStatement LOCK_WITH_TIMEOUT =
+      new SqlStatement(READ.text() + " FOR UPDATE WAIT 1");
   private static final SqlStatement NEXT_EPOCH =
       new SqlStatement("UPDATE queue_gate SET epoch = epoch + 1 WHERE queue_id = ?");
   private static final SqlStatement EPOCHS =
       new SqlStatement("SELECT DISTINCT epoch FROM queue_intake WHERE queue_id = ?");
   private static final SqlStatement DELETE_EPOCH =
       new SqlStatement("DELETE FROM queue_intake WHERE queue_id = ? AND epoch = ?");
-  private static final SqlStatement DELETE = new SqlStatement("DELETE FROM queue_gate WHERE queue_id = ?");
+  private static final SqlStatement DELETE =
+      new SqlStatement("DELETE FROM queue_gate WHERE queue_id = ?");
 
   /**
    * A timer searches this number of earlier epochs. Galera does not replicate the lock of a sender.

@@ -1,10 +1,10 @@
 package io.restante.queue.intake;
 
-import io.restante.body.EncryptedBody;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
-import io.restante.resource.MessageVolume;
 import java.time.Instant;
 
 /**

@@ -1,17 +1,17 @@
 package io.restante.queue.intake;
 
-import io.restante.body.EncryptedBody;
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.keys.KeyedDigest;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.store.ProducerMessageId;
-import io.restante.resource.MessageVolume;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Table {@code queue_intake}. Senders insert under the shared lock of the {@linkplain IntakeGateStore
- * gate}. A transaction that has locked the counters of the queue deletes the rows that it has read,
- * by their keys. So it never waits for a sender.
+ * Table {@code queue_intake}. Senders insert under the shared lock of the {@linkplain
+ * IntakeGateStore gate}. A transaction that has locked the counters of the queue deletes the rows
+ * that it has read, by their keys. So it never waits for a sender.
  *
  * <p>A search begins at the first row of the epoch, because a row with a low number may be
  * committed late. It has a value for queue and epoch, so it ends where they end (ADR 26).
@@ -91,8 +91,10 @@ public class IntakeStore {
 
   private static final SqlStatement PAGE =
       SqlStatement.numbered(SELECT + " ORDER BY i.number, i.message_id LIMIT ?3");
-  private static final SqlStatement BY_ID = SqlStatement.numbered(SELECT + " AND i.message_id = ?3 LIMIT 1");
-  private static final SqlStatement BY_NUMBER = SqlStatement.numbered(SELECT + " AND i.number = ?3");
+  private static final SqlStatement BY_ID =
+      SqlStatement.numbered(SELECT + " AND i.message_id = ?3 LIMIT 1");
+  private static final SqlStatement BY_NUMBER =
+      SqlStatement.numbered(SELECT + " AND i.number = ?3");
 
   private static final SqlStatement GATE =
       new SqlStatement(
@@ -156,7 +158,8 @@ public class IntakeStore {
     }
     List<Long> epochs = PASS_GATE.list(entities, ResultRow::number, first.queueId(), version);
     epochs.forEach(
-        epoch -> INSERT.run(entities, rows.stream().map(row -> new StoredRow(epoch, row)).toList()));
+        epoch ->
+            INSERT.run(entities, rows.stream().map(row -> new StoredRow(epoch, row)).toList()));
     return !epochs.isEmpty();
   }
 
@@ -175,7 +178,9 @@ public class IntakeStore {
     return GATE
         .list(
             entities,
-            row -> new Gate(row.number(), new MessageVolume(row.number(), row.number()), row.integer()),
+            row ->
+                new Gate(
+                    row.number(), new MessageVolume(row.number(), row.number()), row.integer()),
             queueId)
         .stream()
         .findFirst();

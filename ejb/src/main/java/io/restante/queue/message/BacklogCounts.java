@@ -1,6 +1,6 @@
 package io.restante.queue.message;
 
-import io.restante.database.ResultRow;
+import io.restante.platform.database.ResultRow;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueBacklog;
 import jakarta.persistence.Column;

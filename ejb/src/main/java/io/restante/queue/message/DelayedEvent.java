@@ -1,9 +1,9 @@
 package io.restante.queue.message;
 
 import io.restante.access.Caller;
-import io.restante.body.AmqpMessage;
-import io.restante.body.InternalAnnotations;
 import io.restante.content.AmqpForm;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.InternalAnnotations;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.JmsNames;
 import io.restante.queue.QueueAddress;

@@ -49,7 +49,8 @@ public final class LeaseRateLimiter {
       return Optional.empty();
     }
     long next = usedUntil(now) + interval - lead;
-    return Optional.of(Instant.EPOCH.plusNanos((next + WAIT_STEP_NANOS - 1) / WAIT_STEP_NANOS * WAIT_STEP_NANOS));
+    return Optional.of(
+        Instant.EPOCH.plusNanos((next + WAIT_STEP_NANOS - 1) / WAIT_STEP_NANOS * WAIT_STEP_NANOS));
   }
 
   private long usedUntil(Instant now) {

@@ -1,7 +1,7 @@
 package io.restante.queue.message;
 
 import io.restante.error.ValidationFailedException;
-import io.restante.keys.KeyedDigest;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;

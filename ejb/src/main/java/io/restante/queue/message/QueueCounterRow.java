@@ -1,15 +1,15 @@
 package io.restante.queue.message;
 
-import io.restante.command.UnitOfWorkSavepoint;
-import io.restante.database.ResultRow;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.prepared.SendReservations;
+import io.restante.platform.database.ResultRow;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueuePolicy;
-import io.restante.resource.MessageVolume;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;

@@ -1,13 +1,13 @@
 package io.restante.queue.message;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import io.restante.body.AmqpBodies;
-import io.restante.body.MessageBody;
+import io.restante.engine.body.AmqpBodies;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.failure.FailureKey;
+import io.restante.engine.prepared.LeasePin;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.failure.FailureKey;
-import io.restante.prepared.LeasePin;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.MessageState;
 import io.restante.queue.OnExpiry;
@@ -168,7 +168,9 @@ public record QueueMessage(
   /** Turns a valid lease into a {@link LeasePin}. */
   public QueueMessage pin(QueueCounterRow counters) {
     return with(
-        status.become(MessageState.LEASED, LeasePin.END).withLease(counters.takeFence(), LeasePin.END));
+        status
+            .become(MessageState.LEASED, LeasePin.END)
+            .withLease(counters.takeFence(), LeasePin.END));
   }
 
   /** Returns a pinned message with a lease that can be settled now. This is no transition. */

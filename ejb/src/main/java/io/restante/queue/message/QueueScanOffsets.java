@@ -1,6 +1,6 @@
 package io.restante.queue.message;
 
-import io.restante.database.ResultRow;
+import io.restante.platform.database.ResultRow;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import java.sql.SQLException;

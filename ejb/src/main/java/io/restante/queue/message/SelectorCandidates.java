@@ -1,6 +1,6 @@
 package io.restante.queue.message;
 
-import io.restante.body.MessageBody;
+import io.restante.engine.body.MessageBody;
 import java.util.List;
 import java.util.function.BiPredicate;
 
@@ -11,4 +11,5 @@ import java.util.function.BiPredicate;
  * @param matches decides again under the lock. So a sequence that a crash of the database has given
  *     to another message cannot deliver that one
  */
-public record SelectorCandidates(List<Long> sequences, BiPredicate<QueueMessage, MessageBody> matches) {}
+public record SelectorCandidates(
+    List<Long> sequences, BiPredicate<QueueMessage, MessageBody> matches) {}

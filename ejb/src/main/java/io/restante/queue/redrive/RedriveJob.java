@@ -200,7 +200,8 @@ class RedriveJob {
    * @param next the dead letters behind {@link #doneParked}, or the pending ones behind {@link
    *     #donePending}
    */
-  void redrive(MessageListStore.SearchResult next, Function<QueueMessage, Outcome> redrive, Instant now) {
+  void redrive(
+      MessageListStore.SearchResult next, Function<QueueMessage, Outcome> redrive, Instant now) {
     boolean pending = isAtPending();
     RedriveFilter filter = filter();
     long allowed = allowed();

@@ -1,12 +1,12 @@
 package io.restante.queue.redrive;
 
-import io.restante.config.DedicatedExecutor;
-import io.restante.database.BoundedSweep;
-import io.restante.database.FailureLog;
-import io.restante.database.TransactionRetry;
-import io.restante.dispatch.DispatchGate;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.config.DedicatedExecutor;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.database.FailureLog;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.dispatch.DispatchGate;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

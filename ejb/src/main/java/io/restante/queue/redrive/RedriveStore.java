@@ -1,10 +1,10 @@
 package io.restante.queue.redrive;
 
-import io.restante.database.entity.EntityLookup;
-import io.restante.database.OldestEntryFinder;
-import io.restante.database.SqlStatement;
-import io.restante.database.TimeIndex;
 import io.restante.error.NotFoundException;
+import io.restante.platform.database.OldestEntryFinder;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.TimeIndex;
+import io.restante.platform.database.entity.EntityLookup;
 import io.restante.queue.route.DeadLetterCopies;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -110,7 +110,8 @@ public class RedriveStore {
 
   /** Reads a job without a lock. It is detached, so that a later lock reads the row again. */
   Optional<RedriveJob> peek(long id) {
-    Optional<RedriveJob> job = Optional.ofNullable(EntityLookup.find(entities, RedriveJob.class, id));
+    Optional<RedriveJob> job =
+        Optional.ofNullable(EntityLookup.find(entities, RedriveJob.class, id));
     job.ifPresent(entities::detach);
     return job;
   }

@@ -1,7 +1,7 @@
 package io.restante.queue.redrive;
 
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.redrive.RedriveJob.Outcome;
 import java.util.function.Function;

@@ -1,10 +1,11 @@
 package io.restante.queue.redrive;
 
-import io.restante.command.Command;
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageVersion;
@@ -13,7 +14,6 @@ import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.LockedQueues;
 import io.restante.queue.service.RedriveToQueue;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;

@@ -2,30 +2,30 @@ package io.restante.queue.redrive;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.audit.AuditEntry;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.body.MessageBody;
-import io.restante.command.Command;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.command.Command;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.route.DeadLetterRouteStore;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.route.DeadLetterCopies;
-import io.restante.engine.route.DeadLetterRouteStore;
 import io.restante.queue.service.MessageChange;
 import io.restante.queue.service.MessageChangeCommands;
-import io.restante.queue.service.RedriveToQueue;
 import io.restante.queue.service.QueueCommands;
+import io.restante.queue.service.RedriveToQueue;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ProducerMessageId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -52,13 +52,15 @@ public class RedriveToSourceFactory {
   /** Returns the command for one copy, in the caller's transaction. */
   public Command<MessageDetails> one(Caller caller, MessageChange redrive) {
     QueueEntry queue = requireGrants(caller, redrive.queue());
-    ProducerMessageId id = new ProducerMessageId(queue.id(), Ids.require("message", redrive.messageId()));
+    ProducerMessageId id =
+        new ProducerMessageId(queue.id(), Ids.require("message", redrive.messageId()));
     QueueMessage copy = messages.message(id).orElseThrow(NotFoundException::new);
     copy.requireMovable(redrive.expected());
     if (DeadLetterCopies.moves(copy) == 0) {
       throw conflict("The message is no copy that a route has moved here. Leave out toSource.");
     }
-    RequestDecision<RedriveToSourceCommand.Send> send = new Sources(caller, queue).send(copy, redrive.notBefore());
+    RequestDecision<RedriveToSourceCommand.Send> send =
+        new Sources(caller, queue).send(copy, redrive.notBefore());
     AuditEntry audit = redrive.audit(caller);
     return new RedriveToSourceCommand<>(
         queue,
@@ -143,7 +145,9 @@ public class RedriveToSourceFactory {
       access.requireAlso(
           caller, Capability.QUEUE_ENQUEUE, source, "The copy returns in your name.");
       QueueEntry found =
-          queues.find(source).orElseThrow(() -> RedriveToQueue.refusedBy(source, new NotFoundException()));
+          queues
+              .find(source)
+              .orElseThrow(() -> RedriveToQueue.refusedBy(source, new NotFoundException()));
       // A forwarded copy names a queue of another domain, and a sender can name any queue.
       if (routes.of(found.resource()).stream()
           .noneMatch(route -> route.target().equals(queue.address().queue()))) {

@@ -2,13 +2,13 @@ package io.restante.queue.redrive;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.command.CommandTransaction;
-import io.restante.database.AfterCommitAction;
+import io.restante.engine.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.database.AfterCommitAction;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.QueueMessage;

@@ -1,6 +1,6 @@
 package io.restante.queue.replace;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.queue.message.MessageKey;

@@ -1,8 +1,8 @@
 package io.restante.queue.replace;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -75,7 +75,8 @@ public class LastValueStore {
 
   private static final SqlStatement DELETE =
       new SqlStatement("DELETE w FROM " + ROWS + "WHERE w.sequence = k.sequence");
-  private static final SqlStatement UPDATE_SEQUENCE = new SqlStatement("UPDATE " + ROWS + "SET w.sequence = k.sequence");
+  private static final SqlStatement UPDATE_SEQUENCE =
+      new SqlStatement("UPDATE " + ROWS + "SET w.sequence = k.sequence");
 
   private static final BulkInsert<QueueMessage> INSERT =
       new BulkInsert<>(

@@ -1,9 +1,9 @@
 package io.restante.queue.route;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import io.restante.body.AmqpBodies;
-import io.restante.body.AmqpMessage;
-import io.restante.body.MessageBody;
+import io.restante.engine.body.AmqpBodies;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.MessageBody;
 import io.restante.identifier.Ids;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;

@@ -1,7 +1,6 @@
 package io.restante.queue.route;
 
 import io.restante.engine.route.DeadLetterRouting;
-
 import io.restante.queue.OnExpiry;
 import io.restante.queue.QueuePolicy;
 import java.util.Objects;

@@ -1,8 +1,7 @@
 package io.restante.queue.route;
 
-import io.restante.engine.route.DeadLetterRouting;
-
 import io.restante.access.Caller;
+import io.restante.engine.route.DeadLetterRouting;
 import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
@@ -12,8 +11,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * Checks the grants for actions on a queue that may send more messages along its {@link DeadLetterRouting}: a
- * change of its policy, or a delay in which messages may expire.
+ * Checks the grants for actions on a queue that may send more messages along its {@link
+ * DeadLetterRouting}: a change of its policy, or a delay in which messages may expire.
  */
 @ApplicationScoped
 public class QueueRoutes {

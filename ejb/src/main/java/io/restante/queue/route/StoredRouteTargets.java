@@ -1,8 +1,7 @@
 package io.restante.queue.route;
 
-import io.restante.engine.route.RouteTargets;
-
 import io.restante.access.Protection;
+import io.restante.engine.route.RouteTargets;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;

@@ -3,12 +3,12 @@ package io.restante.queue.selection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.access.Protection;
-import io.restante.database.BoundedSweep;
-import io.restante.database.TransactionRetry;
-import io.restante.keys.KeyRing;
+import io.restante.engine.selector.MessageFields;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.keys.KeyRing;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.store.MessageListStore;
-import io.restante.selector.MessageFields;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Arrays;
@@ -98,7 +98,8 @@ class CorrelationIdIndex {
 
   private void extend(IndexState index, long last) {
     MessageListStore.SearchResult found =
-        lists.unfinishedUpTo(index.queueId(), index.end(), last, MessageHeadReader.MAX_STEP_MESSAGES);
+        lists.unfinishedUpTo(
+            index.queueId(), index.end(), last, MessageHeadReader.MAX_STEP_MESSAGES);
     MessageHeadReader.Step step = heads.first(found.messages(), found.end());
     Map<MessageKey, byte[]> hashes = new LinkedHashMap<>();
     for (MessageHeadReader.MessageWithHead read : step.read()) {

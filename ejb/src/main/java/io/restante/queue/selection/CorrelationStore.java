@@ -1,8 +1,8 @@
 package io.restante.queue.selection;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageListStore;
@@ -28,7 +28,8 @@ import java.util.Optional;
 @Stateless
 public class CorrelationStore {
   private static final SqlStatement END =
-      new SqlStatement("SELECT e.last_sequence, e.probe FROM queue_correlation_end e WHERE e.queue_id = ?");
+      new SqlStatement(
+          "SELECT e.last_sequence, e.probe FROM queue_correlation_end e WHERE e.queue_id = ?");
 
   /** Inserts nothing if the queue is deleted. */
   private static final SqlStatement BEGIN =
@@ -102,7 +103,8 @@ public class CorrelationStore {
    * @param before null if the queue has no end yet
    */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public void extend(long queueId, IndexEnd before, IndexEnd after, Map<MessageKey, byte[]> hashes) {
+  public void extend(
+      long queueId, IndexEnd before, IndexEnd after, Map<MessageKey, byte[]> hashes) {
     if (before == null) {
       BEGIN.execute(entities, queueId, after.probe());
     }

@@ -1,14 +1,14 @@
 package io.restante.queue.selection;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageHead;
-import io.restante.body.PageMemory;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageHead;
+import io.restante.engine.body.PageMemory;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessageCursor;
-import io.restante.resource.MessageVolume;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -62,7 +62,8 @@ class MessageHeadReader {
         .filter(message -> bodies.containsKey(message.key()))
         .map(
             message ->
-                new MessageWithHead(message, encryption.head(message, bodies.get(message.key())).orElse(null)))
+                new MessageWithHead(
+                    message, encryption.head(message, bodies.get(message.key())).orElse(null)))
         .toList();
   }
 }

@@ -2,15 +2,15 @@ package io.restante.queue.selection;
 
 import io.restante.access.Protection;
 import io.restante.error.NotFoundException;
-import io.restante.keys.Sha256;
+import io.restante.platform.keys.Sha256;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ProducerMessageId;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -43,7 +43,10 @@ public class MessageSearch {
     long id = queue.id();
     QueueStore.Locked look = queues.readSnapshot(id).orElseThrow(NotFoundException::new);
     SelectorSearchState.LastSeenMessage last =
-        lists.last(id).map(SelectorSearchState.LastSeenMessage::of).orElse(SelectorSearchState.LastSeenMessage.NONE);
+        lists
+            .last(id)
+            .map(SelectorSearchState.LastSeenMessage::of)
+            .orElse(SelectorSearchState.LastSeenMessage.NONE);
     selection.begin(
         ByteBuffer.wrap(Sha256.of(look.queue().incarnation() + hidden.headers())).getLong(),
         last.equals(selection.lastSeen()) || isStored(id, selection.lastSeen()),
@@ -69,7 +72,10 @@ public class MessageSearch {
    */
   private boolean findsById(long queueId, QueueSelector selector, SelectorSearchState selection) {
     List<QueueMessage> found =
-        selector.messageId().flatMap(id -> messages.message(new ProducerMessageId(queueId, id))).stream()
+        selector
+            .messageId()
+            .flatMap(id -> messages.message(new ProducerMessageId(queueId, id)))
+            .stream()
             .toList();
     if (found.isEmpty() || heads.first(found, 0).read().stream().noneMatch(selector::selects)) {
       return false;
@@ -84,7 +90,8 @@ public class MessageSearch {
     Optional<String> correlationId = selector.correlationId();
     if (correlationId.isEmpty()) {
       decide(
-          lists.unfinishedUpTo(after.queueId(), after.sequence(), last, MessageHeadReader.MAX_STEP_MESSAGES),
+          lists.unfinishedUpTo(
+              after.queueId(), after.sequence(), last, MessageHeadReader.MAX_STEP_MESSAGES),
           selector,
           selection);
       return;
@@ -94,7 +101,8 @@ public class MessageSearch {
         .ifPresent(found -> decide(found, selector, selection));
   }
 
-  private void decide(MessageListStore.SearchResult found, QueueSelector selector, SelectorSearchState selection) {
+  private void decide(
+      MessageListStore.SearchResult found, QueueSelector selector, SelectorSearchState selection) {
     MessageHeadReader.Step step =
         heads.first(
             found.messages().stream().filter(message -> !message.state().isTerminal()).toList(),

@@ -3,21 +3,22 @@ package io.restante.queue.selection;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
-import io.restante.body.ProtectedContent;
-import io.restante.body.ContentRedactor;
-import io.restante.command.CommandTransaction;
+import io.restante.engine.body.ContentRedactor;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.PageLimit;
+import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.selector.Selector;
 import io.restante.error.NotFoundException;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.MessageKey;
-import io.restante.body.PageLimit;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.LockedQueue;
 import io.restante.queue.service.QueueChangeCommand;
@@ -26,7 +27,6 @@ import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.QueueEntry;
-import io.restante.selector.Selector;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -125,7 +125,10 @@ public class QueueBrowsers {
     MessageHeadReader.Step step = heads.first(ready, found.end());
     QueueSelector selector = new QueueSelector(browser.selector(), hidden);
     return new MessageListStore.SearchResult(
-        step.read().stream().filter(selector::selects).map(MessageHeadReader.MessageWithHead::message).toList(),
+        step.read().stream()
+            .filter(selector::selects)
+            .map(MessageHeadReader.MessageWithHead::message)
+            .toList(),
         step.last(),
         false);
   }

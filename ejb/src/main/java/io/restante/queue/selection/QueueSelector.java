@@ -1,13 +1,13 @@
 package io.restante.queue.selection;
 
 import io.restante.access.Protection;
-import io.restante.body.MessageBody;
-import io.restante.body.MessageHead;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.MessageHead;
+import io.restante.engine.selector.JmsIds;
+import io.restante.engine.selector.MessageFields;
+import io.restante.engine.selector.Selector;
 import io.restante.identifier.Ids;
 import io.restante.queue.message.QueueMessage;
-import io.restante.selector.JmsIds;
-import io.restante.selector.MessageFields;
-import io.restante.selector.Selector;
 import java.util.Optional;
 
 /**
@@ -38,7 +38,9 @@ record QueueSelector(Selector selector, Protection hidden) {
   }
 
   boolean selects(QueueMessage message, MessageBody body) {
-    return selects(new MessageHeadReader.MessageWithHead(message, MessageHead.of(body.headers(), body.amqp())));
+    return selects(
+        new MessageHeadReader.MessageWithHead(
+            message, MessageHead.of(body.headers(), body.amqp())));
   }
 
   /** Returns the id that the queue usually has for the only message that can match. */

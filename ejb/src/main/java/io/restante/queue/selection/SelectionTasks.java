@@ -1,6 +1,6 @@
 package io.restante.queue.selection;
 
-import io.restante.job.MaintenanceTask;
+import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 

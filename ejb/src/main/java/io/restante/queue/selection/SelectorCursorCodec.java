@@ -1,16 +1,17 @@
 package io.restante.queue.selection;
 
 import io.restante.access.Caller;
+import io.restante.engine.selector.Selector;
 import io.restante.error.ValidationFailedException;
-import io.restante.keys.KeyRing;
+import io.restante.platform.keys.KeyRing;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
-import io.restante.selector.Selector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * The cursors in which clients of REST keep a {@link SelectorSearchState}. Each is encrypted for its caller.
+ * The cursors in which clients of REST keep a {@link SelectorSearchState}. Each is encrypted for
+ * its caller.
  */
 @ApplicationScoped
 class SelectorCursorCodec {

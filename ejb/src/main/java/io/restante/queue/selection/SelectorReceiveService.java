@@ -1,26 +1,26 @@
 package io.restante.queue.selection;
 
 import io.restante.access.Caller;
-import io.restante.body.MixedVersionGuard;
-import io.restante.command.CommandTransaction;
-import io.restante.command.ConsumerIdleState;
-import io.restante.database.TransactionRetry;
-import io.restante.notification.ArrivalNotifier;
-import io.restante.notification.LongPoll;
-import io.restante.notification.LongPollRunner;
-import io.restante.notification.WaitingClient;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.command.ConsumerIdleState;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.LongPoll;
+import io.restante.engine.notification.LongPollRunner;
+import io.restante.engine.notification.WaitingClient;
+import io.restante.engine.selector.Selector;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.time.Deadline;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
-import io.restante.queue.message.SelectorCandidates;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.ReceivedPage;
+import io.restante.queue.message.SelectorCandidates;
 import io.restante.queue.service.QueueCommands;
 import io.restante.queue.service.QueueService;
 import io.restante.queue.service.ReceiveCommand;
-import io.restante.selector.Selector;
-import io.restante.time.Deadline;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -65,19 +65,22 @@ public class SelectorReceiveService {
       ReceiveRequest request,
       Duration wait,
       WaitingClient client) {
-    SelectorRequest asked = new SelectorRequest(caller, queue, request, cursors.read(caller, queue, request));
+    SelectorRequest asked =
+        new SelectorRequest(caller, queue, request, cursors.read(caller, queue, request));
     return receive(asked, wait, client).thenApply(page -> withCursor(asked, page.deliveries()));
   }
 
   /** Leases messages for a consumer that keeps its selection. */
-  public CompletionStage<ReceivedPage> receive(SelectorRequest asked, Duration wait, WaitingClient client) {
+  public CompletionStage<ReceivedPage> receive(
+      SelectorRequest asked, Duration wait, WaitingClient client) {
     return new Poll(asked, wait, client).round();
   }
 
   /** Leases messages in the caller's transaction. The search does not see its sends. */
   public DeliveryPage<Delivery> receiveWithCaller(
       Caller caller, QueueAddress queue, ReceiveRequest request) {
-    SelectorRequest asked = new SelectorRequest(caller, queue, request, cursors.read(caller, queue, request));
+    SelectorRequest asked =
+        new SelectorRequest(caller, queue, request, cursors.read(caller, queue, request));
     SelectorSearchState selection = asked.selection();
     Deadline deadline = Deadline.in(Selector.SEARCH_TIMEOUT);
     boolean hasRunCommand = false;
@@ -99,7 +102,8 @@ public class SelectorReceiveService {
   }
 
   /** Runs one step of a search. Returns the counters as they were before. */
-  private QueueCounterRow step(ReceiveCommand command, SelectorSearchState selection, boolean isShared) {
+  private QueueCounterRow step(
+      ReceiveCommand command, SelectorSearchState selection, boolean isShared) {
     SelectorSearchThrottle.Key key = keyOf(command, selection);
     longSearches.catchUp(key, selection);
     QueueCounterRow before =
@@ -110,7 +114,8 @@ public class SelectorReceiveService {
     return before;
   }
 
-  private static SelectorSearchThrottle.Key keyOf(ReceiveCommand command, SelectorSearchState selection) {
+  private static SelectorSearchThrottle.Key keyOf(
+      ReceiveCommand command, SelectorSearchState selection) {
     return new SelectorSearchThrottle.Key(
         command.queue().id(), command.principalId(), selection.selector().text());
   }

@@ -1,8 +1,8 @@
 package io.restante.queue.selection;
 
-import io.restante.keys.Sha256;
+import io.restante.engine.selector.Selector;
+import io.restante.platform.keys.Sha256;
 import io.restante.queue.message.QueueMessage;
-import io.restante.selector.Selector;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.restante.queue.selection;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.restante.config.HeapShare;
+import io.restante.platform.config.HeapShare;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -77,7 +77,8 @@ class SelectorSearchThrottle {
 
   /** Returns the end of a turn in which the thread rests. */
   CompletionStage<Void> idleTurn() {
-    return CompletableFuture.runAsync(() -> LockSupport.parkNanos(IDLE_TURN_DELAY.toNanos()), threads);
+    return CompletableFuture.runAsync(
+        () -> LockSupport.parkNanos(IDLE_TURN_DELAY.toNanos()), threads);
   }
 
   /** Lets a search continue where another one is, if that is further. */
@@ -97,7 +98,8 @@ class SelectorSearchThrottle {
     if (selection.hasDropped()) {
       reached.invalidate(key);
     } else if (isLong || reached.getIfPresent(key) != null) {
-      reached.put(key, new SearchProgress(selection.place(), selection.hasMatches(), selection.bytes()));
+      reached.put(
+          key, new SearchProgress(selection.place(), selection.hasMatches(), selection.bytes()));
     }
   }
 }

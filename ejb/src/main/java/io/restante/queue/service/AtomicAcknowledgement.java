@@ -1,11 +1,11 @@
 package io.restante.queue.service;
 
-import io.restante.command.SingleItemCommand;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.SingleItemCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceId;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.restante.queue.service;
 
-import io.restante.outbox.DeadLetterReference;
+import io.restante.engine.outbox.DeadLetterReference;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
 

@@ -2,8 +2,8 @@ package io.restante.queue.service;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.format1.Format1Leases;
-import io.restante.keys.KeyRing;
+import io.restante.platform.format1.Format1Leases;
+import io.restante.platform.keys.KeyRing;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
@@ -37,7 +37,10 @@ class DeliveryTokens {
 
   String encrypt(QueueEntry queue, String principalId, QueueMessage leased) {
     byte[] bytes =
-        ByteBuffer.allocate(CONTENT_BYTES).putLong(leased.sequence()).putLong(leased.fence()).array();
+        ByteBuffer.allocate(CONTENT_BYTES)
+            .putLong(leased.sequence())
+            .putLong(leased.fence())
+            .array();
     return keys.encryptToText(bytes, purpose(queue, principalId));
   }
 

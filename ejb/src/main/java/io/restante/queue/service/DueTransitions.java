@@ -41,7 +41,8 @@ public final class DueTransitions {
   private final Instant now;
   private boolean hasBusyDue;
 
-  DueTransitions(TransitionRecorder recorder, LeaseRateLimiter rate, QueueTransactionContext shared) {
+  DueTransitions(
+      TransitionRecorder recorder, LeaseRateLimiter rate, QueueTransactionContext shared) {
     this.recorder = recorder;
     this.rate = rate;
     this.counters = recorder.counters();
@@ -66,7 +67,8 @@ public final class DueTransitions {
       return 0;
     }
     changes.write();
-    TimerStore.DueMessages due = stores.timers().take(counters.queueId(), starts.firstTimer(), now, limit);
+    TimerStore.DueMessages due =
+        stores.timers().take(counters.queueId(), starts.firstTimer(), now, limit);
     apply(due);
     // A caller that continued would meet the busy messages again and again.
     return due.complete() || hasBusyDue ? Math.min(due.messages().size(), limit - 1) : limit;

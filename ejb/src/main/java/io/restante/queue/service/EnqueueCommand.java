@@ -1,17 +1,18 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.LargeMessageMemory;
-import io.restante.command.ItemOrder;
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
-import io.restante.config.WarningOnce;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.ReplayOptions;
-import io.restante.keys.KeyedDigest;
-import io.restante.pipeline.RequestDecision;
-import io.restante.pipeline.RequestSize;
+import io.restante.platform.config.WarningOnce;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
@@ -19,9 +20,8 @@ import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.ReplacementTerms;
-import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.ProducerMessageId;
-import io.restante.resource.ResourceId;
+import io.restante.queue.store.QueueEntry;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -143,7 +143,8 @@ record EnqueueCommand(
 
   private RequestDecision<EnqueueReceipt> decide(
       LockedQueues queues, Item item, Set<OrderingKey> refused) {
-    RequestDecision<EnqueueReceipt> decision = RequestDecision.from(() -> enqueue(queues, item, refused));
+    RequestDecision<EnqueueReceipt> decision =
+        RequestDecision.from(() -> enqueue(queues, item, refused));
     if (decision.refusal() != null && item.isUndecided() && queues.findDuplicates()) {
       // A repeated message is a duplicate, even if the queue would refuse a new one.
       decision = RequestDecision.from(() -> enqueue(queues, item, refused));

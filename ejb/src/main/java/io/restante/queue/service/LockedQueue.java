@@ -7,10 +7,10 @@ import io.restante.queue.message.LeaseRateLimiter;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageChangeSet;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.Queue;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ProducerMessageId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -157,7 +157,10 @@ public final class LockedQueue {
 
   public Optional<QueueMessage> find(String messageId) {
     changes.write();
-    return stores.messages().message(new ProducerMessageId(entry.id(), messageId)).map(changes::track);
+    return stores
+        .messages()
+        .message(new ProducerMessageId(entry.id(), messageId))
+        .map(changes::track);
   }
 
   /** Returns a message that was read under the lock, with the changes of this transaction. */

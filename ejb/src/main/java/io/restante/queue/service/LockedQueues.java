@@ -1,38 +1,38 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
-import io.restante.command.UnitOfWorkSavepoint;
-import io.restante.command.UnitOfWorkParticipant;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWorkParticipant;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.failure.FailureChanges;
+import io.restante.engine.idempotency.StoredReceive;
+import io.restante.engine.idempotency.StoredReceiveBuffer;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.failure.FailureChanges;
-import io.restante.idempotency.StoredReceive;
-import io.restante.idempotency.StoredReceiveBuffer;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.intake.IntakeDrainer;
 import io.restante.queue.intake.IntakeRow;
+import io.restante.queue.message.AcknowledgementMark;
 import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.MessageBusyException;
 import io.restante.queue.message.MessageKey;
-import io.restante.queue.message.AcknowledgementMark;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.ReplacementTerms;
-import io.restante.queue.replace.ReplaceKey;
 import io.restante.queue.replace.LastValueIndex;
+import io.restante.queue.replace.ReplaceKey;
 import io.restante.queue.store.LeasedMessageLocks;
 import io.restante.queue.store.MessageBodyBuffer;
 import io.restante.queue.store.MessageChangeSet;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ProducerMessageId;
-import io.restante.resource.MessageVolume;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -309,9 +309,7 @@ public final class LockedQueues implements UnitOfWorkParticipant {
         ? stores
             .memories()
             .take(
-                ResourceKind.QUEUE.resource(counters.queueId()),
-                counters.stamp(),
-                QueueCache.class)
+                ResourceKind.QUEUE.resource(counters.queueId()), counters.stamp(), QueueCache.class)
         : Optional.empty();
   }
 
@@ -459,7 +457,9 @@ public final class LockedQueues implements UnitOfWorkParticipant {
 
   @Override
   public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
-    ids.stream().filter(queues::containsKey).forEach(id -> queues.get(id).recorder().addToSavepoint(savepoint));
+    ids.stream()
+        .filter(queues::containsKey)
+        .forEach(id -> queues.get(id).recorder().addToSavepoint(savepoint));
     changes.addToSavepoint(savepoint);
     failures.addToSavepoint(savepoint);
     replacements.addToSavepoint(savepoint);

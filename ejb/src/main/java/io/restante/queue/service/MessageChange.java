@@ -2,7 +2,7 @@ package io.restante.queue.service;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.audit.AuditEntry;
+import io.restante.access.audit.AuditEntry;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;

@@ -1,13 +1,13 @@
 package io.restante.queue.service;
 
-import io.restante.audit.AuditEntry;
-import io.restante.command.SingleItemCommand;
-import io.restante.command.UnitOfWork;
+import io.restante.access.audit.AuditEntry;
+import io.restante.engine.command.SingleItemCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.ProducerMessageId;
-import io.restante.resource.ResourceId;
+import io.restante.queue.store.QueueEntry;
 import java.util.Collection;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.list.ListChunks;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.platform.database.UnionAllQuery;
+import io.restante.platform.list.ListChunks;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageChangeSet;
 import io.restante.queue.store.TimerStore;
-import io.restante.database.UnionAllQuery;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

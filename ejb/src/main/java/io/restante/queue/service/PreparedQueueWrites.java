@@ -1,28 +1,28 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.command.UnitOfWork;
-import io.restante.command.prepared.CommitOutcome;
-import io.restante.command.prepared.CommitPart;
-import io.restante.command.prepared.PendingWrite;
-import io.restante.prepared.RecoveryFacts;
-import io.restante.prepared.PreparedPartRow;
-import io.restante.prepared.SendReservations;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.command.prepared.CommitOutcome;
+import io.restante.engine.command.prepared.CommitPart;
+import io.restante.engine.command.prepared.PendingWrite;
+import io.restante.engine.command.prepared.PinSettlement;
+import io.restante.engine.prepared.PreparedPartRow;
+import io.restante.engine.prepared.RecoveryFacts;
+import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.queue.Subqueue;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
-import io.restante.command.prepared.PinSettlement;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.ReplacementTerms;
 import io.restante.queue.store.MessageEncryption;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
-import io.restante.queue.store.ProducerMessageId;
-import io.restante.resource.MessageVolume;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -37,7 +37,8 @@ public class PreparedQueueWrites implements CommitPart.Reader {
   public static PendingWrite of(DeferredQueueWrite write) {
     return write instanceof DeferredQueueWrite.Ack ack
         ? new PreparedAck(ack.queue(), ack.message(), ack.fence())
-        : new NewMessage((EnqueueCommand) write.command(), ((DeferredQueueWrite.Send) write).hasChosenId());
+        : new NewMessage(
+            (EnqueueCommand) write.command(), ((DeferredQueueWrite.Send) write).hasChosenId());
   }
 
   @Override
@@ -115,7 +116,8 @@ public class PreparedQueueWrites implements CommitPart.Reader {
      * Returns the part of a send's room that the commit does not free itself. Otherwise a bean that
      * sends to its own source would stop for good when that is full.
      */
-    private static MessageVolume growth(LockedQueues queues, PreparedSend send, List<CommitPart> before) {
+    private static MessageVolume growth(
+        LockedQueues queues, PreparedSend send, List<CommitPart> before) {
       MessageVolume all = new MessageVolume(1, send.terms().bytes());
       for (CommitPart part : before) {
         if (part.resource().equals(send.resource())) {
@@ -125,7 +127,8 @@ public class PreparedQueueWrites implements CommitPart.Reader {
                   : all.plus(new MessageVolume(1, ((PreparedSend) part).terms().bytes()));
         }
       }
-      return new MessageVolume(Math.min(1, all.messages()), Math.min(send.terms().bytes(), all.bytes()));
+      return new MessageVolume(
+          Math.min(1, all.messages()), Math.min(send.terms().bytes(), all.bytes()));
     }
   }
 
@@ -176,7 +179,8 @@ public class PreparedQueueWrites implements CommitPart.Reader {
     public void announce(UnitOfWork work) {
       LockedQueues.of(work).expect(queue);
       LockedQueues.of(work).expectKey(queue.id(), terms.replacement());
-      LockedQueues.of(work).expectIds(List.of(new ProducerMessageId(queue.id(), terms.messageId())));
+      LockedQueues.of(work)
+          .expectIds(List.of(new ProducerMessageId(queue.id(), terms.messageId())));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.intake.IntakeDrainer;
 import io.restante.queue.intake.IntakeRow;
@@ -9,7 +10,6 @@ import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.replace.LastValueIndex;
 import io.restante.queue.store.MessageChangeSet;
-import io.restante.resource.MessageVolume;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,7 +149,8 @@ public final class QueueAdmission {
   public long purgeIntake(Instant before) {
     long purged = 0;
     if (hasRestInIntake) {
-      for (QueueMessage message : takeIn(IntakeDrainer.PAGE_SIZE, row -> !row.sentAt().isAfter(before))) {
+      for (QueueMessage message :
+          takeIn(IntakeDrainer.PAGE_SIZE, row -> !row.sentAt().isAfter(before))) {
         purged += actions.purge(message, before) ? 1 : 0;
       }
     }

@@ -1,12 +1,12 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.command.ResourceStateCache;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.command.ResourceStateCache;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.MessageTimerCache;
 import io.restante.queue.store.MessageBodyBuffer;
+import io.restante.queue.store.MessageTimerCache;
 import io.restante.queue.store.ReadyMessageCursor;
 import io.restante.queue.subqueue.SubqueueCache;
 import java.util.ArrayList;

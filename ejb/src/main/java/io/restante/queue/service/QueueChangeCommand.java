@@ -1,6 +1,6 @@
 package io.restante.queue.service;
 
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWork;
 import io.restante.queue.store.QueueEntry;
 import java.util.function.Function;
 

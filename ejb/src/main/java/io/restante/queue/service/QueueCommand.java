@@ -1,8 +1,8 @@
 package io.restante.queue.service;
 
-import io.restante.command.Command;
+import io.restante.engine.command.Command;
+import io.restante.engine.resource.ResourceId;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.List;
 

@@ -4,24 +4,24 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
-import io.restante.body.AmqpMessage;
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
-import io.restante.body.InternalAnnotations;
-import io.restante.body.ProtectedContent;
-import io.restante.body.ContentRedactor;
-import io.restante.body.MixedVersionGuard;
-import io.restante.command.Command;
-import io.restante.command.ItemOrder;
-import io.restante.command.ItemsCommand;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.ContentRedactor;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.InternalAnnotations;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.notification.LastReceiveTimes;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.ReplayOptions;
-import io.restante.list.ListChunks;
-import io.restante.notification.LastReceiveTimes;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.list.ListChunks;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -112,8 +112,10 @@ public class QueueCommands {
    *
    * @param hasChosenId false only if the id was generated for this send
    */
-  public DeferredQueueWrite sendAtCommit(Caller caller, OutgoingMessage message, boolean hasChosenId) {
-    EnqueueCommand command = enqueue(caller, List.of(RequestDecision.of(message)), Optional.empty());
+  public DeferredQueueWrite sendAtCommit(
+      Caller caller, OutgoingMessage message, boolean hasChosenId) {
+    EnqueueCommand command =
+        enqueue(caller, List.of(RequestDecision.of(message)), Optional.empty());
     command.requireNotRefused();
     EnqueueCommand.Item item = command.items().get(0);
     return new DeferredQueueWrite.Send(
@@ -128,7 +130,12 @@ public class QueueCommands {
   public DeferredQueueWrite acknowledgeAtCommit(
       Caller caller, QueueAddress address, DeliverySettlement delivery) {
     SettleCommand command =
-        settle(caller, address, Settlement.ACK, List.of(RequestDecision.of(delivery)), Optional.empty());
+        settle(
+            caller,
+            address,
+            Settlement.ACK,
+            List.of(RequestDecision.of(delivery)),
+            Optional.empty());
     command.requireNotRefused();
     DeliveryTokens.Content token = command.items().get(0).token();
     return new DeferredQueueWrite.Ack(command.queue(), command, token.message(), token.fence());
@@ -143,7 +150,12 @@ public class QueueCommands {
   public AtomicAcknowledgement acknowledge(
       Caller caller, QueueAddress address, DeliverySettlement delivery, byte[] requestHash) {
     SettleCommand settle =
-        settle(caller, address, Settlement.ACK, List.of(RequestDecision.of(delivery)), Optional.empty());
+        settle(
+            caller,
+            address,
+            Settlement.ACK,
+            List.of(RequestDecision.of(delivery)),
+            Optional.empty());
     SettleCommand.Item item = settle.items().get(0);
     if (item.refusal() != null) {
       throw item.refusal();
@@ -179,7 +191,8 @@ public class QueueCommands {
   /** Returns a command that settles one delivery. */
   public ItemsCommand<MessageState> settle(
       Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {
-    return settle(caller, queue, settlement, List.of(RequestDecision.of(delivery)), Optional.empty());
+    return settle(
+        caller, queue, settlement, List.of(RequestDecision.of(delivery)), Optional.empty());
   }
 
   SettleCommand settle(
@@ -251,7 +264,8 @@ public class QueueCommands {
 
   private Delivery delivery(QueueEntry queue, ReceiveCommand receive, LeasedMessage leased) {
     Protection hidden = receive.hidden();
-    MessageBody body = hidden.isEmpty() ? leased.body() : ContentRedactor.apply(hidden, leased.body());
+    MessageBody body =
+        hidden.isEmpty() ? leased.body() : ContentRedactor.apply(hidden, leased.body());
     QueueMessage message = leased.message();
     return new Delivery(
         message.messageId(),
@@ -304,7 +318,8 @@ public class QueueCommands {
         isOwnDelayedEvent(caller, message)
             ? RequestDecision.from(() -> directory.require(message.queue()))
             : targets.computeIfAbsent(
-                message.queue(), queue -> RequestDecision.from(() -> requireProducer(caller, queue)));
+                message.queue(),
+                queue -> RequestDecision.from(() -> requireProducer(caller, queue)));
     RequestDecision<byte[]> stored =
         target.then(
             queue -> {
@@ -385,7 +400,8 @@ public class QueueCommands {
       return SettleCommand.Item.refused(wanted.refusal());
     }
     RequestDecision<DeliveryTokens.Content> token =
-        RequestDecision.from(() -> tokens.decrypt(queue, caller.principalId(), wanted.result().token()));
+        RequestDecision.from(
+            () -> tokens.decrypt(queue, caller.principalId(), wanted.result().token()));
     return token.refusal() == null
         ? new SettleCommand.Item(token.result(), wanted.result(), null)
         : SettleCommand.Item.refused(token.refusal());

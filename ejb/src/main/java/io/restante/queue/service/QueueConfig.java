@@ -1,6 +1,6 @@
 package io.restante.queue.service;
 
-import io.restante.config.SettingsReader;
+import io.restante.platform.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.restante.queue.service;
 
+import io.restante.engine.resource.ResourceDirectory;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;

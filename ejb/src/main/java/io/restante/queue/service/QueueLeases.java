@@ -1,6 +1,6 @@
 package io.restante.queue.service;
 
-import io.restante.failure.FailureChanges;
+import io.restante.engine.failure.FailureChanges;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;

@@ -1,9 +1,9 @@
 package io.restante.queue.service;
 
+import io.restante.engine.route.DeadLetterRouteStore;
 import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
-import io.restante.engine.route.DeadLetterRouteStore;
 import io.restante.queue.store.MessageRetention;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;

@@ -1,16 +1,17 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.PageLimit;
+import io.restante.engine.idempotency.StoredReceive;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReceive;
-import io.restante.keys.MissingKeyException;
+import io.restante.platform.keys.MissingKeyException;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.message.MessageKey;
-import io.restante.body.PageLimit;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.QueueScanOffsets;
@@ -21,7 +22,6 @@ import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessageCursor;
 import io.restante.queue.subqueue.RoundRobinCursor;
 import io.restante.queue.subqueue.SubqueueStore;
-import io.restante.resource.MessageVolume;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -304,7 +304,8 @@ final class QueueReceiveBatch {
         stores.messages().ready(counters.queueId(), first, bounded(limit), largest), largest);
   }
 
-  private List<SubqueueStore.PlacedMessage> readSubqueues(List<SubqueueStore.Range> ranges, long largest) {
+  private List<SubqueueStore.PlacedMessage> readSubqueues(
+      List<SubqueueStore.Range> ranges, long largest) {
     writeBeforeFirstRead();
     List<SubqueueStore.PlacedMessage> found = new ArrayList<>();
     for (SubqueueStore.PlacedMessage read :

@@ -1,17 +1,17 @@
 package io.restante.queue.service;
 
 import io.restante.access.Caller;
-import io.restante.command.CommandBus;
-import io.restante.command.ItemOrder;
-import io.restante.command.ConsumerIdleState;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.notification.ArrivalNotifier;
-import io.restante.notification.LargeReceiveRetry;
-import io.restante.notification.LongPoll;
-import io.restante.notification.LongPollRunner;
-import io.restante.notification.WaitingClient;
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.command.ConsumerIdleState;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.LargeReceiveRetry;
+import io.restante.engine.notification.LongPoll;
+import io.restante.engine.notification.LongPollRunner;
+import io.restante.engine.notification.WaitingClient;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
@@ -118,7 +118,11 @@ public class QueueService {
     return settle(
         commands
             .settle(
-                caller, queue, Settlement.RELEASE, List.of(RequestDecision.of(delivery)), Optional.empty())
+                caller,
+                queue,
+                Settlement.RELEASE,
+                List.of(RequestDecision.of(delivery)),
+                Optional.empty())
             .postponing(),
         ConsumerIdleState.NONE,
         MAX_BUSY_RETRIES);
@@ -141,7 +145,11 @@ public class QueueService {
 
   /** A receive, which is repeated until it gets messages or its time is over. */
   private record Poll(
-      Caller caller, QueueAddress queue, ReceiveRequest request, LongPoll time, ConsumerIdleState lull) {}
+      Caller caller,
+      QueueAddress queue,
+      ReceiveRequest request,
+      LongPoll time,
+      ConsumerIdleState lull) {}
 
   /** A receive, and what it has got. */
   public record Attempt(ReceiveCommand command, ReceiveCommand.Received received)
@@ -163,7 +171,10 @@ public class QueueService {
    * @param again returns the same command after a new check of the grants
    */
   public CompletionStage<Attempt> attempt(
-      ReceiveCommand command, Supplier<ReceiveCommand> again, WaitingClient client, ConsumerIdleState idleState) {
+      ReceiveCommand command,
+      Supplier<ReceiveCommand> again,
+      WaitingClient client,
+      ConsumerIdleState idleState) {
     return run(forClient(command, client, 0), idleState)
         .thenCompose(
             first ->

@@ -1,15 +1,15 @@
 package io.restante.queue.service;
 
-import io.restante.command.ResourceStateCache;
-import io.restante.failure.FailureDetailStore;
-import io.restante.idempotency.StoredReceiveStore;
+import io.restante.engine.command.ResourceStateCache;
+import io.restante.engine.failure.FailureDetailStore;
+import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.replace.LastValueStore;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
-import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.MessagePlaceStore;
+import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.QueueStore;
 import io.restante.queue.store.TimerStore;
 import io.restante.queue.subqueue.SubqueueStore;

@@ -1,6 +1,6 @@
 package io.restante.queue.service;
 
-import io.restante.failure.FailureChanges;
+import io.restante.engine.failure.FailureChanges;
 import io.restante.queue.intake.IntakeDrainer;
 import io.restante.queue.replace.LastValueIndex;
 import io.restante.queue.store.LeasedMessageLocks;

@@ -1,11 +1,12 @@
 package io.restante.queue.service;
 
-import io.restante.audit.AuditEntry;
-import io.restante.body.AmqpBodies;
-import io.restante.body.MessageBody;
-import io.restante.command.Command;
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
+import io.restante.access.audit.AuditEntry;
+import io.restante.engine.body.AmqpBodies;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.queue.EnqueueReceipt;
@@ -14,9 +15,8 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.ProducerMessageId;
-import io.restante.resource.ResourceId;
+import io.restante.queue.store.QueueEntry;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -80,7 +80,9 @@ public final class RedriveToQueue {
   /** Reads which ids of these messages the target has. {@link #move} requires this. */
   public void prepare(List<QueueMessage> messages) {
     queues.readSent(
-        messages.stream().map(message -> new ProducerMessageId(target.id(), message.messageId())).toList());
+        messages.stream()
+            .map(message -> new ProducerMessageId(target.id(), message.messageId()))
+            .toList());
   }
 
   /**

@@ -1,17 +1,17 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
-import io.restante.keys.MissingKeyException;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.platform.keys.MissingKeyException;
 import io.restante.queue.MessageState;
-import io.restante.queue.message.SelectorCandidates;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.SelectorCandidates;
 import io.restante.queue.store.MessageBodyBuffer;
 import io.restante.queue.store.MessageChangeSet;
 import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.ReadyMessageCursor;
-import io.restante.resource.MessageVolume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,8 @@ final class SelectorReceive {
    *
    * @throws MissingKeyException if this node lacks the key of the first one
    */
-  QueueReceiveBatch.Page receive(SelectorCandidates candidates, QueueReceiveBatch.PageBuilder page) {
+  QueueReceiveBatch.Page receive(
+      SelectorCandidates candidates, QueueReceiveBatch.PageBuilder page) {
     queue.bringUpToDate();
     changes.writeDeliverable();
     List<Long> sequences = candidates.sequences();
@@ -89,7 +90,8 @@ final class SelectorReceive {
   }
 
   /** Leases the first of some messages, passes it, or ends the receive. */
-  private void offer(List<QueueMessage> next, SelectorCandidates candidates, QueueReceiveBatch.PageBuilder page) {
+  private void offer(
+      List<QueueMessage> next, SelectorCandidates candidates, QueueReceiveBatch.PageBuilder page) {
     QueueMessage message = next.get(0);
     if (!queue.recorder().hasRoomForKeyOf(message)) {
       return;

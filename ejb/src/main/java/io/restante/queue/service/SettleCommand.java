@@ -1,18 +1,18 @@
 package io.restante.queue.service;
 
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.ReplayOptions;
-import io.restante.pipeline.RequestDecision;
-import io.restante.pipeline.RequestSize;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -83,7 +83,9 @@ record SettleCommand(
 
   @Override
   public List<RequestDecision<MessageState>> refusals() {
-    return items.stream().map(item -> RequestDecision.<MessageState>refused(item.refusal())).toList();
+    return items.stream()
+        .map(item -> RequestDecision.<MessageState>refused(item.refusal()))
+        .toList();
   }
 
   @Override

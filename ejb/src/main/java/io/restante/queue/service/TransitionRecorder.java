@@ -1,9 +1,9 @@
 package io.restante.queue.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.command.UnitOfWorkSavepoint;
-import io.restante.failure.FailureChanges;
-import io.restante.outbox.OutboxIntent;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.failure.FailureChanges;
+import io.restante.engine.outbox.OutboxIntent;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageTerms;
@@ -65,7 +65,8 @@ final class TransitionRecorder {
     this.memory =
         remembered.orElseGet(
             () -> new QueueCache(!MessageIndex.isInArrivalOrder(policy) || !counters.hasUnread()));
-    this.subqueues = new SubqueueScheduler(counters, policy, stores.subqueues(), memory.subqueues());
+    this.subqueues =
+        new SubqueueScheduler(counters, policy, stores.subqueues(), memory.subqueues());
     this.index = new MessageIndex(counters, policy, changes, subqueues, memory.timers());
     this.retention =
         new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);

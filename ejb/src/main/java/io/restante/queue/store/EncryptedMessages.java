@@ -1,9 +1,9 @@
 package io.restante.queue.store;
 
-import io.restante.body.EncryptedBody;
-import io.restante.database.SqlStatement;
-import io.restante.encryption.EncryptedTable;
-import io.restante.encryption.RowKey;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.encryption.EncryptedTable;
+import io.restante.engine.encryption.RowKey;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.message.MessageKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package io.restante.queue.store;
 
-import io.restante.body.EncryptedBody;
+import io.restante.engine.body.EncryptedBody;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /**
  * The bodies that one transaction has in memory, for all its queues: those of leased messages, and
- * those that were read but not leased yet. Together they are at most {@link #MAX_BYTES}. If more memory
- * is needed, the latter are dropped and read again later.
+ * those that were read but not leased yet. Together they are at most {@link #MAX_BYTES}. If more
+ * memory is needed, the latter are dropped and read again later.
  */
 public final class MessageBodyBuffer {
   /** In bytes, as they count against the limits of queues. No receive may ask for more. */

@@ -1,7 +1,7 @@
 package io.restante.queue.store;
 
-import io.restante.body.EncryptedBody;
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;

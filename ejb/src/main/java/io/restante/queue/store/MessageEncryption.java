@@ -1,12 +1,12 @@
 package io.restante.queue.store;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
-import io.restante.body.MessageHead;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.MessageHead;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyedDigest;
-import io.restante.keys.KeyRing;
+import io.restante.platform.keys.KeyRing;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -55,7 +55,10 @@ public class MessageEncryption {
     }
     byte[] compared = content(message).compared().orElse(body);
     return digest(
-        new ProducerMessageId(queueId, message.messageId()), producer, message.orderingKey(), compared);
+        new ProducerMessageId(queueId, message.messageId()),
+        producer,
+        message.orderingKey(),
+        compared);
   }
 
   /**
@@ -75,7 +78,8 @@ public class MessageEncryption {
         .isPresent();
   }
 
-  private KeyedDigest digest(ProducerMessageId id, String producer, String orderingKey, byte[] compared) {
+  private KeyedDigest digest(
+      ProducerMessageId id, String producer, String orderingKey, byte[] compared) {
     String key = orderingKey == null ? "" : orderingKey;
     return keys.shortDigest(
         KeyRing.purpose("message " + id.queueId() + ' ', id.messageId(), producer, key), compared);
@@ -85,7 +89,7 @@ public class MessageEncryption {
    * Returns the body, or nothing if it is damaged: it was changed, or it belongs to another
    * message.
    *
-   * @throws io.restante.keys.MissingKeyException if this node lacks its key
+   * @throws io.restante.platform.keys.MissingKeyException if this node lacks its key
    */
   public Optional<MessageBody> decrypt(long queueId, String messageId, EncryptedBody encrypted) {
     return encrypted.decrypt(keys, purpose(queueId, messageId)).map(MessageBody::ofBytes);
@@ -125,7 +129,8 @@ public class MessageEncryption {
   }
 
   /** Returns the body of a message encrypted for another id, or nothing if it is damaged. */
-  public Optional<EncryptedBody> encryptFor(String newId, ProducerMessageId message, EncryptedBody encrypted) {
+  public Optional<EncryptedBody> encryptFor(
+      String newId, ProducerMessageId message, EncryptedBody encrypted) {
     return encrypted
         .decrypt(keys, purpose(message.queueId(), message.messageId()))
         .map(body -> encrypt(message.queueId(), newId, body));

@@ -1,6 +1,6 @@
 package io.restante.queue.store;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
@@ -150,7 +150,8 @@ public final class MessageIndex {
   }
 
   private void updateKey(QueueMessage before, QueueMessage after) {
-    OrderingKeyPlace old = before != null && before.blocksKey(policy) ? OrderingKeyPlace.of(before) : null;
+    OrderingKeyPlace old =
+        before != null && before.blocksKey(policy) ? OrderingKeyPlace.of(before) : null;
     OrderingKeyPlace next = after.blocksKey(policy) ? OrderingKeyPlace.of(after) : null;
     if (!Objects.equals(old, next)) {
       if (old != null) {

@@ -1,9 +1,9 @@
 package io.restante.queue.store;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.resource.HolderStore;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.message.QueueMessage;
-import io.restante.resource.HolderStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;

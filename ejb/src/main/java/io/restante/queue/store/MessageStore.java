@@ -1,14 +1,14 @@
 package io.restante.queue.store;
 
-import io.restante.body.EncryptedBody;
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.MessageState;
 import io.restante.queue.Subqueue;
-import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.AcknowledgementMark;
+import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageStatus;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
@@ -135,7 +135,8 @@ public class MessageStore {
       new SqlStatement("UPDATE " + BY_KEYS + " SET m.expires_at = NULL");
 
   private static final SqlStatement DELIVERABLES =
-      new SqlStatement("SELECT " + COLUMNS + ", b.encryption_key, b.body FROM " + BY_KEYS + WITH_BODIES);
+      new SqlStatement(
+          "SELECT " + COLUMNS + ", b.encryption_key, b.body FROM " + BY_KEYS + WITH_BODIES);
 
   private static final SqlStatement READY =
       new SqlStatement(

@@ -1,6 +1,6 @@
 package io.restante.queue.store;
 
-import io.restante.database.JsonList;
+import io.restante.platform.database.JsonList;
 import io.restante.queue.message.MessageKey;
 import jakarta.json.stream.JsonGenerator;
 import java.time.Instant;
@@ -62,7 +62,9 @@ public record MessageTimer(long queueId, Instant dueAt, long first, long last) {
   }
 
   private boolean isNear(MessageTimer next) {
-    return queueId == next.queueId && dueAt.equals(next.dueAt) && next.first - last <= MAX_SEQUENCE_GAP;
+    return queueId == next.queueId
+        && dueAt.equals(next.dueAt)
+        && next.first - last <= MAX_SEQUENCE_GAP;
   }
 
   private MessageTimer to(long sequence) {

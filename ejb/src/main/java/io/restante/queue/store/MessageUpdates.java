@@ -1,7 +1,7 @@
 package io.restante.queue.store;
 
-import io.restante.database.JsonList;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.message.MessageStatus;
 import io.restante.queue.message.QueueMessage;
 import jakarta.json.stream.JsonGenerator;
@@ -91,7 +91,8 @@ final class MessageUpdates {
     int updated = keyRanges.ranges().stream().mapToInt(range -> updateRange(entities, range)).sum();
     return keyRanges.others().isEmpty()
         ? updated
-        : updated + UPDATE.execute(entities, JsonList.of(keyRanges.others(), MessageUpdates::write));
+        : updated
+            + UPDATE.execute(entities, JsonList.of(keyRanges.others(), MessageUpdates::write));
   }
 
   /** Returns true if two neighbours get the same values, apart from their fences. */

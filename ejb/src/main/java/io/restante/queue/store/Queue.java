@@ -1,11 +1,12 @@
 package io.restante.queue.store;
 
 import io.restante.access.Protection;
-import io.restante.body.ProtectionColumn;
-import io.restante.database.ResultRow;
+import io.restante.engine.body.ProtectionColumn;
+import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.prepared.SendReservations;
+import io.restante.platform.database.ResultRow;
 import io.restante.queue.OnExpiry;
 import io.restante.queue.ParkedHead;
 import io.restante.queue.QueueAddress;
@@ -14,7 +15,6 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.message.QueueCounterRow;
-import io.restante.resource.ResourceKind;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;

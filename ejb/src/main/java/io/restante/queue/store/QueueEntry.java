@@ -1,11 +1,11 @@
 package io.restante.queue.store;
 
 import io.restante.access.Protection;
-import io.restante.body.ProtectionColumn;
+import io.restante.engine.body.ProtectionColumn;
+import io.restante.engine.resource.ResourceDirectory;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.queue.QueueAddress;
-import io.restante.resource.ResourceDirectory;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
 
 /**
  * The entry of a queue in the {@link ResourceDirectory}.

@@ -1,14 +1,14 @@
 package io.restante.queue.store;
 
-import io.restante.database.BulkUpdate;
-import io.restante.database.entity.EntityLookup;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.RowLock;
-import io.restante.database.SqlStatement;
+import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.notification.ArrivalNotifier;
+import io.restante.platform.database.BulkUpdate;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.RowLock;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.entity.EntityLookup;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueCounterRow;
@@ -37,7 +37,9 @@ import java.util.concurrent.ThreadLocalRandom;
 public class QueueStore {
   private static final RowLock<Locked> LOCK =
       new RowLock<>(
-          SqlStatement.columns("c", QueueCounterRow.COLUMNS) + ", " + SqlStatement.columns("q", Queue.COLUMNS),
+          SqlStatement.columns("c", QueueCounterRow.COLUMNS)
+              + ", "
+              + SqlStatement.columns("q", Queue.COLUMNS),
           "queue_counter c",
           "c.queue_id",
           " STRAIGHT_JOIN queue q FORCE INDEX (PRIMARY) ON q.id = c.queue_id",
@@ -235,8 +237,8 @@ public class QueueStore {
   }
 
   /**
-   * Notifies consumers that wait for a locked queue ({@link ArrivalNotifier}), and makes nodes forget what
-   * they remember of it.
+   * Notifies consumers that wait for a locked queue ({@link ArrivalNotifier}), and makes nodes
+   * forget what they remember of it.
    */
   public void notifyConsumers(long id) {
     // A later flush of changed counters would overwrite the stamp.
@@ -246,7 +248,8 @@ public class QueueStore {
 
   /** Lets a locked queue begin again with its rate. The caller must give it a new stamp. */
   public void forgetRate(long id) {
-    new SqlStatement("UPDATE queue_counter SET rate_until = NULL WHERE queue_id = ?").execute(entities, id);
+    new SqlStatement("UPDATE queue_counter SET rate_until = NULL WHERE queue_id = ?")
+        .execute(entities, id);
   }
 
   public void saveCounters(Collection<QueueCounterRow> changed) {
@@ -257,7 +260,8 @@ public class QueueStore {
   public void deleteWithContent(Queue queue) {
     entities.flush();
     for (String table : CONTENT) {
-      new SqlStatement("DELETE FROM " + table + " WHERE queue_id = ?").execute(entities, queue.id());
+      new SqlStatement("DELETE FROM " + table + " WHERE queue_id = ?")
+          .execute(entities, queue.id());
     }
     new SqlStatement("DELETE FROM queue WHERE id = ?").execute(entities, queue.id());
   }

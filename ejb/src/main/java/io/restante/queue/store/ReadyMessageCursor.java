@@ -1,9 +1,9 @@
 package io.restante.queue.store;
 
-import io.restante.body.EncryptedBody;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.QueueMessage;
-import io.restante.resource.MessageVolume;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

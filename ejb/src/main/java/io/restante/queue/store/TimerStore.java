@@ -1,10 +1,9 @@
 package io.restante.queue.store;
 
-import io.restante.database.UnionAllQuery;
-
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.UnionAllQuery;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueMessage;
@@ -33,7 +32,8 @@ public class TimerStore {
   private static final String OR_EXTEND =
       " ON DUPLICATE KEY UPDATE last_sequence = GREATEST(last_sequence, VALUE(last_sequence))";
 
-  private static final SqlStatement INSERT_ONE = new SqlStatement(INTO + "VALUES (?, ?, ?, ?)" + OR_EXTEND);
+  private static final SqlStatement INSERT_ONE =
+      new SqlStatement(INTO + "VALUES (?, ?, ?, ?)" + OR_EXTEND);
 
   /** Before MariaDB 11.5, Connector/J would send a batch of such inserts row by row. */
   private static final SqlStatement INSERT_SEVERAL =
@@ -145,8 +145,8 @@ public class TimerStore {
    * Does {@link #take} for several queues, with three statements. Leaves out the queues with many
    * due timers or messages.
    *
-   * @param firstTimers for up to {@link UnionAllQuery#MAX_PARTS} queues, a time before which no timer is
-   *     due
+   * @param firstTimers for up to {@link UnionAllQuery#MAX_PARTS} queues, a time before which no
+   *     timer is due
    */
   public Map<Long, DueMessages> takeFew(Map<Long, Instant> firstTimers, Instant now) {
     Map<Long, List<MessageTimer>> read = firstTimers(firstTimers);
@@ -169,7 +169,9 @@ public class TimerStore {
     Map<Long, DueMessages> all = new HashMap<>();
     next.forEach(
         (queueId, time) ->
-            all.put(queueId, new DueMessages(sorted(found.getOrDefault(queueId, List.of())), time, true)));
+            all.put(
+                queueId,
+                new DueMessages(sorted(found.getOrDefault(queueId, List.of())), time, true)));
     return all;
   }
 
@@ -178,7 +180,8 @@ public class TimerStore {
     List<MessageTimer> timers =
         DUE.list(entities, TimerStore::timer, queueId, Instant.EPOCH, until, LEASE_SEARCH_LIMIT);
     List<QueueMessage> found = ofSingleTimers(queueId, timers);
-    MessageTimer.ranges(timers).forEach(range -> found.addAll(dueIn(range, until, LEASE_SEARCH_LIMIT)));
+    MessageTimer.ranges(timers)
+        .forEach(range -> found.addAll(dueIn(range, until, LEASE_SEARCH_LIMIT)));
     return found.stream().filter(message -> message.state() == MessageState.LEASED).toList();
   }
 

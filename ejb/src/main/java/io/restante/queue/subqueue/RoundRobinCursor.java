@@ -1,14 +1,14 @@
 package io.restante.queue.subqueue;
 
-import io.restante.body.EncryptedBody;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.platform.database.UnionAllQuery;
 import io.restante.queue.MessageState;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.ContradictionException;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageBodyBuffer;
 import io.restante.queue.store.ReadyMessageCursor;
-import io.restante.database.UnionAllQuery;
-import io.restante.resource.MessageVolume;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.restante.queue.subqueue;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.SubqueueTurns;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -62,7 +62,8 @@ public class SubqueueBulkStore {
                   .mapToObj(SubqueueBulkStore::wrongSummary)
                   .collect(Collectors.joining(" OR ")));
 
-  private static final SqlStatement DELETE = new SqlStatement("DELETE FROM subqueue WHERE queue_id = ?");
+  private static final SqlStatement DELETE =
+      new SqlStatement("DELETE FROM subqueue WHERE queue_id = ?");
   private static final SqlStatement COUNT =
       SqlStatement.numbered(
           """
@@ -151,7 +152,9 @@ public class SubqueueBulkStore {
             entities,
             row ->
                 new Priority(
-                    row.integer(), row.number(), new SubqueueTurns.PriorityTurns(row.number(), row.number())),
+                    row.integer(),
+                    row.number(),
+                    new SubqueueTurns.PriorityTurns(row.number(), row.number())),
             queueId)) {
       turns.set(found.priority(), found.turns());
       subqueues += found.subqueues();

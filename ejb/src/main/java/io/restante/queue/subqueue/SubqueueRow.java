@@ -1,6 +1,6 @@
 package io.restante.queue.subqueue;
 
-import io.restante.database.ResultRow;
+import io.restante.platform.database.ResultRow;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
 import java.sql.SQLException;

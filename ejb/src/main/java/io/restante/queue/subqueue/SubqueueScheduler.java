@@ -1,6 +1,6 @@
 package io.restante.queue.subqueue;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.Subqueue;
@@ -23,9 +23,9 @@ import java.util.stream.IntStream;
  * The subqueues of a locked queue, without the plain messages. A subqueue has a turn exactly if it
  * has a ready message and its key is below the limit. This class keeps that true.
  *
- * <p>Sends and settlements only note their changes, so a {@link UnitOfWorkSavepoint} can undo them. {@link #apply}
- * reads the rows of all their keys at once. The tables change only in {@link #write}, after the
- * last command.
+ * <p>Sends and settlements only note their changes, so a {@link UnitOfWorkSavepoint} can undo them.
+ * {@link #apply} reads the rows of all their keys at once. The tables change only in {@link
+ * #write}, after the last command.
  */
 public final class SubqueueScheduler implements MessageIndex.SubqueueListener {
   private final QueueCounterRow counters;
@@ -252,7 +252,9 @@ public final class SubqueueScheduler implements MessageIndex.SubqueueListener {
 
   private SubqueueTurns.PriorityTurns summary(int priority) {
     LazySortedSet<SubqueueRow> all = turns(priority);
-    return all.size() == 0 ? SubqueueTurns.PriorityTurns.NONE : new SubqueueTurns.PriorityTurns(all.size(), all.first());
+    return all.size() == 0
+        ? SubqueueTurns.PriorityTurns.NONE
+        : new SubqueueTurns.PriorityTurns(all.size(), all.first());
   }
 
   private static int count(QueueMessage message, MessageState state) {

@@ -1,14 +1,14 @@
 package io.restante.queue.subqueue;
 
-import io.restante.body.EncryptedBody;
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.UnionAllQuery;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageStore;
-import io.restante.database.UnionAllQuery;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.stream.JsonGenerator;
 import jakarta.persistence.EntityManager;
@@ -47,15 +47,18 @@ public class SubqueueStore {
           .formatted(KEY);
 
   private static final SqlStatement KEYS =
-      SqlStatement.numbered(ROWS + "JSON_TABLE(?2, '$[*]' COLUMNS (" + KEY + " PATH '$'))" + OF_KEYS);
+      SqlStatement.numbered(
+          ROWS + "JSON_TABLE(?2, '$[*]' COLUMNS (" + KEY + " PATH '$'))" + OF_KEYS);
   private static final SqlStatement TURNS =
       SqlStatement.numbered(
           ROWS
               + "(SELECT fairness_key FROM subqueue FORCE INDEX (subqueue_turn)"
               + " WHERE queue_id = ?1 AND priority = ?2 AND turn >= ?3 ORDER BY turn LIMIT ?4)"
               + OF_KEYS);
-  private static final SqlStatement EXISTING_PLACES = SqlStatement.numbered("SELECT p.place FROM " + PLACES);
-  private static final SqlStatement DELETE_PLACES = SqlStatement.numbered("DELETE p FROM " + PLACES);
+  private static final SqlStatement EXISTING_PLACES =
+      SqlStatement.numbered("SELECT p.place FROM " + PLACES);
+  private static final SqlStatement DELETE_PLACES =
+      SqlStatement.numbered("DELETE p FROM " + PLACES);
   private static final SqlStatement DELETE =
       SqlStatement.numbered(
           "DELETE s FROM JSON_TABLE(?2, '$[*]' COLUMNS ("
@@ -129,7 +132,8 @@ public class SubqueueStore {
     return RANGES
         .list(
             entities,
-            row -> new PlacedMessage(row.number(), MessageStore.message(row), EncryptedBody.of(row)),
+            row ->
+                new PlacedMessage(row.number(), MessageStore.message(row), EncryptedBody.of(row)),
             ranges.stream().map(range -> arguments(queueId, range)).toList(),
             queueId,
             largest)

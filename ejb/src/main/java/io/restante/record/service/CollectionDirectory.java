@@ -1,9 +1,9 @@
 package io.restante.record.service;
 
 import io.restante.access.Protection;
+import io.restante.engine.resource.ResourceDirectory;
 import io.restante.record.CollectionAddress;
 import io.restante.record.store.CollectionRow;
-import io.restante.resource.ResourceDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 @ApplicationScoped
-class CollectionDirectory extends ResourceDirectory<CollectionAddress, CollectionDirectory.CachedCollection> {
+class CollectionDirectory
+    extends ResourceDirectory<CollectionAddress, CollectionDirectory.CachedCollection> {
   @Inject private RecordReader reader;
 
   /** A collection that exists. */

@@ -1,14 +1,14 @@
 package io.restante.record.service;
 
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyedDigest;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.record.WriteOptions;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
-import io.restante.resource.ResourceId;
 import java.util.Optional;
 
 /**

@@ -1,12 +1,13 @@
 package io.restante.record.service;
 
-import io.restante.command.UnitOfWorkSavepoint;
-import io.restante.command.UnitOfWorkParticipant;
-import io.restante.command.ParticipantFactory;
-import io.restante.command.UnitOfWork;
-import io.restante.database.BoundedSweep;
+import io.restante.engine.command.ParticipantFactory;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWorkParticipant;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.platform.database.BoundedSweep;
 import io.restante.record.WriteOptions;
 import io.restante.record.store.CollectionRow;
 import io.restante.record.store.CollectionStore;
@@ -14,7 +15,6 @@ import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
 import io.restante.record.store.RecordStore;
-import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;

@@ -1,18 +1,18 @@
 package io.restante.record.service;
 
-import io.restante.command.SingleItemCommand;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.SingleItemCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.ReplayOptions;
-import io.restante.pipeline.RequestDecision;
-import io.restante.pipeline.RequestSize;
 import io.restante.record.WriteOptions;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
-import io.restante.resource.UpsertResult;
-import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.restante.record.service;
 
-import io.restante.command.Command;
-import io.restante.command.CommandBus;
-import io.restante.command.UnitOfWork;
-import io.restante.database.BoundedSweep;
-import io.restante.job.MaintenanceTask;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;

@@ -1,5 +1,6 @@
 package io.restante.record.service;
 
+import io.restante.engine.resource.NameRange;
 import io.restante.record.CollectionAddress;
 import io.restante.record.StoredRecord;
 import io.restante.record.store.CollectionRow;
@@ -8,7 +9,6 @@ import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
 import io.restante.record.store.RecordStore;
-import io.restante.resource.NameRange;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;

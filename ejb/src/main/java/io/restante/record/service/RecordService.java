@@ -4,16 +4,19 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
-import io.restante.body.ProtectedContent;
-import io.restante.body.ContentRedactor;
-import io.restante.body.MixedVersionGuard;
-import io.restante.command.CommandBus;
-import io.restante.command.ItemsCommand;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.idempotency.ReplayOptions;
+import io.restante.engine.body.ContentRedactor;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.CursorCodec;
+import io.restante.engine.resource.NameRange;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.RequestDecision;
 import io.restante.record.CollectionAddress;
 import io.restante.record.RecordAddress;
 import io.restante.record.StoredRecord;
@@ -21,9 +24,6 @@ import io.restante.record.service.CollectionDirectory.CachedCollection;
 import io.restante.record.store.RecordEncryption;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordRow;
-import io.restante.resource.UpsertResult;
-import io.restante.resource.CursorCodec;
-import io.restante.resource.NameRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -64,7 +64,9 @@ public class RecordService {
 
   /** Changes a record for a remote caller. The stage completes after the commit. */
   public CompletionStage<WriteAnswer<List<RequestDecision<UpsertResult<Long>>>>> change(
-      Caller caller, RecordChange change, Optional<ReplayableRequest<List<RequestDecision<UpsertResult<Long>>>>> replay) {
+      Caller caller,
+      RecordChange change,
+      Optional<ReplayableRequest<List<RequestDecision<UpsertResult<Long>>>>> replay) {
     String resource = change.record().collection().resource();
     return bus.run(command(caller, change, replay.map(how -> how.on(resource, false))));
   }

@@ -1,18 +1,18 @@
 package io.restante.record.service;
 
 import io.restante.access.Caller;
-import io.restante.body.JsonText;
-import io.restante.command.AllOrNothingCommand;
-import io.restante.command.CommandTransaction;
-import io.restante.database.StartupGateInterceptor;
-import io.restante.database.TransactionRetry;
-import io.restante.database.pool.CallersConnectionInterceptor;
+import io.restante.engine.body.JsonText;
+import io.restante.engine.command.AllOrNothingCommand;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.installation.RefusedWhileRestored;
+import io.restante.platform.database.StartupGateInterceptor;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import io.restante.record.RecordAddress;
 import io.restante.record.Records;
 import io.restante.record.StoredRecord;
 import io.restante.record.WriteOptions;
-import io.restante.resource.UpsertResult;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -26,7 +26,11 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
+@Interceptors({
+  StartupGateInterceptor.class,
+  RefusedWhileRestored.class,
+  CallersConnectionInterceptor.class
+})
 public class RecordsBean implements Records {
   @Inject private RecordService records;
   @Inject private CommandTransaction transaction;
@@ -50,7 +54,8 @@ public class RecordsBean implements Records {
   }
 
   private UpsertResult<Long> run(Caller caller, RecordChange change) {
-    AllOrNothingCommand<UpsertResult<Long>> command = new AllOrNothingCommand<>(records.command(caller, change));
+    AllOrNothingCommand<UpsertResult<Long>> command =
+        new AllOrNothingCommand<>(records.command(caller, change));
     return retry.call(() -> transaction.runWithCaller(command)).get(0);
   }
 }

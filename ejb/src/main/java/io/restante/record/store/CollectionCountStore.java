@@ -1,10 +1,10 @@
 package io.restante.record.store;
 
-import io.restante.consistency.CountStore;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.consistency.CountStore;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.record.CollectionAddress;
-import io.restante.resource.ResourceKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;

@@ -1,14 +1,14 @@
 package io.restante.record.store;
 
 import io.restante.access.Capability;
-import io.restante.database.ResultRow;
-import io.restante.gauge.GaugedKind;
-import io.restante.gauge.GaugeDefinition;
-import io.restante.overview.AttentionReason;
-import io.restante.overview.AttentionCondition;
-import io.restante.overview.OverviewPart;
-import io.restante.overview.OverviewBuilder;
-import io.restante.resource.ListedKind;
+import io.restante.engine.resource.ListedKind;
+import io.restante.monitoring.gauge.GaugeDefinition;
+import io.restante.monitoring.gauge.GaugedKind;
+import io.restante.monitoring.overview.AttentionCondition;
+import io.restante.monitoring.overview.AttentionReason;
+import io.restante.monitoring.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewPart;
+import io.restante.platform.database.ResultRow;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.sql.SQLException;

@@ -1,11 +1,11 @@
 package io.restante.record.store;
 
 import io.restante.access.Protection;
-import io.restante.body.ProtectionColumn;
-import io.restante.database.ResultRow;
+import io.restante.engine.body.ProtectionColumn;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.database.ResultRow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

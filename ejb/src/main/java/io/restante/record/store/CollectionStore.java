@@ -1,11 +1,11 @@
 package io.restante.record.store;
 
 import io.restante.access.Protection;
-import io.restante.database.BulkUpdate;
-import io.restante.database.entity.EntityLookup;
-import io.restante.database.ResultRow;
-import io.restante.database.RowLock;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.BulkUpdate;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.RowLock;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.entity.EntityLookup;
 import io.restante.record.CollectionAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -45,7 +45,8 @@ public class CollectionStore {
           next_revision BIGINT
           first_expiry DATETIME(3)
           """);
-  private static final SqlStatement DELETE_RECORDS = new SqlStatement("DELETE FROM record WHERE collection_id = ?");
+  private static final SqlStatement DELETE_RECORDS =
+      new SqlStatement("DELETE FROM record WHERE collection_id = ?");
 
   @PersistenceContext private EntityManager entities;
 

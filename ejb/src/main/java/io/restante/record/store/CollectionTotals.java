@@ -1,7 +1,7 @@
 package io.restante.record.store;
 
-import io.restante.consistency.ResourceTotals;
-import io.restante.database.ResultRow;
+import io.restante.engine.consistency.ResourceTotals;
+import io.restante.platform.database.ResultRow;
 import java.sql.SQLException;
 
 /**

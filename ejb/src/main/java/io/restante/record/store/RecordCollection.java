@@ -1,7 +1,7 @@
 package io.restante.record.store;
 
 import io.restante.access.Protection;
-import io.restante.body.ProtectionColumn;
+import io.restante.engine.body.ProtectionColumn;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;

@@ -2,13 +2,13 @@ package io.restante.record.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.restante.body.EncryptedBody;
-import io.restante.encryption.EncryptedTable;
-import io.restante.encryption.RowKey;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.encryption.EncryptedTable;
+import io.restante.engine.encryption.RowKey;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyedDigest;
-import io.restante.keys.KeyRing;
+import io.restante.platform.keys.KeyRing;
+import io.restante.platform.keys.KeyedDigest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.restante.record.store;
 
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import jakarta.json.stream.JsonGenerator;
 
 /** The primary key of a record. */

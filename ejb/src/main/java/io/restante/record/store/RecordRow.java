@@ -1,6 +1,6 @@
 package io.restante.record.store;
 
-import io.restante.database.ResultRow;
+import io.restante.platform.database.ResultRow;
 import java.sql.SQLException;
 import java.time.Instant;
 

@@ -1,10 +1,10 @@
 package io.restante.record.store;
 
-import io.restante.body.EncryptedBody;
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.SqlStatement;
-import io.restante.resource.NameRange;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.resource.NameRange;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;

@@ -1,7 +1,7 @@
 package io.restante.topic.administration;
 
-import io.restante.metrics.MeterFactory;
-import io.restante.metrics.MetricDefinition;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.metrics.MetricDefinition;
 import io.restante.topic.GroupAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +20,8 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class PinExpiryWarnings {
 
-  private static final Logger LOG = Logger.getLogger("io.restante.topic.administration.PinWarnings");
+  private static final Logger LOG =
+      Logger.getLogger("io.restante.topic.administration.PinWarnings");
   private static final int TOPIC_PAGE_SIZE = 1_000;
 
   private final Set<Long> warned = ConcurrentHashMap.newKeySet();

@@ -1,6 +1,6 @@
 package io.restante.topic.administration;
 
-import io.restante.database.BoundedSweep;
+import io.restante.platform.database.BoundedSweep;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

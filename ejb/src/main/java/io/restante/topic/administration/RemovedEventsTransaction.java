@@ -1,7 +1,7 @@
 package io.restante.topic.administration;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
 import jakarta.ejb.Stateless;
@@ -113,7 +113,8 @@ public class RemovedEventsTransaction {
 
   /** Deletes up to {@code limit} rows, the lowest position first. Returns their positions. */
   public List<Long> delete(String table, long topicId, long from, long end, int limit) {
-    return new SqlStatement(DELETE.formatted(table)).list(entities, ResultRow::number, topicId, from, end, limit);
+    return new SqlStatement(DELETE.formatted(table))
+        .list(entities, ResultRow::number, topicId, from, end, limit);
   }
 
   /**

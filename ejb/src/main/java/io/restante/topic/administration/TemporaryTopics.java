@@ -1,10 +1,10 @@
 package io.restante.topic.administration;
 
 import io.restante.access.Caller;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.body.MixedVersionGuard;
-import io.restante.resource.TemporaryResource;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.resource.TemporaryResource;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -48,12 +48,14 @@ public class TemporaryTopics {
     wide.requireSelectors("Temporary topics");
     TopicAddress address = TopicAddress.of(TemporaryResource.PREFIX + UUID.randomUUID());
     administration.put(caller, address, TemporaryTopics::settings, null);
-    TemporaryResource.TOPIC.extend(entities, store.find(address).orElseThrow().id(), clock.instant());
+    TemporaryResource.TOPIC.extend(
+        entities, store.find(address).orElseThrow().id(), clock.instant());
     return address;
   }
 
   public void extend(TopicAddress address) {
-    find(address).ifPresent(topic -> TemporaryResource.TOPIC.extend(entities, topic.id(), clock.instant()));
+    find(address)
+        .ifPresent(topic -> TemporaryResource.TOPIC.extend(entities, topic.id(), clock.instant()));
   }
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
@@ -89,7 +91,9 @@ public class TemporaryTopics {
 
   /** An administrator may have replaced a temporary topic by a usual one with its name. */
   private Optional<TopicEntry> find(TopicAddress address) {
-    return store.find(address).filter(topic -> TemporaryResource.TOPIC.includes(entities, topic.id()));
+    return store
+        .find(address)
+        .filter(topic -> TemporaryResource.TOPIC.includes(entities, topic.id()));
   }
 
   private static TopicSettings settings(TopicSettings usual) {

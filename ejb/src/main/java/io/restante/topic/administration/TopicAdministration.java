@@ -3,30 +3,30 @@ package io.restante.topic.administration;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.body.ProtectedContent;
-import io.restante.body.MixedVersionGuard;
-import io.restante.database.AfterCommitAction;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.DomainService;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
-import io.restante.job.RetrySignals;
-import io.restante.prepared.SendReservations;
-import io.restante.resource.UpsertResult;
-import io.restante.resource.DomainService;
-import io.restante.resource.ResourceKind;
+import io.restante.platform.database.AfterCommitAction;
+import io.restante.platform.job.RetrySignals;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
 import io.restante.topic.WhenFull;
 import io.restante.topic.group.store.GroupStore;
-import io.restante.topic.service.TopicTruncation;
-import io.restante.topic.service.TopicPurge;
 import io.restante.topic.service.Purged;
+import io.restante.topic.service.TopicPurge;
+import io.restante.topic.service.TopicTruncation;
 import io.restante.topic.store.LatestEventStore;
 import io.restante.topic.store.LatestEventTotals;
 import io.restante.topic.store.Topic;
@@ -205,7 +205,8 @@ public class TopicAdministration {
 
   private Purged remove(TopicCounters before, TopicSettings settings, TopicPurge purge) {
     TopicTruncation.Limit limit = truncation.limit(before, settings, purge, before.nextPosition());
-    TopicCounters after = truncation.remove(before, settings, limit.through(), TopicTruncation.MAX_EVENTS);
+    TopicCounters after =
+        truncation.remove(before, settings, limit.through(), TopicTruncation.MAX_EVENTS);
     boolean hasMore = truncation.lastRetained(after, limit.through()).isPresent();
     if (hasMore && after.equals(before)) {
       throw new RestanteException(

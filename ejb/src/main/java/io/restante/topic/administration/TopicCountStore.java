@@ -1,9 +1,9 @@
 package io.restante.topic.administration;
 
-import io.restante.consistency.CountStore;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.consistency.CountStore;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.TopicEntry;
 import io.restante.topic.store.TopicStore;
@@ -74,7 +74,8 @@ class TopicCountStore extends CountStore<TopicTotals> {
             WHERE topic_id IN (SELECT t.id FROM topic t)
           """);
 
-  private static final SqlStatement NEXT_TRANSACTION = new SqlStatement("SELECT NEXTVAL(topic_transaction)");
+  private static final SqlStatement NEXT_TRANSACTION =
+      new SqlStatement("SELECT NEXTVAL(topic_transaction)");
 
   @Inject private TopicStore store;
 
@@ -110,7 +111,8 @@ class TopicCountStore extends CountStore<TopicTotals> {
   public int skipSequences(long skipped) {
     long transaction = NEXT_TRANSACTION.list(entities, ResultRow::number).get(0) + skipped;
     // SETVAL accepts no parameters.
-    new SqlStatement("SELECT SETVAL(topic_transaction, " + transaction + ")").list(entities, ResultRow::number);
+    new SqlStatement("SELECT SETVAL(topic_transaction, " + transaction + ")")
+        .list(entities, ResultRow::number);
     return SKIP.execute(entities, skipped, skipped);
   }
 

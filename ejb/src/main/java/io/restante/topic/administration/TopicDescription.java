@@ -2,18 +2,18 @@ package io.restante.topic.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.resource.ListedKind;
 import io.restante.error.NotFoundException;
-import io.restante.gauge.GaugedKind;
-import io.restante.gauge.GaugeDefinition;
-import io.restante.overview.AttentionReason;
-import io.restante.overview.AttentionCondition;
-import io.restante.overview.OverviewPart;
-import io.restante.overview.OverviewBuilder;
-import io.restante.resource.ListedKind;
-import io.restante.sample.SampledKind;
-import io.restante.sample.ChartSeries;
+import io.restante.monitoring.gauge.GaugeDefinition;
+import io.restante.monitoring.gauge.GaugedKind;
+import io.restante.monitoring.overview.AttentionCondition;
+import io.restante.monitoring.overview.AttentionReason;
+import io.restante.monitoring.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewPart;
+import io.restante.monitoring.sample.ChartSeries;
+import io.restante.monitoring.sample.SampledKind;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicState;
 import io.restante.topic.store.Topic;
@@ -110,7 +110,10 @@ public class TopicDescription
   @Override
   public Source source() {
     return new Source(
-        SAMPLE_CODE, "topic", COUNTERS, EnumSet.of(ChartSeries.SENT, ChartSeries.FINISHED, ChartSeries.STORED));
+        SAMPLE_CODE,
+        "topic",
+        COUNTERS,
+        EnumSet.of(ChartSeries.SENT, ChartSeries.FINISHED, ChartSeries.STORED));
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.restante.topic.administration;
 
-import io.restante.database.BoundedSweep;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.service.TopicTruncation;

@@ -1,10 +1,10 @@
 package io.restante.topic.administration;
 
-import io.restante.database.BoundedSweep;
-import io.restante.job.MaintenanceTask;
-import io.restante.notification.ArrivalCounterColumn;
-import io.restante.resource.ResourceKind;
-import io.restante.resource.TemporaryResource;
+import io.restante.engine.notification.ArrivalCounterColumn;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.engine.resource.TemporaryResource;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.util.List;
@@ -16,7 +16,8 @@ class TopicTasks {
 
   @Produces
   ArrivalCounterColumn arrivals() {
-    return new ArrivalCounterColumn(ResourceKind.TOPIC, "topic_counter", "topic_id", "next_position");
+    return new ArrivalCounterColumn(
+        ResourceKind.TOPIC, "topic_counter", "topic_id", "next_position");
   }
 
   @Produces

@@ -1,6 +1,6 @@
 package io.restante.topic.administration;
 
-import io.restante.consistency.ResourceTotals;
+import io.restante.engine.consistency.ResourceTotals;
 
 /**
  * The numbers of a topic, by its counters or by its rows.

@@ -1,8 +1,8 @@
 package io.restante.topic.group;
 
-import io.restante.body.EncryptedBody;
-import io.restante.keys.MissingKeyException;
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.platform.keys.MissingKeyException;
 import io.restante.queue.ReceiveRequest;
 import io.restante.topic.EventFilter;
 import io.restante.topic.PublishedEvent;
@@ -84,7 +84,8 @@ final class EventCache {
     long end = group.topicEnd();
     for (String key : group.settings().filter().keys()) {
       TopicSegment segment =
-          TopicSegment.read(store, new EventStore.Range(group.topicId(), first, end, null, key), limit);
+          TopicSegment.read(
+              store, new EventStore.Range(group.topicId(), first, end, null, key), limit);
       segment.events().forEach(event -> events.put(event.position(), event));
       end = segment.end();
     }
@@ -122,7 +123,8 @@ final class EventCache {
         store.bodies(topicId, unknown.stream().map(StoredEvent::position).toList());
     for (StoredEvent event : unknown) {
       contents.put(
-          id(event), RequestDecision.from(() -> encryption.decrypt(event, bodies.get(event.position()))));
+          id(event),
+          RequestDecision.from(() -> encryption.decrypt(event, bodies.get(event.position()))));
     }
   }
 

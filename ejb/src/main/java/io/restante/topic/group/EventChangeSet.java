@@ -1,8 +1,8 @@
 package io.restante.topic.group;
 
 import io.restante.topic.group.store.DeadEvent;
-import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.group.store.UnfinishedEventRange;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.restante.topic.group;
 
+import io.restante.engine.body.PageLimit;
 import io.restante.error.ErrorCode;
-import io.restante.keys.MissingKeyException;
+import io.restante.platform.keys.MissingKeyException;
 import io.restante.queue.ReceiveRequest;
-import io.restante.body.PageLimit;
 import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.store.EventFilterEvaluator;

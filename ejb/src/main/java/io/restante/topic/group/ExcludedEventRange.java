@@ -1,8 +1,8 @@
 package io.restante.topic.group;
 
 import io.restante.topic.EventFilter;
-import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.GroupProgress;
+import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.store.StoredEvent;
 import java.util.function.Predicate;
 

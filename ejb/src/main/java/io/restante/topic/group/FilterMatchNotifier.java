@@ -1,8 +1,8 @@
 package io.restante.topic.group;
 
-import io.restante.config.DedicatedExecutor;
-import io.restante.notification.ArrivalNotifier;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.config.DedicatedExecutor;
 import io.restante.topic.group.store.TopicSegment;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,8 +1,8 @@
 package io.restante.topic.group;
 
-import io.restante.command.Command;
-import io.restante.command.UnitOfWork;
-import io.restante.resource.ResourceId;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.UnfinishedEvent;
 import java.util.Collection;

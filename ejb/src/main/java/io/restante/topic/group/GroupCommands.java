@@ -4,20 +4,20 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
-import io.restante.body.ProtectedContent;
-import io.restante.command.Command;
-import io.restante.command.ItemsCommand;
+import io.restante.engine.body.PageLimit;
+import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.notification.LastReceiveTimes;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.ReplayOptions;
-import io.restante.list.ListChunks;
-import io.restante.notification.LastReceiveTimes;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.list.ListChunks;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
-import io.restante.body.PageLimit;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupEntry;
@@ -49,7 +49,8 @@ public class GroupCommands {
   /** Returns a command that acknowledges a delivery. */
   public ItemsCommand<MessageState> acknowledge(
       Caller caller, GroupAddress group, DeliverySettlement delivery) {
-    return settle(caller, group, Settlement.ACK, List.of(RequestDecision.of(delivery)), Optional.empty());
+    return settle(
+        caller, group, Settlement.ACK, List.of(RequestDecision.of(delivery)), Optional.empty());
   }
 
   SettleEventsCommand settle(
@@ -127,7 +128,9 @@ public class GroupCommands {
     long generation = store.read(groupId).progress().generation();
     List<SettleEventsCommand.Item> items =
         held.stream()
-            .map(event -> new GroupDeliveryTokens.Content(event.position(), event.fence(), generation))
+            .map(
+                event ->
+                    new GroupDeliveryTokens.Content(event.position(), event.fence(), generation))
             .map(token -> new SettleEventsCommand.Item(token, LockedGroup.EXPIRY, null))
             .toList();
     return store.entries(List.of(groupId)).stream()
@@ -178,7 +181,8 @@ public class GroupCommands {
       return new SettleEventsCommand.Item(null, null, wanted.refusal());
     }
     RequestDecision<GroupDeliveryTokens.Content> token =
-        RequestDecision.from(() -> tokens.decrypt(group, caller.principalId(), wanted.result().token()));
+        RequestDecision.from(
+            () -> tokens.decrypt(group, caller.principalId(), wanted.result().token()));
     return new SettleEventsCommand.Item(token.result(), wanted.result(), token.refusal());
   }
 

@@ -2,7 +2,7 @@ package io.restante.topic.group;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyRing;
+import io.restante.platform.keys.KeyRing;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.UnfinishedEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -68,13 +68,16 @@ class GroupDeliveryTokens {
       before = event.lease().position();
     }
     return keys.encryptToText(
-        text.toString().getBytes(StandardCharsets.US_ASCII), PAGE_PURPOSE_PREFIX + purpose(group, principalId));
+        text.toString().getBytes(StandardCharsets.US_ASCII),
+        PAGE_PURPOSE_PREFIX + purpose(group, principalId));
   }
 
   /** Returns the deliveries of a page token. Fails like {@link #decrypt}. */
   List<Content> decryptPage(GroupEntry group, String principalId, String token) {
     String[] numbers =
-        new String(decrypt(token, PAGE_PURPOSE_PREFIX + purpose(group, principalId)), StandardCharsets.US_ASCII)
+        new String(
+                decrypt(token, PAGE_PURPOSE_PREFIX + purpose(group, principalId)),
+                StandardCharsets.US_ASCII)
             .split(" ", -1);
     long generation = Long.parseLong(numbers[0]);
     long fence = Long.parseLong(numbers[1]);

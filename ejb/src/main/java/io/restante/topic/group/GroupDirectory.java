@@ -1,6 +1,6 @@
 package io.restante.topic.group;
 
-import io.restante.resource.ResourceDirectory;
+import io.restante.engine.resource.ResourceDirectory;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupEntry;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,15 +1,15 @@
 package io.restante.topic.group;
 
-import io.restante.body.PageMemory;
+import io.restante.engine.body.PageMemory;
+import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.error.NotFoundException;
-import io.restante.idempotency.StoredReceiveStore;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
-import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.StoredGroup;
+import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventFilterEvaluator;

@@ -1,25 +1,25 @@
 package io.restante.topic.group;
 
 import io.restante.access.Caller;
-import io.restante.command.AllOrNothingCommand;
-import io.restante.command.CommandBus;
-import io.restante.command.CommandTransaction;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.notification.ArrivalNotifier;
-import io.restante.notification.LargeReceiveRetry;
-import io.restante.notification.LongPoll;
-import io.restante.notification.LongPollRunner;
-import io.restante.notification.WaitingClient;
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.body.PageLimit;
+import io.restante.engine.command.AllOrNothingCommand;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.LargeReceiveRetry;
+import io.restante.engine.notification.LongPoll;
+import io.restante.engine.notification.LongPollRunner;
+import io.restante.engine.notification.WaitingClient;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.selector.Selector;
+import io.restante.platform.time.Deadline;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
-import io.restante.body.PageLimit;
-import io.restante.selector.Selector;
-import io.restante.time.Deadline;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -129,7 +129,11 @@ public class GroupService {
     return bus.run(
         commands
             .settle(
-                caller, group, Settlement.RELEASE, List.of(RequestDecision.of(delivery)), Optional.empty())
+                caller,
+                group,
+                Settlement.RELEASE,
+                List.of(RequestDecision.of(delivery)),
+                Optional.empty())
             .postponing());
   }
 
@@ -251,7 +255,8 @@ public class GroupService {
       if (examined == null) {
         return changed.thenApply(nothing -> null);
       }
-      FilterMatchNotifier.WaitingConsumer wait = selected.await(received.progress().topicId(), examined);
+      FilterMatchNotifier.WaitingConsumer wait =
+          selected.await(received.progress().topicId(), examined);
       return changed.applyToEither(
           wait.arrival,
           nothing -> {

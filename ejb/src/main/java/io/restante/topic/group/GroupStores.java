@@ -1,7 +1,7 @@
 package io.restante.topic.group;
 
-import io.restante.failure.FailureDetailStore;
-import io.restante.idempotency.StoredReceiveStore;
+import io.restante.engine.failure.FailureDetailStore;
+import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.installation.FeatureStore;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;

@@ -1,12 +1,12 @@
 package io.restante.topic.group;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.topic.group.store.DeadEvent;
-import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.group.store.UnfinishedEventStore;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.restante.topic.group;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.failure.FailureChanges;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.failure.FailureChanges;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.RetryJitter;
@@ -11,12 +11,12 @@ import io.restante.queue.Settlement;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.ParkedEvent;
 import io.restante.topic.group.store.DeadEvent;
-import io.restante.topic.group.store.UnfinishedEventRange;
+import io.restante.topic.group.store.DeliveryWindow;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.GroupProgress.Pause;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
-import io.restante.topic.group.store.DeliveryWindow;
+import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.store.EventFilterEvaluator;
 import io.restante.topic.store.StoredEvent;
 import java.time.Duration;
@@ -66,7 +66,8 @@ public final class LockedGroup {
     this.settings = stored.group().settings();
     this.now = now;
     this.events = new GroupWorkingSet(stored.progress(), now);
-    this.selection = new EventFilterEvaluator(settings.filter(), stores.events(), stores.encryption());
+    this.selection =
+        new EventFilterEvaluator(settings.filter(), stores.events(), stores.encryption());
     this.order = new StrictKeyOrder(stores, stored, selection);
     restore(stored.progress());
   }
@@ -190,7 +191,8 @@ public final class LockedGroup {
   }
 
   /** Settles a delivery. Returns the new state of its event. */
-  MessageState settle(GroupDeliveryTokens.Content token, Settlement settlement, DeliverySettlement how) {
+  MessageState settle(
+      GroupDeliveryTokens.Content token, Settlement settlement, DeliverySettlement how) {
     return settle(requireLeased(token), settlement, how);
   }
 
@@ -260,7 +262,8 @@ public final class LockedGroup {
 
   /** Parks up to {@code limit} events whose last lease has expired. Returns how many were due. */
   public int expire(int limit) {
-    List<UnfinishedEventRange> rows = stores.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
+    List<UnfinishedEventRange> rows =
+        stores.unfinished().exhausted(id(), now, settings.maxAttempts(), limit);
     rows.forEach(events::track);
     List<UnfinishedEvent> due = UnfinishedEventRange.events(rows, limit);
     due.stream()

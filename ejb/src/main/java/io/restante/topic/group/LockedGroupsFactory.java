@@ -1,11 +1,11 @@
 package io.restante.topic.group;
 
-import io.restante.command.ParticipantFactory;
-import io.restante.command.UnitOfWork;
-import io.restante.failure.FailureDetailStore;
-import io.restante.idempotency.StoredReceiveStore;
+import io.restante.engine.command.ParticipantFactory;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.failure.FailureDetailStore;
+import io.restante.engine.idempotency.StoredReceiveStore;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.installation.FeatureStore;
-import io.restante.resource.ResourceKind;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupStore;

@@ -1,14 +1,14 @@
 package io.restante.topic.group;
 
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
-import io.restante.command.prepared.CommitOutcome;
-import io.restante.command.prepared.CommitPart;
-import io.restante.command.prepared.PendingWrite;
-import io.restante.prepared.PreparedPartRow;
-import io.restante.command.prepared.PinSettlement;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.command.prepared.CommitOutcome;
+import io.restante.engine.command.prepared.CommitPart;
+import io.restante.engine.command.prepared.PendingWrite;
+import io.restante.engine.command.prepared.PinSettlement;
+import io.restante.engine.prepared.PreparedPartRow;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.UnfinishedEvent;
@@ -61,7 +61,8 @@ public class PreparedGroupWrites implements CommitPart.Reader {
   /**
    * The fence names the pin. The generation does not, because a restore raises it and keeps pins.
    */
-  private record PreparedAck(GroupEntry group, long position, long fence) implements CommitPart.Pinned {
+  private record PreparedAck(GroupEntry group, long position, long fence)
+      implements CommitPart.Pinned {
     @Override
     public ResourceId resource() {
       return group.resource();

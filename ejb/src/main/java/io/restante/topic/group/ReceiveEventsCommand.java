@@ -1,15 +1,15 @@
 package io.restante.topic.group;
 
 import io.restante.access.Protection;
-import io.restante.command.Command;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.body.PageLimit;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.StoredReceive;
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.StoredReceive;
-import io.restante.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
-import io.restante.body.PageLimit;
-import io.restante.resource.ResourceId;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupProgress;

@@ -1,15 +1,15 @@
 package io.restante.topic.group;
 
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.ReplayOptions;
-import io.restante.pipeline.RequestDecision;
-import io.restante.pipeline.RequestSize;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.Settlement;
-import io.restante.resource.ResourceId;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.UnfinishedEvent;
 import java.util.Collection;
@@ -37,7 +37,8 @@ record SettleEventsCommand(
    * @param token the content of the delivery token, or null if it is refused
    * @param refusal why it was refused before the transaction, or null
    */
-  record Item(GroupDeliveryTokens.Content token, DeliverySettlement delivery, RestanteException refusal) {}
+  record Item(
+      GroupDeliveryTokens.Content token, DeliverySettlement delivery, RestanteException refusal) {}
 
   SettleEventsCommand postponing() {
     return new SettleEventsCommand(group, settlement, true, items, replay);
@@ -69,7 +70,9 @@ record SettleEventsCommand(
 
   @Override
   public List<RequestDecision<MessageState>> refusals() {
-    return items.stream().map(item -> RequestDecision.<MessageState>refused(item.refusal())).toList();
+    return items.stream()
+        .map(item -> RequestDecision.<MessageState>refused(item.refusal()))
+        .toList();
   }
 
   @Override

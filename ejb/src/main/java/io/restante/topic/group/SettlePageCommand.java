@@ -1,13 +1,13 @@
 package io.restante.topic.group;
 
-import io.restante.command.Command;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
-import io.restante.idempotency.ReplayOptions;
-import io.restante.pipeline.RequestDecision;
-import io.restante.pipeline.RequestSize;
 import io.restante.queue.MessageState;
-import io.restante.resource.ResourceId;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;

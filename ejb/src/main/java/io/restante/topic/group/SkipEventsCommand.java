@@ -1,8 +1,8 @@
 package io.restante.topic.group;
 
-import io.restante.command.Command;
-import io.restante.command.UnitOfWork;
-import io.restante.resource.ResourceId;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
 import io.restante.topic.group.store.GroupEntry;
 import java.util.Collection;
 import java.util.List;
@@ -11,7 +11,8 @@ import java.util.List;
  * A command that moves an idle group past events that its filter excludes. Returns the last
  * examined position.
  */
-public record SkipEventsCommand(GroupEntry group, ExcludedEventRange excluded) implements Command<Long> {
+public record SkipEventsCommand(GroupEntry group, ExcludedEventRange excluded)
+    implements Command<Long> {
 
   @Override
   public Collection<ResourceId> resources() {

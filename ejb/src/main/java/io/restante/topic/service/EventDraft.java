@@ -1,7 +1,7 @@
 package io.restante.topic.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.keys.KeyedDigest;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.store.EventId;
 import io.restante.topic.store.TopicEntry;

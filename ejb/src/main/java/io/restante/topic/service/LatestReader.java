@@ -1,11 +1,11 @@
 package io.restante.topic.service;
 
 import io.restante.access.Caller;
-import io.restante.body.PageMemory;
+import io.restante.engine.body.PageMemory;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.resource.CursorCodec;
 import io.restante.topic.EventDetails;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
@@ -136,7 +136,8 @@ public class LatestReader {
         : CursorPosition.parse(cursors.decryptText(list(topic.topicId()), cursor));
   }
 
-  private Page finish(Caller caller, TopicEntry topic, CursorPosition place, PartialPage part, long through) {
+  private Page finish(
+      Caller caller, TopicEntry topic, CursorPosition place, PartialPage part, long through) {
     long id = topic.id();
     // Checked last, because the rows are deleted as soon as the topic or its setting is gone.
     topics.topic(id).orElseThrow(NotFoundException::new).requireLatestPerKey();
@@ -161,7 +162,8 @@ public class LatestReader {
       return new PartialPage(List.of(), 0, place.after(), false);
     }
 
-    List<EventStore.EventWithBody> taken = TopicReader.cut(found.subList(0, Math.min(found.size(), limit)));
+    List<EventStore.EventWithBody> taken =
+        TopicReader.cut(found.subList(0, Math.min(found.size(), limit)));
     long last = taken.get(taken.size() - 1).event().position();
     long bytes = taken.stream().mapToLong(each -> each.event().bytes()).sum();
     List<PublishedEvent> events =
@@ -191,7 +193,8 @@ public class LatestReader {
   /** Returns the next latest events, and the deletions of keys between them. */
   private PartialPage removed(TopicCounters topic, CursorPosition place, int limit) {
     long lastRemoved = topic.firstPosition() - 1;
-    PartialPage kept = latest(topic.topicId(), new CursorPosition(lastRemoved, place.after()), lastRemoved, limit);
+    PartialPage kept =
+        latest(topic.topicId(), new CursorPosition(lastRemoved, place.after()), lastRemoved, limit);
     long end = (kept.hasMore() ? kept.last() : lastRemoved) + 1;
     EventStore.Slice cut = cutDuringPass(topic.topicId(), place, end);
 
@@ -205,7 +208,8 @@ public class LatestReader {
             .sorted(Comparator.comparingLong(PublishedEvent::position))
             .toList();
     return events.size() > limit
-        ? new PartialPage(events.subList(0, limit), kept.bytes(), events.get(limit - 1).position(), true)
+        ? new PartialPage(
+            events.subList(0, limit), kept.bytes(), events.get(limit - 1).position(), true)
         : new PartialPage(events, kept.bytes(), cut.end() - 1, cut.end() <= lastRemoved);
   }
 

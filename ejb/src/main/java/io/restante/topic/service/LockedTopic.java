@@ -1,20 +1,20 @@
 package io.restante.topic.service;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.prepared.SendReservations;
-import io.restante.resource.MessageVolume;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
-import io.restante.topic.store.TruncationPoint;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.FilterHeaders;
 import io.restante.topic.store.Topic;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicStore;
+import io.restante.topic.store.TruncationPoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,7 +88,8 @@ final class LockedTopic {
     }
     TopicCounters before = counters;
     counters =
-        truncation.remove(before, settings, truncation.limit(before, settings, purge, storedEnd).through(), 0);
+        truncation.remove(
+            before, settings, truncation.limit(before, settings, purge, storedEnd).through(), 0);
     return new Purged(
         before.storedEvents() - counters.storedEvents(),
         before.storedBytes() - counters.storedBytes(),

@@ -1,14 +1,14 @@
 package io.restante.topic.service;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import io.restante.body.EncryptedBody;
-import io.restante.command.UnitOfWorkSavepoint;
-import io.restante.command.UnitOfWorkParticipant;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.command.UnitOfWorkParticipant;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.resource.MessageVolume;
-import io.restante.resource.ResourceKind;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
 import io.restante.topic.store.EventEncryption;
@@ -60,7 +60,11 @@ public final class LockedTopics implements UnitOfWorkParticipant {
   private long transaction;
 
   LockedTopics(
-      TopicStore store, EventStore events, TopicTruncation truncation, EventEncryption encryption, UnitOfWork work) {
+      TopicStore store,
+      EventStore events,
+      TopicTruncation truncation,
+      EventEncryption encryption,
+      UnitOfWork work) {
     this.encryption = encryption;
     this.store = store;
     this.events = events;

@@ -1,8 +1,8 @@
 package io.restante.topic.service;
 
-import io.restante.command.ParticipantFactory;
-import io.restante.command.UnitOfWork;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.command.ParticipantFactory;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.TopicStore;

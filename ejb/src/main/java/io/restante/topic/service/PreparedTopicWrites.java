@@ -1,15 +1,15 @@
 package io.restante.topic.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
-import io.restante.command.prepared.CommitPart;
-import io.restante.command.prepared.PendingWrite;
-import io.restante.prepared.RecoveryFacts;
-import io.restante.prepared.PreparedPartRow;
-import io.restante.prepared.SendReservations;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.command.prepared.CommitPart;
+import io.restante.engine.command.prepared.PendingWrite;
+import io.restante.engine.prepared.PreparedPartRow;
+import io.restante.engine.prepared.RecoveryFacts;
+import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.StoredEvent;

@@ -1,15 +1,15 @@
 package io.restante.topic.service;
 
-import io.restante.body.LargeMessageMemory;
-import io.restante.command.ItemOrder;
-import io.restante.command.ItemsCommand;
-import io.restante.command.UnitOfWork;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.idempotency.ReplayOptions;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.ReplayOptions;
-import io.restante.pipeline.RequestDecision;
-import io.restante.pipeline.RequestSize;
-import io.restante.resource.ResourceId;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.store.EventId;
 import io.restante.topic.store.StoredEvent;
@@ -43,7 +43,9 @@ record PublishCommand(
   public RequestSize size() {
     return new RequestSize(
         items.size(),
-        drafts().stream().mapToLong(event -> ITEM_OVERHEAD_BYTES + event.body().bytes().length).sum());
+        drafts().stream()
+            .mapToLong(event -> ITEM_OVERHEAD_BYTES + event.body().bytes().length)
+            .sum());
   }
 
   @Override
@@ -84,7 +86,8 @@ record PublishCommand(
 
   private static RequestDecision<PublishReceipt> decide(
       LockedTopics topics, EventDraft event, Set<EventId> refusedKeys) {
-    RequestDecision<PublishReceipt> decision = RequestDecision.from(() -> publish(topics, event, refusedKeys));
+    RequestDecision<PublishReceipt> decision =
+        RequestDecision.from(() -> publish(topics, event, refusedKeys));
     if (decision.refusal() != null && topics.findDuplicates()) {
       // A repeated event is a duplicate, even if the topic would refuse a new one.
       decision = RequestDecision.from(() -> publish(topics, event, refusedKeys));

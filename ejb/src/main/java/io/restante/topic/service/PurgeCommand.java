@@ -1,9 +1,9 @@
 package io.restante.topic.service;
 
-import io.restante.audit.AuditEntry;
-import io.restante.command.SingleItemCommand;
-import io.restante.command.UnitOfWork;
-import io.restante.resource.ResourceId;
+import io.restante.access.audit.AuditEntry;
+import io.restante.engine.command.SingleItemCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
 import io.restante.topic.store.TopicEntry;
 import java.util.Collection;
 import java.util.List;
@@ -11,7 +11,8 @@ import java.util.List;
 /**
  * The member of an atomic command that removes events. It sees the stored checkpoints of groups.
  */
-record PurgeCommand(TopicEntry topic, TopicPurge purge, AuditEntry audit) implements SingleItemCommand<Purged> {
+record PurgeCommand(TopicEntry topic, TopicPurge purge, AuditEntry audit)
+    implements SingleItemCommand<Purged> {
   @Override
   public Collection<ResourceId> resources() {
     return List.of(topic.resource());

@@ -1,11 +1,11 @@
 package io.restante.topic.service;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.PageMemory;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.PageMemory;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.RequestDecision;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
@@ -220,7 +220,8 @@ public class TopicReader {
     return cut(found, PageMemory.MAX_PAGE_BYTES);
   }
 
-  private static List<EventStore.EventWithBody> cut(List<EventStore.EventWithBody> found, int maxBytes) {
+  private static List<EventStore.EventWithBody> cut(
+      List<EventStore.EventWithBody> found, int maxBytes) {
     long bytes = 0;
     for (int i = 0; i < found.size(); i++) {
       bytes += found.get(i).event().bytes();
@@ -238,7 +239,8 @@ public class TopicReader {
    * @throws RestanteException STORAGE_DAMAGED if the first event is damaged
    */
   private List<PublishedEvent> decrypt(long topicId, List<EventStore.EventWithBody> found) {
-    List<EventStore.EventWithBody> large = found.stream().filter(each -> each.body() == null).toList();
+    List<EventStore.EventWithBody> large =
+        found.stream().filter(each -> each.body() == null).toList();
     return memory.read(
         large.stream().mapToLong(each -> each.event().bytes()).sum(),
         () -> {

@@ -1,14 +1,14 @@
 package io.restante.topic.service;
 
 import io.restante.access.Caller;
-import io.restante.command.CommandBus;
-import io.restante.command.ItemOrder;
-import io.restante.command.ItemsCommand;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.notification.LongPollRunner;
-import io.restante.pipeline.RequestDecision;
-import io.restante.resource.ResourceId;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.notification.LongPollRunner;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.ResourceId;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.OutgoingEvent;

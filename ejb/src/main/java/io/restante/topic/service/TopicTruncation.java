@@ -7,12 +7,12 @@ import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
 import io.restante.topic.group.store.GroupStore;
-import io.restante.topic.store.TruncationPoint;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.LatestEventStore;
 import io.restante.topic.store.LatestEventTotals;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TruncationPoint;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -139,10 +139,13 @@ public class TopicTruncation {
   }
 
   /** Returns the cuts by which a full topic may make room for new events, the shortest first. */
-  List<TruncationPoint> forRoom(TopicCounters topic, TopicSettings settings, int newEvents, long newBytes) {
+  List<TruncationPoint> forRoom(
+      TopicCounters topic, TopicSettings settings, int newEvents, long newBytes) {
     long tooMany = topic.storedEvents() + newEvents - settings.maxEvents();
     long part =
-        settings.latestPerKey() ? 0 : (topic.storedEvents() + MIN_DROP_DIVISOR - 1) / MIN_DROP_DIVISOR;
+        settings.latestPerKey()
+            ? 0
+            : (topic.storedEvents() + MIN_DROP_DIVISOR - 1) / MIN_DROP_DIVISOR;
     long leastEvents = topic.removedEvents() + Math.max(tooMany, part);
     long leastBytes = topic.totalBytes() + newBytes - settings.maxBytes();
     long wanted =
@@ -168,7 +171,9 @@ public class TopicTruncation {
   private List<TruncationPoint> possible(
       TopicCounters topic, TopicSettings settings, long through, int maxEvents) {
     if (!settings.latestPerKey()) {
-      return lastRetained(topic, through).map(last -> new TruncationPoint(last, LatestEventTotals.NONE)).stream()
+      return lastRetained(topic, through)
+          .map(last -> new TruncationPoint(last, LatestEventTotals.NONE))
+          .stream()
           .toList();
     }
     List<TruncationPoint> cuts = new ArrayList<>();

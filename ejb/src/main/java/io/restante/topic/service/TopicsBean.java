@@ -1,15 +1,15 @@
 package io.restante.topic.service;
 
 import io.restante.access.Caller;
-import io.restante.body.JsonText;
-import io.restante.command.AllOrNothingCommand;
-import io.restante.command.CommandTransaction;
-import io.restante.command.DeferredCommands;
-import io.restante.database.StartupGateInterceptor;
-import io.restante.database.TransactionRetry;
-import io.restante.database.pool.CallersConnectionInterceptor;
+import io.restante.engine.body.JsonText;
+import io.restante.engine.command.AllOrNothingCommand;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.command.DeferredCommands;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.installation.RefusedWhileRestored;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.database.StartupGateInterceptor;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -39,7 +39,11 @@ import java.util.Optional;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({StartupGateInterceptor.class, RefusedWhileRestored.class, CallersConnectionInterceptor.class})
+@Interceptors({
+  StartupGateInterceptor.class,
+  RefusedWhileRestored.class,
+  CallersConnectionInterceptor.class
+})
 public class TopicsBean implements Topics {
   @Inject private TopicCommands commands;
   @Inject private TopicReader reader;
@@ -92,7 +96,8 @@ public class TopicsBean implements Topics {
     events.forEach(event -> JsonText.requirePayload(event.payload(), event.amqp()));
     AllOrNothingCommand<PublishReceipt> command =
         new AllOrNothingCommand<>(
-            commands.publish(caller, events.stream().map(RequestDecision::of).toList(), Optional.empty()));
+            commands.publish(
+                caller, events.stream().map(RequestDecision::of).toList(), Optional.empty()));
     command.requireNotRefused();
     return command;
   }

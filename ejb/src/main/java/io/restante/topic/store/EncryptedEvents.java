@@ -1,9 +1,9 @@
 package io.restante.topic.store;
 
-import io.restante.body.EncryptedBody;
-import io.restante.database.SqlStatement;
-import io.restante.encryption.EncryptedTable;
-import io.restante.encryption.RowKey;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.encryption.EncryptedTable;
+import io.restante.engine.encryption.RowKey;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;

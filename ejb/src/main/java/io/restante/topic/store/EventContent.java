@@ -2,10 +2,10 @@ package io.restante.topic.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.restante.body.AmqpBodies;
-import io.restante.body.AmqpMessage;
-import io.restante.body.MessageBody;
-import io.restante.body.MessageHead;
+import io.restante.engine.body.AmqpBodies;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.MessageHead;
 import io.restante.identifier.Ids;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;

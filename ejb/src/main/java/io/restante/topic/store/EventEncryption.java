@@ -2,13 +2,13 @@ package io.restante.topic.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageHead;
-import io.restante.body.InternalAnnotations;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.InternalAnnotations;
+import io.restante.engine.body.MessageHead;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyedDigest;
-import io.restante.keys.KeyRing;
+import io.restante.platform.keys.KeyRing;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.QueuePolicy;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishedEvent;
@@ -86,7 +86,7 @@ public class EventEncryption {
    *
    * @param body null if it does not exist
    * @throws RestanteException STORAGE_DAMAGED if the content is missing or damaged
-   * @throws io.restante.keys.MissingKeyException if this node lacks its key
+   * @throws io.restante.platform.keys.MissingKeyException if this node lacks its key
    */
   public PublishedEvent decrypt(StoredEvent event, EncryptedBody body) {
     EventContent content =
@@ -117,7 +117,7 @@ public class EventEncryption {
   /**
    * Returns the head of an event, or nothing if its content is missing or damaged.
    *
-   * @throws io.restante.keys.MissingKeyException if this node lacks its key
+   * @throws io.restante.platform.keys.MissingKeyException if this node lacks its key
    */
   Optional<MessageHead> head(StoredEvent event, EncryptedBody body) {
     return Optional.ofNullable(body)

@@ -1,10 +1,10 @@
 package io.restante.topic.store;
 
 import io.restante.access.Protection;
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageHead;
-import io.restante.selector.MessageFields;
-import io.restante.selector.Selector;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageHead;
+import io.restante.engine.selector.MessageFields;
+import io.restante.engine.selector.Selector;
 import io.restante.topic.EventFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class EventFilterEvaluator {
   /**
    * Decides the first event, and as many of the next ones as fit into some bytes.
    *
-   * @throws io.restante.keys.MissingKeyException if this node lacks the key of one of them
+   * @throws io.restante.platform.keys.MissingKeyException if this node lacks the key of one of them
    */
   public FilterResult first(List<StoredEvent> events, long mostBytes) {
     List<StoredEvent> matching = new ArrayList<>();

@@ -1,10 +1,10 @@
 package io.restante.topic.store;
 
-import io.restante.body.EncryptedBody;
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -201,7 +201,13 @@ public class EventStore {
     return range.type() == null || range.key() != null
         ? range
         : EXAMINED
-            .list(entities, ResultRow::number, range.topicId(), range.first(), range.end(), MAX_EXAMINED)
+            .list(
+                entities,
+                ResultRow::number,
+                range.topicId(),
+                range.first(),
+                range.end(),
+                MAX_EXAMINED)
             .stream()
             .findFirst()
             .map(range::upTo)
@@ -226,7 +232,13 @@ public class EventStore {
   private Slice all(Range range, int limit, long largest) {
     List<EventWithBody> found =
         IN_RANGE.list(
-            entities, EventWithBody::read, largest, range.topicId(), range.first(), range.end(), limit);
+            entities,
+            EventWithBody::read,
+            largest,
+            range.topicId(),
+            range.first(),
+            range.end(),
+            limit);
     long next = range.first();
     for (int i = 0; i < found.size(); i++) {
       long position = found.get(i).event().position();
@@ -250,7 +262,8 @@ public class EventStore {
     parameters.add(limit);
 
     WatermarkedEvents read =
-        WatermarkedEvents.read(entities, range.key() == null ? OF_TYPE : OF_KEY, parameters.toArray());
+        WatermarkedEvents.read(
+            entities, range.key() == null ? OF_TYPE : OF_KEY, parameters.toArray());
     return new Slice(
         read.found(),
         read.found().size() == limit

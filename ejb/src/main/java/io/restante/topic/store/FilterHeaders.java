@@ -1,6 +1,6 @@
 package io.restante.topic.store;
 
-import io.restante.body.MessageBody;
+import io.restante.engine.body.MessageBody;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.topic.EventFilter;

@@ -1,9 +1,9 @@
 package io.restante.topic.store;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.encryption.RowKey;
-import io.restante.keys.KeyRing;
+import io.restante.engine.encryption.RowKey;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -33,7 +33,8 @@ public class LatestEventStore {
               + " ORDER BY e.position LIMIT ?");
 
   private static final SqlStatement DELETE_REPLACED =
-      new SqlStatement("DELETE l FROM topic_event e FORCE INDEX (PRIMARY) STRAIGHT_JOIN" + OF_SAME_KEY);
+      new SqlStatement(
+          "DELETE l FROM topic_event e FORCE INDEX (PRIMARY) STRAIGHT_JOIN" + OF_SAME_KEY);
 
   /** A missing body becomes an empty one, so that readers see the damage and miss no key. */
   private static final SqlStatement COPY =
@@ -51,7 +52,8 @@ public class LatestEventStore {
               WHERE NOT e.null_payload
           """
               .formatted(
-                  String.join(", ", StoredEvent.COLUMNS), SqlStatement.columns("e", StoredEvent.COLUMNS)));
+                  String.join(", ", StoredEvent.COLUMNS),
+                  SqlStatement.columns("e", StoredEvent.COLUMNS)));
 
   private static final String AFTER =
       " FROM topic_latest l FORCE INDEX (PRIMARY) WHERE l.topic_id = ? AND l.position > ?";
@@ -70,7 +72,8 @@ public class LatestEventStore {
           LAST_REMOVED, EVENTS + ", l.encryption_key, l.body" + AFTER + " AND l.position <= ?");
 
   private static final SqlStatement DELETE =
-      new SqlStatement("DELETE FROM topic_latest WHERE topic_id = ? AND event_key = ? RETURNING body_bytes");
+      new SqlStatement(
+          "DELETE FROM topic_latest WHERE topic_id = ? AND event_key = ? RETURNING body_bytes");
 
   @PersistenceContext private EntityManager entities;
   @Inject private EncryptedEvents.Latest encrypted;

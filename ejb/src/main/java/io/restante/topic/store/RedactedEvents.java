@@ -1,8 +1,8 @@
 package io.restante.topic.store;
 
 import io.restante.access.Protection;
-import io.restante.body.MessageBody;
-import io.restante.body.ContentRedactor;
+import io.restante.engine.body.ContentRedactor;
+import io.restante.engine.body.MessageBody;
 import io.restante.topic.PublishedEvent;
 
 /** Events without their protected parts. */

@@ -1,7 +1,7 @@
 package io.restante.topic.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.ResultRow;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.ResultRow;
 import io.restante.topic.EventFilter;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

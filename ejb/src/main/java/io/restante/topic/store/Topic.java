@@ -1,11 +1,11 @@
 package io.restante.topic.store;
 
 import io.restante.access.Protection;
-import io.restante.body.ProtectionColumn;
-import io.restante.database.ResultRow;
+import io.restante.engine.body.ProtectionColumn;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.database.ResultRow;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;

@@ -1,9 +1,9 @@
 package io.restante.topic.store;
 
-import io.restante.database.ResultRow;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.database.ResultRow;
 import io.restante.topic.TopicSettings;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.restante.topic.store;
 
-import io.restante.resource.ResourceDirectory;
+import io.restante.engine.resource.ResourceDirectory;
 import io.restante.topic.TopicAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,10 +1,10 @@
 package io.restante.topic.store;
 
 import io.restante.access.Protection;
-import io.restante.body.ProtectionColumn;
-import io.restante.resource.ResourceDirectory;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.body.ProtectionColumn;
+import io.restante.engine.resource.ResourceDirectory;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.topic.TopicAddress;
 
 /**

@@ -1,10 +1,10 @@
 package io.restante.topic.store;
 
-import io.restante.database.BulkUpdate;
-import io.restante.database.entity.EntityLookup;
-import io.restante.database.RowLock;
-import io.restante.database.SqlStatement;
-import io.restante.prepared.SendReservations;
+import io.restante.engine.prepared.SendReservations;
+import io.restante.platform.database.BulkUpdate;
+import io.restante.platform.database.RowLock;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.entity.EntityLookup;
 import io.restante.topic.EventFilter;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;

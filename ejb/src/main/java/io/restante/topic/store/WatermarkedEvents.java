@@ -1,7 +1,7 @@
 package io.restante.topic.store;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.persistence.EntityManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -36,7 +36,8 @@ public record WatermarkedEvents(long position, List<EventStore.EventWithBody> fo
             + ")");
   }
 
-  static WatermarkedEvents read(EntityManager entities, SqlStatement statement, Object... parameters) {
+  static WatermarkedEvents read(
+      EntityManager entities, SqlStatement statement, Object... parameters) {
     List<EventStore.EventWithBody> found = new ArrayList<>();
     long position = 0;
     for (UnionRow line : statement.list(entities, UnionRow::read, parameters)) {
@@ -55,7 +56,9 @@ public record WatermarkedEvents(long position, List<EventStore.EventWithBody> fo
 
     static UnionRow read(ResultRow row) throws SQLException {
       Long position = row.numberOrNull();
-      return position == null ? new UnionRow(0, EventStore.EventWithBody.read(row)) : new UnionRow(position, null);
+      return position == null
+          ? new UnionRow(0, EventStore.EventWithBody.read(row))
+          : new UnionRow(position, null);
     }
   }
 }

@@ -2,11 +2,11 @@ package io.restante.topic.stream;
 
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.restante.config.HeapShare;
-import io.restante.config.DedicatedExecutor;
-import io.restante.notification.LongPollRunner;
-import io.restante.notification.StreamLimits;
-import io.restante.resource.ResourceId;
+import io.restante.engine.notification.LongPollRunner;
+import io.restante.engine.notification.StreamLimits;
+import io.restante.engine.resource.ResourceId;
+import io.restante.platform.config.DedicatedExecutor;
+import io.restante.platform.config.HeapShare;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;

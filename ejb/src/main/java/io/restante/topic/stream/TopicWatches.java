@@ -1,9 +1,9 @@
 package io.restante.topic.stream;
 
 import io.restante.access.Caller;
-import io.restante.config.DedicatedExecutor;
+import io.restante.engine.notification.StreamLimits;
 import io.restante.error.NotFoundException;
-import io.restante.notification.StreamLimits;
+import io.restante.platform.config.DedicatedExecutor;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;

@@ -1,11 +1,11 @@
 package io.restante.access.service;
 
-import static io.restante.config.Injection.inject;
+import static io.restante.platform.config.Injection.inject;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.config.ConfigurationException;
-import io.restante.config.MapConfig;
+import io.restante.platform.config.ConfigurationException;
+import io.restante.platform.config.MapConfig;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,13 +3,13 @@ package io.restante.mailbox.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.keys.KeyedDigest;
-import io.restante.keys.KeyRing;
-import io.restante.keys.MissingKeyException;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Submission;
+import io.restante.platform.keys.KeyRing;
+import io.restante.platform.keys.KeyedDigest;
+import io.restante.platform.keys.MissingKeyException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package io.restante.mailbox.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.config.ConfigurationException;
-import io.restante.config.MapConfig;
+import io.restante.platform.config.ConfigurationException;
+import io.restante.platform.config.MapConfig;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

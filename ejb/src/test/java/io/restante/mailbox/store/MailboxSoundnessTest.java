@@ -3,14 +3,14 @@ package io.restante.mailbox.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.consistency.CounterComparison;
+import io.restante.engine.consistency.CounterComparison;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyedDigest;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.administration.MailboxTotals;
+import io.restante.platform.keys.KeyedDigest;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,8 @@ class MailboxSoundnessTest {
     assertThat(rows.notBelow(new MailboxTotals(0, 0, 0, 4)).nextSequence()).isEqualTo(5);
   }
 
-  private static CounterComparison<MailboxTotals> count(MailboxTotals counters, MailboxTotals rows) {
+  private static CounterComparison<MailboxTotals> count(
+      MailboxTotals counters, MailboxTotals rows) {
     return new CounterComparison<>("d", "m", null, counters, rows, 0, 0, 0, 0);
   }
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.keys.KeyedDigest;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
+import io.restante.platform.keys.KeyedDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.restante.queue.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.QueuePolicy;
-import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.AcknowledgementMark;
-import io.restante.resource.MessageVolume;
+import io.restante.queue.message.MessageKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -18,7 +18,8 @@ class IntakeTrackerTest {
   private final IntakeTracker queue = new IntakeTracker(null);
 
   private static QueueStateSnapshot look(long storedMessages, long storedBytes) {
-    return new QueueStateSnapshot(true, 1L, "", QueuePolicy.DEFAULT, new MessageVolume(storedMessages, storedBytes));
+    return new QueueStateSnapshot(
+        true, 1L, "", QueuePolicy.DEFAULT, new MessageVolume(storedMessages, storedBytes));
   }
 
   @Test
@@ -50,7 +51,8 @@ class IntakeTrackerTest {
   @Test
   void messagesCountForTheNodeUntilABatchHasSucceeded() {
     QueueStateSnapshot empty = queue.cacheSnapshot(look(0, 0), 0);
-    assertThat(queue.admit(empty, new MessageVolume(1, IntakeTracker.MAX_PENDING.bytes() + 1))).isFalse();
+    assertThat(queue.admit(empty, new MessageVolume(1, IntakeTracker.MAX_PENDING.bytes() + 1)))
+        .isFalse();
     assertThat(queue.admit(empty, IntakeTracker.MAX_PENDING)).isTrue();
     queue.add(new IntakeTracker.FollowUpWork(IntakeTracker.MAX_PENDING, List.of()));
 
@@ -93,12 +95,15 @@ class IntakeTrackerTest {
 
     queue.add(marks(1));
 
-    assertThat(queue.schedule(IntakeTracker.FOLLOW_UP_INTERVAL.toNanos() + 2_000)).contains(Duration.ZERO);
+    assertThat(queue.schedule(IntakeTracker.FOLLOW_UP_INTERVAL.toNanos() + 2_000))
+        .contains(Duration.ZERO);
   }
 
   @Test
   void epochEndsOnceAfterItsRows() {
-    queue.add(new IntakeTracker.FollowUpWork(new MessageVolume(IntakeTracker.ROWS_PER_EPOCH, 0), List.of()));
+    queue.add(
+        new IntakeTracker.FollowUpWork(
+            new MessageVolume(IntakeTracker.ROWS_PER_EPOCH, 0), List.of()));
     assertThat(queue.endsEpoch()).isFalse();
 
     queue.end(queue.begin(0).orElseThrow(), false);
@@ -109,6 +114,7 @@ class IntakeTrackerTest {
   private static IntakeTracker.FollowUpWork marks(int number) {
     return new IntakeTracker.FollowUpWork(
         MessageVolume.NONE,
-        Collections.nCopies(number, new AcknowledgementMark(new MessageKey(1, 1), 1, Instant.EPOCH)));
+        Collections.nCopies(
+            number, new AcknowledgementMark(new MessageKey(1, 1), 1, Instant.EPOCH)));
   }
 }

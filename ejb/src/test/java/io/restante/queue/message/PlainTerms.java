@@ -1,6 +1,6 @@
 package io.restante.queue.message;
 
-import io.restante.keys.KeyedDigest;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.Subqueue;
 import java.time.Instant;
 

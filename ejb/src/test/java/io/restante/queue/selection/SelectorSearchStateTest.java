@@ -2,7 +2,7 @@ package io.restante.queue.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.selector.Selector;
+import io.restante.engine.selector.Selector;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SelectorSearchStateTest {
   private static final long QUEUE = 7;
-  private static final SelectorSearchState.LastSeenMessage LAST = new SelectorSearchState.LastSeenMessage(5_000, 1);
+  private static final SelectorSearchState.LastSeenMessage LAST =
+      new SelectorSearchState.LastSeenMessage(5_000, 1);
 
   private final Selector selector = Selector.parse("TRUE").orElseThrow();
   private final SelectorSearchState selection = new SelectorSearchState(selector);

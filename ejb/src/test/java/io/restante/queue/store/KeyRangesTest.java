@@ -12,7 +12,8 @@ class KeyRangesTest {
   @Test
   void onlyLongRunsInOneQueueAreRanges() {
     List<MessageKey> first = keys(1, 1, KeyRanges.MIN_RANGE_SIZE);
-    List<MessageKey> ofNextQueue = keys(2, 1 + KeyRanges.MIN_RANGE_SIZE, KeyRanges.MIN_RANGE_SIZE - 1);
+    List<MessageKey> ofNextQueue =
+        keys(2, 1 + KeyRanges.MIN_RANGE_SIZE, KeyRanges.MIN_RANGE_SIZE - 1);
     List<MessageKey> afterGap = keys(2, 100, 50);
 
     KeyRanges<MessageKey> keyRanges =

@@ -2,10 +2,10 @@ package io.restante.queue.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.body.EncryptedBody;
-import io.restante.body.MessageBody;
-import io.restante.keys.KeyedDigest;
-import io.restante.keys.KeyRing;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.body.MessageBody;
+import io.restante.platform.keys.KeyRing;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package io.restante.queue.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.body.EncryptedBody;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.PlainTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
-import io.restante.resource.MessageVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -134,7 +134,8 @@ class ReadyMessageCursorTest {
     int leased = 0;
     long bytes = 0;
     while (leased < request.maxMessages()) {
-      MessageVolume wanted = new MessageVolume(request.maxMessages() - leased, request.maxBytes() - bytes);
+      MessageVolume wanted =
+          new MessageVolume(request.maxMessages() - leased, request.maxBytes() - bytes);
       MessageVolume room = new MessageVolume(free.messages() - leased, free.bytes() - bytes);
       Optional<QueueMessage> next = ready.first(wanted, room);
       if (next.isEmpty()

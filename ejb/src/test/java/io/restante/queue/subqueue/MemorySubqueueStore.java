@@ -2,10 +2,10 @@ package io.restante.queue.subqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.database.Rows;
+import io.restante.platform.database.Rows;
+import io.restante.platform.database.UnionAllQuery;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
-import io.restante.database.UnionAllQuery;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package io.restante.queue.subqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.queue.Policies;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.Subqueue;

@@ -2,9 +2,10 @@ package io.restante.queue.subqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.body.EncryptedBody;
-import io.restante.command.UnitOfWorkSavepoint;
-import io.restante.keys.KeyedDigest;
+import io.restante.engine.body.EncryptedBody;
+import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.resource.MessageVolume;
+import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
@@ -18,7 +19,6 @@ import io.restante.queue.store.MessageBodyBuffer;
 import io.restante.queue.store.ReadyMessageCursor;
 import io.restante.queue.subqueue.MemorySubqueueStore.Place;
 import io.restante.queue.subqueue.MemorySubqueueStore.Stored;
-import io.restante.resource.MessageVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -241,7 +241,8 @@ final class TurnsRig {
             .isLessThanOrEqualTo(row.turn());
       }
     }
-    assertThat(summary.priorities().stream().mapToLong(SubqueueTurns.PriorityTurns::count).toArray())
+    assertThat(
+            summary.priorities().stream().mapToLong(SubqueueTurns.PriorityTurns::count).toArray())
         .isEqualTo(counts);
   }
 

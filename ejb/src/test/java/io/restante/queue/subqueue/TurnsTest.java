@@ -5,7 +5,7 @@ import static io.restante.queue.Subqueue.PLAIN;
 import static io.restante.queue.subqueue.TurnsRig.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.command.UnitOfWorkSavepoint;
+import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.queue.Subqueue;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,13 +3,13 @@ package io.restante.amqp.connection;
 import io.restante.access.Caller;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.ConnectionMemory;
-import io.restante.amqp.link.LinkEndCause;
 import io.restante.amqp.link.ConnectionLinks;
-import io.restante.amqp.link.PeerConnection;
+import io.restante.amqp.link.LinkEndCause;
 import io.restante.amqp.link.LinkServices;
+import io.restante.amqp.link.PeerConnection;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.RequestDecision;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.SerialExecutor;
 import java.nio.ByteBuffer;
@@ -128,7 +128,8 @@ public final class AmqpConnection implements PeerConnection {
   }
 
   /**
-   * Takes bytes from the client. Returns false if the socket must pause until {@link AmqpTransport#resume}.
+   * Takes bytes from the client. Returns false if the socket must pause until {@link
+   * AmqpTransport#resume}.
    */
   public boolean received(ByteBuffer bytes) {
     input.add(bytes);
@@ -195,7 +196,9 @@ public final class AmqpConnection implements PeerConnection {
   @Override
   public void later(Duration delay, Runnable task) {
     var unused =
-        nodeServices.timers().schedule(() -> executor.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        nodeServices
+            .timers()
+            .schedule(() -> executor.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   @Override
@@ -283,7 +286,9 @@ public final class AmqpConnection implements PeerConnection {
         links.afterFrame();
       } catch (RuntimeException malformed) {
         LOG.debugf("An AMQP client has sent a malformed frame: %s", malformed.getClass().getName());
-        fail(ErrorConditions.of(AmqpError.DECODE_ERROR, "A frame is malformed, or not allowed here."));
+        fail(
+            ErrorConditions.of(
+                AmqpError.DECODE_ERROR, "A frame is malformed, or not allowed here."));
       }
       if (login.isRefused() || engine.hasFailed()) {
         fail(null);
@@ -337,7 +342,9 @@ public final class AmqpConnection implements PeerConnection {
     if (owner() == null) {
       fail(null);
     } else if (!silence.isZero() && silence.compareTo(MIN_IDLE_TIMEOUT) < 0) {
-      fail(ErrorConditions.of(AmqpError.INVALID_FIELD, "The idle-time-out must be at least 100 ms."));
+      fail(
+          ErrorConditions.of(
+              AmqpError.INVALID_FIELD, "The idle-time-out must be at least 100 ms."));
     } else if (nodeServices.admission().logIn(address, owner().principalId())) {
       countedFor = owner().principalId();
       claimClientId().ifPresentOrElse(taken -> end(taken, LinkEndCause.CLOSED), this::admit);
@@ -392,7 +399,10 @@ public final class AmqpConnection implements PeerConnection {
     if (!commands.isDone()) {
       // Unlike a task of later(), this one does not keep a closed connection in memory.
       Runnable giveUp = () -> commands.complete(null);
-      var unused = nodeServices.timers().schedule(giveUp, LINK_CLOSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+      var unused =
+          nodeServices
+              .timers()
+              .schedule(giveUp, LINK_CLOSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     }
     var unused = commands.thenRun(() -> executor.execute(then));
   }

@@ -1,36 +1,36 @@
 package io.restante.amqp.connection;
 
 import io.restante.access.Caller;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.TokenAuthenticator;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
 import io.restante.amqp.ConnectionMemory;
 import io.restante.amqp.link.LinkServices;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.body.LargeMessageMemory;
-import io.restante.config.MemoryBudget;
-import io.restante.config.HeapShare;
-import io.restante.config.SettingsReader;
-import io.restante.consumer.LocalConsumers;
-import io.restante.database.Start;
-import io.restante.database.TransactionRetry;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.notification.ServerSuspension;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
-import io.restante.metrics.MeterFactory;
 import io.restante.node.ThisNode;
-import io.restante.notification.ServerSuspension;
+import io.restante.node.consumer.LocalConsumers;
+import io.restante.platform.config.HeapShare;
+import io.restante.platform.config.MemoryBudget;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.database.Start;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.time.ShutdownTimeout;
+import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.FeedFactory;
 import io.restante.protocol.resource.ResourceAutoCreator;
-import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.SendTargets;
-import io.restante.protocol.resource.TemporaryResources;
+import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.SubscriptionRemover;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
-import io.restante.time.ShutdownTimeout;
-import io.restante.time.Ticker;
+import io.restante.protocol.resource.TemporaryResources;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -162,7 +162,8 @@ public class AmqpNode {
    * @param address the address of the client, as the rate limits count it
    * @param token the token of the WebSocket request
    */
-  public Optional<AmqpConnection> accept(AmqpTransport transport, String address, Optional<String> token) {
+  public Optional<AmqpConnection> accept(
+      AmqpTransport transport, String address, Optional<String> token) {
     if (!isServing()) {
       return Optional.empty();
     }
@@ -187,7 +188,9 @@ public class AmqpNode {
   private static Stream<LocalConsumers.AttachedConsumer> receiversOf(ConnectionReport connection) {
     return connection.links().stream()
         .filter(link -> link.role().equals("RECEIVER"))
-        .map(link -> new LocalConsumers.AttachedConsumer(link.address(), connection.container(), null));
+        .map(
+            link ->
+                new LocalConsumers.AttachedConsumer(link.address(), connection.container(), null));
   }
 
   private CompletableFuture<List<ConnectionReport>> reports() {
@@ -229,7 +232,8 @@ public class AmqpNode {
   public void stop() {
     stopped = true;
     try {
-      closeAll("The node stops.").get(ShutdownTimeout.AMQP.fromNow().millis(), TimeUnit.MILLISECONDS);
+      closeAll("The node stops.")
+          .get(ShutdownTimeout.AMQP.fromNow().millis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException late) {
       LOG.warn("Some AMQP connections did not end in time. Their leases will expire.");
     } catch (InterruptedException e) {

@@ -1,9 +1,9 @@
 package io.restante.amqp.connection;
 
-import io.restante.database.FailureLog;
-import io.restante.database.TransactionRetry;
-import io.restante.keys.Sha256;
 import io.restante.node.ClientClaims;
+import io.restante.platform.database.FailureLog;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.keys.Sha256;
 import io.restante.protocol.ErrorConditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

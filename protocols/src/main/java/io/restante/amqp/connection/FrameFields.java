@@ -26,7 +26,8 @@ final class FrameFields {
   /** Returns what is wrong with a frame, or null. */
   static String fault(FrameBody body) {
     if (body instanceof Open open) {
-      return open.getMaxFrameSize() != null && open.getMaxFrameSize().longValue() < MIN_MAX_FRAME_SIZE
+      return open.getMaxFrameSize() != null
+              && open.getMaxFrameSize().longValue() < MIN_MAX_FRAME_SIZE
           ? "The max-frame-size must be at least 512."
           : missing("open", open.getContainerId());
     }

@@ -129,7 +129,8 @@ final class FrameRules implements FrameHandler {
   /** Returns the error of a frame, or null. */
   private ErrorCondition check(FrameBody body) {
     if ((channelMax >= 0) == (body instanceof Open)) {
-      return ErrorConditions.of(AmqpError.ILLEGAL_STATE, "A connection begins with one open frame.");
+      return ErrorConditions.of(
+          AmqpError.ILLEGAL_STATE, "A connection begins with one open frame.");
     }
     String fault = FrameFields.fault(body);
     if (fault != null) {
@@ -140,7 +141,8 @@ final class FrameRules implements FrameHandler {
           open.getChannelMax() == null ? Integer.MAX_VALUE : open.getChannelMax().intValue();
       return lastChannel == 0
           ? null
-          : ErrorConditions.of(ConnectionError.FRAMING_ERROR, "The open frame must be on channel 0.");
+          : ErrorConditions.of(
+              ConnectionError.FRAMING_ERROR, "The open frame must be on channel 0.");
     }
     if (lastChannel < 0 || lastChannel >= sessions) {
       return ErrorConditions.of(

@@ -30,7 +30,8 @@ final class ProtonEngine {
   private static final Symbol VERSION = Symbol.valueOf("version");
 
   /** Tells Qpid JMS that a close frame follows the open frame. */
-  private static final Symbol ESTABLISHMENT_FAILED = Symbol.valueOf("amqp:connection-establishment-failed");
+  private static final Symbol ESTABLISHMENT_FAILED =
+      Symbol.valueOf("amqp:connection-establishment-failed");
 
   private static final int MAX_NAME_LENGTH = 200;
 

@@ -54,7 +54,8 @@ final class SaslLogin implements SaslListener {
     sasl.server();
     sasl.allowSkip(known);
     sasl.setMechanisms(
-        Stream.concat(TOKEN_MECHANISMS.stream(), known ? HEADER_MECHANISMS.stream() : Stream.empty())
+        Stream.concat(
+                TOKEN_MECHANISMS.stream(), known ? HEADER_MECHANISMS.stream() : Stream.empty())
             .toArray(String[]::new));
     sasl.setListener(this);
   }
@@ -80,7 +81,8 @@ final class SaslLogin implements SaslListener {
    *     checked
    */
   Caller check() {
-    if (shared.ticker().nanos() - checked >= (lastFailure == null ? SUCCESS_CACHE_TTL : FAILURE_CACHE_TTL).toNanos()) {
+    if (shared.ticker().nanos() - checked
+        >= (lastFailure == null ? SUCCESS_CACHE_TTL : FAILURE_CACHE_TTL).toNanos()) {
       try {
         lastFailure =
             authenticator.reauthenticate(token).isPresent()

@@ -40,13 +40,16 @@ final class StallDetector {
   boolean isTooLong(long now) {
     long idle = shared.config().idle().toNanos();
     long silent = now - lastProgress;
-    if (memory.held(ConnectionMemory.Use.LARGE_LEASED) > 0 && shared.large().outgoing().hasWaiting()) {
+    if (memory.held(ConnectionMemory.Use.LARGE_LEASED) > 0
+        && shared.large().outgoing().hasWaiting()) {
       long withLarge = now - withoutLarge;
-      return withLarge >= LOW_MEMORY_TIMEOUT.toNanos() && (silent >= LOW_MEMORY_TIMEOUT.toNanos() || withLarge >= idle);
+      return withLarge >= LOW_MEMORY_TIMEOUT.toNanos()
+          && (silent >= LOW_MEMORY_TIMEOUT.toNanos() || withLarge >= idle);
     }
     long unsent = memory.held(ConnectionMemory.Use.OUTPUT);
     return memory.isShortOfOutput()
-        ? unsent + memory.held(ConnectionMemory.Use.LEASED) > 0 && silent >= LOW_MEMORY_TIMEOUT.toNanos()
+        ? unsent + memory.held(ConnectionMemory.Use.LEASED) > 0
+            && silent >= LOW_MEMORY_TIMEOUT.toNanos()
         : unsent > 0 && silent >= idle;
   }
 }

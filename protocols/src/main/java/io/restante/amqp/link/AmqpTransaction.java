@@ -1,12 +1,12 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.AmqpMetrics;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.RequestDecision;
 import io.restante.protocol.ErrorConditions;
-import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.lease.ConsumerLeases;
+import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.InboundMessage;
 import io.restante.protocol.resource.SendTargets;
@@ -123,17 +123,20 @@ final class AmqpTransaction {
           boolean unknown =
               inDoubt || (refusal != null && refusal.code() == ErrorCode.UNKNOWN_OUTCOME);
           if (refusal == null) {
-            items.forEach(item -> peer.shared().metrics().transfer(AmqpMetrics.TransferOutcome.ACCEPTED));
+            items.forEach(
+                item -> peer.shared().metrics().transfer(AmqpMetrics.TransferOutcome.ACCEPTED));
             dropItems();
             settled.forEach(UnsettledDeliveries.Message::committed);
             then.accept(null);
           } else if (items.removeIf(item -> ProducerLink.isLate(item, refusal, peer))) {
             attempt(begun, unknown, then);
-          } else if (ErrorConditions.mayPass(refusal) && !peer.isOver(AmqpLink.RETRY_TIMEOUT, begun)) {
+          } else if (ErrorConditions.mayPass(refusal)
+              && !peer.isOver(AmqpLink.RETRY_TIMEOUT, begun)) {
             peer.later(LeaseOwner.RETRY_DELAY, () -> attempt(begun, unknown, then));
           } else {
             // If it was committed, the nacks are stale and change nothing.
-            List<String> addresses = items.stream().map(InboundMessage::address).distinct().toList();
+            List<String> addresses =
+                items.stream().map(InboundMessage::address).distinct().toList();
             rollBack();
             then.accept(
                 unknown && !refusal.code().decided()

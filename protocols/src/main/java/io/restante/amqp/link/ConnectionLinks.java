@@ -50,7 +50,8 @@ public final class ConnectionLinks {
     int limit = peer.shared().config().links();
     if (!endpoints.add(link)) {
       peer.fail(
-          ErrorConditions.of(AmqpError.NOT_ALLOWED, "The session already has a link with this name."));
+          ErrorConditions.of(
+              AmqpError.NOT_ALLOWED, "The session already has a link with this name."));
       return;
     }
     if (endpoints.size() > 2 * limit) {

@@ -1,10 +1,10 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.ConnectionMemory;
+import io.restante.engine.notification.WaitingClient;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.notification.WaitingClient;
-import io.restante.pipeline.RequestDecision;
 import io.restante.prefetch.PrefetchBuffer;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.lease.ConsumerLeases;
@@ -28,8 +28,8 @@ import org.apache.qpid.proton.engine.Sender;
  * A link on which the client receives. While it has credit and room, it has one receive, which
  * waits for messages. A message is transferred after the commit of its lease.
  *
- * <p>The strand of the connection owns all fields. Only a {@link PendingReceive} is also used by other
- * threads. The sections that comments name are those of AMQP 1.0.
+ * <p>The strand of the connection owns all fields. Only a {@link PendingReceive} is also used by
+ * other threads. The sections that comments name are those of AMQP 1.0.
  */
 final class ConsumerLink extends AmqpLink {
   /** After this time, a new receive checks the token and the grant again. */
@@ -68,7 +68,11 @@ final class ConsumerLink extends AmqpLink {
   private boolean exhausted;
 
   ConsumerLink(
-      PeerConnection peer, Sender sender, MessageFeed feed, ConnectionTransactions transactions, boolean showsTokens) {
+      PeerConnection peer,
+      Sender sender,
+      MessageFeed feed,
+      ConnectionTransactions transactions,
+      boolean showsTokens) {
     super(peer, sender);
     this.sender = sender;
     this.feed = feed;
@@ -77,7 +81,9 @@ final class ConsumerLink extends AmqpLink {
     this.checked = peer.now();
     this.leases = new ConsumerLeases(peer, feed);
     this.unsettled = new UnsettledDeliveries(peer, feed, leases, transactions, showsTokens);
-    this.prefetchBuffer = new PrefetchBuffer<>(PREFETCH_RATE_INTERVAL, PREFETCH_HOLD_TIMEOUT, peer::now, this::releasePrefetched);
+    this.prefetchBuffer =
+        new PrefetchBuffer<>(
+            PREFETCH_RATE_INTERVAL, PREFETCH_HOLD_TIMEOUT, peer::now, this::releasePrefetched);
   }
 
   /**
@@ -129,7 +135,9 @@ final class ConsumerLink extends AmqpLink {
     List<OutboundDelivery> count(List<OutboundDelivery> page, int sign) {
       long bytes = page.stream().mapToLong(message -> message.sections().capacity()).sum();
       peer.memory()
-          .add(freeLarge == null ? ConnectionMemory.Use.LEASED : ConnectionMemory.Use.LARGE_LEASED, sign * bytes);
+          .add(
+              freeLarge == null ? ConnectionMemory.Use.LEASED : ConnectionMemory.Use.LARGE_LEASED,
+              sign * bytes);
       return page;
     }
 
@@ -198,7 +206,8 @@ final class ConsumerLink extends AmqpLink {
     PendingReceive next = new PendingReceive();
     next.reserves = wanted > credit();
     // A drain asks only for the messages that are available now (section 2.6.7).
-    Duration patience = sender.getDrain() ? Duration.ZERO : next.reserves ? PREFETCH_HOLD_TIMEOUT : RECEIVE_TIMEOUT;
+    Duration patience =
+        sender.getDrain() ? Duration.ZERO : next.reserves ? PREFETCH_HOLD_TIMEOUT : RECEIVE_TIMEOUT;
     MessageFeed.Demand demand = new MessageFeed.Demand(wanted, patience, next);
     Optional<Duration> lease = feed.lease();
     receive = next;
@@ -287,7 +296,10 @@ final class ConsumerLink extends AmqpLink {
     return exhausted && sender.getDrain();
   }
 
-  private void onPage(MessageFeed.Demand demand, Optional<Duration> lease, RequestDecision<List<OutboundDelivery>> page) {
+  private void onPage(
+      MessageFeed.Demand demand,
+      Optional<Duration> lease,
+      RequestDecision<List<OutboundDelivery>> page) {
     PendingReceive ended = receive;
     boolean complete = ended.isThere();
     receive = null;
@@ -309,7 +321,9 @@ final class ConsumerLink extends AmqpLink {
       boolean keeps = !hasEnded() && !ended.overtaken;
       if (keeps && prefetchBuffer.size() == 0 && sender.getCredit() > 0) {
         transfer(message);
-      } else if (keeps && ended.freeLarge == null && (ended.reserves || prefetchBuffer.size() > 0)) {
+      } else if (keeps
+          && ended.freeLarge == null
+          && (ended.reserves || prefetchBuffer.size() > 0)) {
         prefetchBuffer.add(countPrefetched(message, 1));
       } else {
         leases.release(leases.add(message.token()));

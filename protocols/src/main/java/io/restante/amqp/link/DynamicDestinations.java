@@ -1,13 +1,13 @@
 package io.restante.amqp.link;
 
 import io.restante.access.Caller;
-import io.restante.database.FailureLog;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.platform.database.FailureLog;
 import io.restante.protocol.resource.TemporaryResources;
-import io.restante.ratelimit.RateLimit;
-import io.restante.resource.TemporaryResource;
 import io.restante.topic.group.administration.NamedSubscription;
 import java.util.HashSet;
 import java.util.Set;

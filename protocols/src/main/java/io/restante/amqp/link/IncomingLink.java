@@ -1,10 +1,10 @@
 package io.restante.amqp.link;
 
-import io.restante.body.ByteSemaphore;
-import io.restante.body.AmqpMessage;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.ByteSemaphore;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.pipeline.RequestDecision;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.resource.SendTargets;
 import java.time.Duration;
@@ -41,7 +41,10 @@ abstract class IncomingLink extends AmqpLink {
    * @param share the memory of a large message, which the link must release; or null
    */
   record ArrivedMessage(
-      Delivery delivery, RequestDecision<AmqpMessage> message, int bytes, ByteSemaphore.Share share) {}
+      Delivery delivery,
+      RequestDecision<AmqpMessage> message,
+      int bytes,
+      ByteSemaphore.Share share) {}
 
   /** The last two arguments are those of a {@link PartialMessage}. */
   IncomingLink(PeerConnection peer, Receiver receiver, int largest, boolean mayBeLarge) {

@@ -1,16 +1,16 @@
 package io.restante.amqp.link;
 
 import io.restante.access.Capability;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.selector.Selector;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.resource.AmqpAddresses;
-import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.FeedRequest;
+import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.SendTargets;
 import io.restante.queue.QueueAddress;
-import io.restante.ratelimit.RateLimit;
-import io.restante.selector.Selector;
 import io.restante.topic.TopicAddress;
 import java.util.Objects;
 import java.util.function.Function;
@@ -44,7 +44,8 @@ final class LinkFactory {
   private final SubscriptionLinks subscriptions;
   private final NoLocalFilter local = new NoLocalFilter();
 
-  LinkFactory(PeerConnection peer, ConnectionTransactions transactions, DynamicDestinations temporary) {
+  LinkFactory(
+      PeerConnection peer, ConnectionTransactions transactions, DynamicDestinations temporary) {
     this.subscriptions = new SubscriptionLinks(peer, temporary);
     this.peer = peer;
     this.transactions = transactions;
@@ -112,7 +113,8 @@ final class LinkFactory {
     Selector selector = TerminusFields.selector(wanted);
     boolean showsTokens = TerminusFields.has(sender.getRemoteDesiredCapabilities(), TOKEN);
     Source answer = new Source();
-    answer.setFilter(selector == null && !TerminusFields.hasNoLocal(wanted) ? null : wanted.getFilter());
+    answer.setFilter(
+        selector == null && !TerminusFields.hasNoLocal(wanted) ? null : wanted.getFilter());
     return open(
         wanted,
         answer,
@@ -142,7 +144,8 @@ final class LinkFactory {
     }
     if (!(source instanceof TopicAddress)
         || TerminusFields.has(wanted.getCapabilities(), TerminusFields.SHARED)) {
-      throw ErrorConditions.unsupported("noLocal needs a topic, and a subscription that is not shared.");
+      throw ErrorConditions.unsupported(
+          "noLocal needs a topic, and a subscription that is not shared.");
     }
     return local.skippedBy(sender, selector, TerminusFields.isDurable(wanted));
   }

@@ -1,17 +1,17 @@
 package io.restante.amqp.link;
 
+import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
-import io.restante.body.LargeMessageMemory;
-import io.restante.config.MemoryBudget;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.platform.config.MemoryBudget;
+import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.FeedFactory;
 import io.restante.protocol.resource.ResourceAutoCreator;
-import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.SendTargets;
-import io.restante.protocol.resource.TemporaryResources;
+import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.SubscriptionRemover;
-import io.restante.ratelimit.RequestRateLimiter;
-import io.restante.time.Ticker;
+import io.restante.protocol.resource.TemporaryResources;
 import java.time.Clock;
 
 /**

@@ -1,8 +1,8 @@
 package io.restante.amqp.link;
 
-import io.restante.body.AmqpMessage;
-import io.restante.selector.PublisherIdentity;
-import io.restante.selector.Selector;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.selector.PublisherIdentity;
+import io.restante.engine.selector.Selector;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -22,13 +22,15 @@ final class NoLocalFilter {
     if (connectionId == null) {
       connectionId = UUID.randomUUID().toString();
     }
-    return PublisherIdentity.skipping(selector, isDurable, isDurable ? container(link) : connectionId);
+    return PublisherIdentity.skipping(
+        selector, isDurable, isDurable ? container(link) : connectionId);
   }
 
   /** A durable subscription also skips what its client publishes while it has no receiver. */
   PublisherIdentity publisherOf(Link link, AmqpMessage message) {
     String container = container(link);
-    return connectionId != null || (message.isOfJms() && !GENERATED_CONTAINER_ID.matcher(container).matches())
+    return connectionId != null
+            || (message.isOfJms() && !GENERATED_CONTAINER_ID.matcher(container).matches())
         ? new PublisherIdentity(container, connectionId)
         : PublisherIdentity.UNKNOWN;
   }

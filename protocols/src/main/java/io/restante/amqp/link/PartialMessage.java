@@ -1,9 +1,9 @@
 package io.restante.amqp.link;
 
 import io.restante.amqp.ConnectionMemory;
-import io.restante.body.ByteSemaphore;
-import io.restante.body.LargeMessageMemory;
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.body.ByteSemaphore;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.resource.SendTargets;
 import java.io.ByteArrayOutputStream;
@@ -18,7 +18,8 @@ import org.apache.qpid.proton.amqp.transport.AmqpError;
  */
 final class PartialMessage {
   /** The limit of a connection for incomplete messages that are not large. An envelope fits. */
-  private static final int MAX_PARTIAL_BYTES = SendTargets.MAX_ENVELOPE_BYTES + ConnectionMemory.LIMIT_BYTES;
+  private static final int MAX_PARTIAL_BYTES =
+      SendTargets.MAX_ENVELOPE_BYTES + ConnectionMemory.LIMIT_BYTES;
 
   private final PeerConnection peer;
   private final int largest;

@@ -2,12 +2,12 @@ package io.restante.amqp.link;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.amqp.ConnectionMemory;
 import io.restante.identifier.Address;
 import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.TemporaryResources;
-import io.restante.ratelimit.RateLimit;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 
 /** The connection of a link. */

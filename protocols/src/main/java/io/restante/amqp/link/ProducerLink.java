@@ -1,23 +1,23 @@
 package io.restante.amqp.link;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.amqp.AmqpMetrics;
 import io.restante.amqp.ConnectionMemory;
-import io.restante.body.ByteSemaphore;
-import io.restante.body.AmqpMessage;
-import io.restante.body.LargeMessageMemory;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.ByteSemaphore;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.selector.PublisherIdentity;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.pipeline.RequestDecision;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.InboundMessage;
 import io.restante.protocol.resource.SendTargets;
-import io.restante.ratelimit.RateLimit;
-import io.restante.selector.PublisherIdentity;
 import io.restante.topic.TopicAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -216,7 +216,8 @@ final class ProducerLink extends IncomingLink {
         named,
         sent,
         node.clock().instant(),
-        new InboundMessage.Sender(peer.owner(), publisher, node.config().strictIds(), node.targets()));
+        new InboundMessage.Sender(
+            peer.owner(), publisher, node.config().strictIds(), node.targets()));
   }
 
   private Address target(AmqpMessage sent) {
@@ -255,7 +256,8 @@ final class ProducerLink extends IncomingLink {
     return item;
   }
 
-  private void addToTransaction(ArrivedMessage arrived, TransactionalState state, RequestDecision<InboundMessage> item) {
+  private void addToTransaction(
+      ArrivedMessage arrived, TransactionalState state, RequestDecision<InboundMessage> item) {
     Delivery delivery = arrived.delivery();
     AmqpTransaction transaction = transactions.find(state.getTxnId()).orElse(null);
     if (transaction == null) {
@@ -322,7 +324,9 @@ final class ProducerLink extends IncomingLink {
 
   private List<PendingTransfer> nextBatch() {
     List<PendingTransfer> batch = new ArrayList<>();
-    while (!waiting.isEmpty() && batch.size() < MAX_BATCH_SIZE && fits(waiting.peek().item(), batch)) {
+    while (!waiting.isEmpty()
+        && batch.size() < MAX_BATCH_SIZE
+        && fits(waiting.peek().item(), batch)) {
       batch.add(waiting.remove());
     }
     return batch;
@@ -333,7 +337,9 @@ final class ProducerLink extends IncomingLink {
   }
 
   private void onResults(
-      List<PendingTransfer> batch, long begun, RequestDecision<List<? extends RequestDecision<?>>> results) {
+      List<PendingTransfer> batch,
+      long begun,
+      RequestDecision<List<? extends RequestDecision<?>>> results) {
     window = Math.min(running + waiting.size(), LINGER_BATCH_SIZE);
     running = 0;
     checked = peer.now();
@@ -364,7 +370,9 @@ final class ProducerLink extends IncomingLink {
     AmqpMetrics metrics = peer.shared().metrics();
     if (refusal == null || isLate(sent.item(), refusal, peer)) {
       metrics.transfer(
-          refusal == null ? AmqpMetrics.TransferOutcome.ACCEPTED : AmqpMetrics.TransferOutcome.EXPIRED);
+          refusal == null
+              ? AmqpMetrics.TransferOutcome.ACCEPTED
+              : AmqpMetrics.TransferOutcome.EXPIRED);
       answer(sent.delivery(), Accepted.getInstance());
     } else if (sent.mayBeStored()) {
       // No outcome would be true.
@@ -391,7 +399,9 @@ final class ProducerLink extends IncomingLink {
     peer.shared()
         .metrics()
         .transfer(
-            delivery.remotelySettled() ? AmqpMetrics.TransferOutcome.LOST : AmqpMetrics.TransferOutcome.REJECTED);
+            delivery.remotelySettled()
+                ? AmqpMetrics.TransferOutcome.LOST
+                : AmqpMetrics.TransferOutcome.REJECTED);
     peer.shared().metrics().refused(refusal.code());
     if (delivery.remotelySettled() && isOfRouting(refusal)) {
       detach(error(delivery, refusal));

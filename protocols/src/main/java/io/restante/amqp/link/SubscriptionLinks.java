@@ -3,9 +3,9 @@ package io.restante.amqp.link;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.protocol.resource.AmqpAddresses;
-import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.FeedRequest;
 import io.restante.protocol.resource.JmsPolicies;
+import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.SubscriptionRemover;
 import io.restante.topic.GroupAddress;
@@ -35,7 +35,8 @@ final class SubscriptionLinks {
 
   /** Returns true if a source on a topic is a consumer group. */
   static boolean isNamed(Source source) {
-    return TerminusFields.isDurable(source) || TerminusFields.has(source.getCapabilities(), TerminusFields.SHARED);
+    return TerminusFields.isDurable(source)
+        || TerminusFields.has(source.getCapabilities(), TerminusFields.SHARED);
   }
 
   void noteUseOf(Address resource) {
@@ -60,7 +61,9 @@ final class SubscriptionLinks {
     SubscriberRegistry subscribers = peer.shared().subscribers();
     boolean isStrict = peer.shared().config().strictIds() || !subscription.isDurable();
     subscribers.enter(
-        sender, subscription, isStrict ? SubscriberRegistry.Sharing.SAME : SubscriberRegistry.Sharing.ANY_TOPIC);
+        sender,
+        subscription,
+        isStrict ? SubscriberRegistry.Sharing.SAME : SubscriberRegistry.Sharing.ANY_TOPIC);
     try {
       return subscription.isDurable()
           ? link.apply(durable(sender, subscription, request))

@@ -1,8 +1,8 @@
 package io.restante.amqp.link;
 
+import io.restante.engine.selector.Selector;
 import io.restante.error.ValidationFailedException;
 import io.restante.protocol.ErrorConditions;
-import io.restante.selector.Selector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -48,7 +48,12 @@ final class UnsettledDeliveries {
   private final UnsettledLimit limit;
   private boolean ended;
 
-  UnsettledDeliveries(PeerConnection peer, MessageFeed feed, ConsumerLeases leases, ConnectionTransactions transactions, boolean showsTokens) {
+  UnsettledDeliveries(
+      PeerConnection peer,
+      MessageFeed feed,
+      ConsumerLeases leases,
+      ConnectionTransactions transactions,
+      boolean showsTokens) {
     this.peer = peer;
     this.feed = feed;
     this.leases = leases;
@@ -80,7 +85,8 @@ final class UnsettledDeliveries {
 
     /** Returns the member of an atomic command, or nothing if the source has no leases. */
     Optional<SendTargets.Acknowledgement> acknowledgement() {
-      return feed.lease().map(any -> new SendTargets.Acknowledgement(feed.address(), lease.token()));
+      return feed.lease()
+          .map(any -> new SendTargets.Acknowledgement(feed.address(), lease.token()));
     }
 
     void committed() {

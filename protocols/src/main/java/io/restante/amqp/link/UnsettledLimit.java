@@ -1,6 +1,6 @@
 package io.restante.amqp.link;
 
-import io.restante.config.WarningOnce;
+import io.restante.platform.config.WarningOnce;
 import io.restante.prefetch.RateCounter;
 import io.restante.protocol.resource.MessageFeed;
 import java.time.Duration;

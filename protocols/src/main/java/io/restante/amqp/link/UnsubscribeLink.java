@@ -16,7 +16,8 @@ final class UnsubscribeLink extends AmqpLink {
   private final SubscriptionRemover.Name name;
   private final GroupAddress group;
 
-  UnsubscribeLink(PeerConnection peer, Sender sender, SubscriptionRemover.Name name, GroupAddress group) {
+  UnsubscribeLink(
+      PeerConnection peer, Sender sender, SubscriptionRemover.Name name, GroupAddress group) {
     super(peer, sender);
     this.name = name;
     this.group = group;

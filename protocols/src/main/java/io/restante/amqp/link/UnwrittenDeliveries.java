@@ -61,7 +61,9 @@ final class UnwrittenDeliveries {
 
   private void count(long present) {
     if (present != bytes) {
-      memory.add(freeLarge == null ? ConnectionMemory.Use.LEASED : ConnectionMemory.Use.LARGE_LEASED, present - bytes);
+      memory.add(
+          freeLarge == null ? ConnectionMemory.Use.LEASED : ConnectionMemory.Use.LARGE_LEASED,
+          present - bytes);
       bytes = present;
     }
   }

@@ -1,10 +1,10 @@
 package io.restante.amqp.socket;
 
+import io.restante.access.ratelimit.ClientAddresses;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.connection.AmqpNode;
-import io.restante.config.ConfigurationException;
-import io.restante.config.SettingsReader;
-import io.restante.ratelimit.ClientAddresses;
+import io.restante.platform.config.ConfigurationException;
+import io.restante.platform.config.SettingsReader;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
@@ -77,7 +77,8 @@ public class AmqpListener implements ServletContextListener {
     }
   }
 
-  private void listen(String setting, int port, String usualAddress, ReloadingCertificate certificate) {
+  private void listen(
+      String setting, int port, String usualAddress, ReloadingCertificate certificate) {
     String address = settings.text(ADDRESS).orElse(usualAddress);
     try {
       ports = ports == null ? new AmqpPorts(node, addresses) : ports;
@@ -91,7 +92,8 @@ public class AmqpListener implements ServletContextListener {
   private ReloadingCertificate certificate() {
     String file = settings.text(KEY_STORE).orElse("");
     try {
-      return new ReloadingCertificate(Path.of(file), settings.text("restante.tls.password").orElse(""));
+      return new ReloadingCertificate(
+          Path.of(file), settings.text("restante.tls.password").orElse(""));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException failure) {
       throw new ConfigurationException(
           KEY_STORE,

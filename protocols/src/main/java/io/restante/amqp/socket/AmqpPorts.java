@@ -1,7 +1,7 @@
 package io.restante.amqp.socket;
 
+import io.restante.access.ratelimit.ClientAddresses;
 import io.restante.amqp.connection.AmqpNode;
-import io.restante.ratelimit.ClientAddresses;
 import io.undertow.connector.ByteBufferPool;
 import io.undertow.protocols.ssl.UndertowXnioSsl;
 import io.undertow.server.DefaultByteBufferPool;

@@ -1,8 +1,8 @@
 package io.restante.amqp.socket;
 
+import io.restante.access.ratelimit.ClientAddresses;
 import io.restante.access.service.TokenAuthenticator;
 import io.restante.amqp.connection.AmqpNode;
-import io.restante.ratelimit.ClientAddresses;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;

@@ -1,6 +1,6 @@
 package io.restante.amqp.socket;
 
-import io.restante.database.FailureLog;
+import io.restante.platform.database.FailureLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

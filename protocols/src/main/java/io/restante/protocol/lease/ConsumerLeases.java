@@ -71,7 +71,9 @@ public final class ConsumerLeases {
       Lease lease, Settlement how, DeliverySettlement delivery, Consumer<RestanteException> then) {
     forget(lease);
     long from = feed.lease().isPresent() ? lease.begun : holder.now();
-    settlements.add(new SettlementBatcher.PendingSettlement(how, delivery, from + lease.length.toNanos(), then));
+    settlements.add(
+        new SettlementBatcher.PendingSettlement(
+            how, delivery, from + lease.length.toNanos(), then));
   }
 
   public void release(Lease lease) {
@@ -107,7 +109,9 @@ public final class ConsumerLeases {
     if (!watching && !held.isEmpty() && feed.lease().isPresent()) {
       watching = true;
       Duration step = feed.lease().get().dividedBy(8);
-      holder.later(step.compareTo(MAX_RENEWAL_CHECK_INTERVAL) < 0 ? step : MAX_RENEWAL_CHECK_INTERVAL, this::renewDue);
+      holder.later(
+          step.compareTo(MAX_RENEWAL_CHECK_INTERVAL) < 0 ? step : MAX_RENEWAL_CHECK_INTERVAL,
+          this::renewDue);
     }
   }
 

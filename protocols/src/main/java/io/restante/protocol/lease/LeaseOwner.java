@@ -1,9 +1,9 @@
 package io.restante.protocol.lease;
 
 import io.restante.access.Caller;
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.platform.time.Ticker;
 import io.restante.protocol.ErrorConditions;
-import io.restante.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

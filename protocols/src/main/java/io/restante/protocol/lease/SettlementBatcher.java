@@ -1,8 +1,8 @@
 package io.restante.protocol.lease;
 
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.RestanteException;
-import io.restante.list.ListChunks;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.list.ListChunks;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.resource.MessageFeed;
 import io.restante.queue.DeliverySettlement;
@@ -62,17 +62,22 @@ final class SettlementBatcher {
 
   private void submit(Settlement how, List<PendingSettlement> batch) {
     holder.call(
-        () -> feed.settle(holder.owner(), how, batch.stream().map(PendingSettlement::delivery).toList()),
+        () ->
+            feed.settle(
+                holder.owner(), how, batch.stream().map(PendingSettlement::delivery).toList()),
         results -> onResults(batch, results));
   }
 
-  private void onResults(List<PendingSettlement> batch, RequestDecision<List<? extends RequestDecision<?>>> results) {
+  private void onResults(
+      List<PendingSettlement> batch, RequestDecision<List<? extends RequestDecision<?>>> results) {
     List<PendingSettlement> repeated = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
       PendingSettlement pending = batch.get(i);
       RestanteException refusal =
           results.refusal() != null ? results.refusal() : results.result().get(i).refusal();
-      if (refusal != null && ErrorConditions.mayPass(refusal) && holder.now() - pending.deadline() < 0) {
+      if (refusal != null
+          && ErrorConditions.mayPass(refusal)
+          && holder.now() - pending.deadline() < 0) {
         repeated.add(pending);
       } else {
         unfinished--;

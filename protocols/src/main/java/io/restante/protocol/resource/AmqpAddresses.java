@@ -95,6 +95,7 @@ public final class AmqpAddresses {
     return new RestanteException(
         ErrorCode.NOT_FOUND,
         "The address %s is malformed.%s%s"
-            .formatted(Identifiers.quote(Objects.requireNonNullElse(address, "")), detail, SYNTAX_HINT));
+            .formatted(
+                Identifiers.quote(Objects.requireNonNullElse(address, "")), detail, SYNTAX_HINT));
   }
 }

@@ -1,10 +1,10 @@
 package io.restante.protocol.resource;
 
-import io.restante.body.AmqpMessage;
-import io.restante.config.WarningOnce;
+import io.restante.engine.body.AmqpMessage;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.JmsNames;
+import io.restante.platform.config.WarningOnce;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;

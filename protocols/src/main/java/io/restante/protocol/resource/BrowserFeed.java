@@ -2,14 +2,14 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.engine.body.PageLimit;
+import io.restante.engine.notification.LargeReceiveRetry;
+import io.restante.engine.notification.WaitingClient;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.identifier.Address;
-import io.restante.notification.LargeReceiveRetry;
-import io.restante.notification.WaitingClient;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
-import io.restante.body.PageLimit;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.selection.QueueBrowsers;
 import java.util.List;
@@ -103,7 +103,8 @@ final class BrowserFeed implements MessageFeed {
 
   private OutboundDelivery outgoing(QueueBrowsers.BrowsedMessage shown) {
     QueueMessage message = shown.message();
-    OutboundDelivery.Builder copy = new OutboundDelivery.Builder(message.messageId(), message.enqueuedAt());
+    OutboundDelivery.Builder copy =
+        new OutboundDelivery.Builder(message.messageId(), message.enqueuedAt());
     copy.properties().setGroupId(message.orderingKey());
     return copy.attempt(message.attempts() + 1)
         .priority(message.subqueue().priority())

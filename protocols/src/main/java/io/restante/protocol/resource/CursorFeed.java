@@ -1,12 +1,12 @@
 package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.LargeReceiveRetry;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.NotFoundException;
-import io.restante.notification.ArrivalNotifier;
-import io.restante.notification.LargeReceiveRetry;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
-import io.restante.resource.ResourceId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,10 +22,15 @@ abstract class CursorFeed implements MessageFeed {
    * The result of a read.
    *
    * @param position the next read continues after it
-   * @param sequence the sequence of the resource before the read: see {@link ArrivalNotifier.Waiter#await}
+   * @param sequence the sequence of the resource before the read: see {@link
+   *     ArrivalNotifier.Waiter#await}
    */
   record Page(
-      List<OutboundDelivery> messages, long position, boolean hasMore, long sequence, int neededMemory)
+      List<OutboundDelivery> messages,
+      long position,
+      boolean hasMore,
+      long sequence,
+      int neededMemory)
       implements LargeReceiveRetry.Result {
     @Override
     public boolean hasMessages() {

@@ -3,18 +3,18 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.config.LiveConfig;
-import io.restante.config.SettingsReader;
-import io.restante.config.WarningOnce;
-import io.restante.database.TransactionRetry;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.route.DeadLetterRoute;
 import io.restante.identifier.Address;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.config.LiveConfig;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.config.WarningOnce;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.time.Ticker;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.administration.QueueAdministration;
-import io.restante.engine.route.DeadLetterRoute;
 import io.restante.queue.service.QueueReader;
-import io.restante.time.Ticker;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.store.TopicDirectory;
 import jakarta.annotation.PostConstruct;
@@ -84,7 +84,8 @@ public class DeadLetterDefaults {
         || !List.of(DEAD_LETTERS, EXPIRED).contains(queue.queue())) {
       return Optional.empty();
     }
-    RequestDecision<Boolean> isFed = RequestDecision.from(() -> retry.call(() -> reader.getsDeadLetters(queue)));
+    RequestDecision<Boolean> isFed =
+        RequestDecision.from(() -> retry.call(() -> reader.getsDeadLetters(queue)));
     return isFed.refusal() != null || isFed.result()
         ? Optional.empty()
         : Optional.of(

@@ -2,13 +2,13 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
-import io.restante.database.TransactionRetry;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.LargeReceiveRetry;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.EnvelopeReader;
 import io.restante.mailbox.service.EnvelopeService;
-import io.restante.notification.ArrivalNotifier;
-import io.restante.notification.LargeReceiveRetry;
+import io.restante.platform.database.TransactionRetry;
 import io.restante.protocol.ErrorConditions;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.selection.QueueBrowsers;
@@ -72,7 +72,8 @@ public class FeedFactory {
     }
     if (source instanceof MailboxAddress mailbox) {
       if (request.selector() != null) {
-        throw ErrorConditions.unsupported("An envelope has no headers, so a mailbox takes no selector.");
+        throw ErrorConditions.unsupported(
+            "An envelope has no headers, so a mailbox takes no selector.");
       }
       return new MailboxFeed(services, mailbox, envelopes.requireReceiver(caller, mailbox));
     }

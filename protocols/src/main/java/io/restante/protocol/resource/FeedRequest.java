@@ -1,7 +1,7 @@
 package io.restante.protocol.resource;
 
+import io.restante.engine.selector.Selector;
 import io.restante.identifier.Address;
-import io.restante.selector.Selector;
 import io.restante.topic.GroupAddress;
 
 /**

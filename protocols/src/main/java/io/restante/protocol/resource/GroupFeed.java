@@ -2,9 +2,9 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.idempotency.WriteAnswer;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.identifier.Address;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;

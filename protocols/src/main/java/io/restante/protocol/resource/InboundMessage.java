@@ -2,23 +2,23 @@ package io.restante.protocol.resource;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
-import io.restante.body.AmqpBodies;
-import io.restante.body.AmqpMessage;
-import io.restante.body.MessageBody;
-import io.restante.config.WarningOnce;
+import io.restante.engine.body.AmqpBodies;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.selector.MessageFields;
+import io.restante.engine.selector.PublisherIdentity;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Ids;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.config.WarningOnce;
 import io.restante.protocol.ErrorConditions;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Subqueue;
 import io.restante.queue.message.DelayedEvent;
-import io.restante.selector.MessageFields;
-import io.restante.selector.PublisherIdentity;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.EventContent;
@@ -52,7 +52,8 @@ public record InboundMessage(
    *
    * @param hasStrictIds whether {@code _AMQ_DUPL_ID} is the id of its messages
    */
-  public record Sender(Caller caller, PublisherIdentity publisher, boolean hasStrictIds, SendTargets targets) {}
+  public record Sender(
+      Caller caller, PublisherIdentity publisher, boolean hasStrictIds, SendTargets targets) {}
 
   /**
    * Converts a message. A delayed event becomes a message for the queue in which it waits.
@@ -89,7 +90,8 @@ public record InboundMessage(
       return new InboundMessage(waiting, null, null, AmqpAddresses.of(topic), artemis.id() != null);
     }
     if (target instanceof MailboxAddress mailbox) {
-      return new InboundMessage(null, null, envelope(mailbox, id, sent, now), to, artemis.id() != null);
+      return new InboundMessage(
+          null, null, envelope(mailbox, id, sent, now), to, artemis.id() != null);
     }
     throw SendTargets.noTarget();
   }
@@ -122,7 +124,8 @@ public record InboundMessage(
   }
 
   /** Returns the items of one kind. */
-  static <T> List<RequestDecision<T>> all(List<InboundMessage> items, Function<InboundMessage, T> kind) {
+  static <T> List<RequestDecision<T>> all(
+      List<InboundMessage> items, Function<InboundMessage, T> kind) {
     return items.stream().map(kind).filter(Objects::nonNull).map(RequestDecision::of).toList();
   }
 

@@ -1,6 +1,6 @@
 package io.restante.protocol.resource;
 
-import io.restante.body.LargeMessageMemory;
+import io.restante.engine.body.LargeMessageMemory;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;

@@ -1,6 +1,6 @@
 package io.restante.protocol.resource;
 
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.body.LargeMessageMemory;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.notification.WaitingClient;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.identifier.Address;
-import io.restante.notification.WaitingClient;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.restante.protocol.resource;
 
-import io.restante.body.AmqpBodies;
-import io.restante.body.AmqpMessage;
-import io.restante.body.MessageBody;
+import io.restante.engine.body.AmqpBodies;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.MessageBody;
 import io.restante.queue.Subqueue;
 import io.restante.topic.PublishedEvent;
 import java.nio.ByteBuffer;
@@ -100,7 +100,8 @@ public record OutboundDelivery(
 
     OutboundDelivery build(byte[] sections, String token, long position) {
       byte[] message = AmqpMessage.forReceiver(sections, this::complete, annotations);
-      return new OutboundDelivery(id, token, position, attempt, expiresAt, ByteBuffer.wrap(message));
+      return new OutboundDelivery(
+          id, token, position, attempt, expiresAt, ByteBuffer.wrap(message));
     }
 
     private void complete(Header header) {

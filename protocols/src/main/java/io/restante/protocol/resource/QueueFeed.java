@@ -2,11 +2,12 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.body.MessageBody;
-import io.restante.command.ConsumerIdleState;
-import io.restante.idempotency.WriteAnswer;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.command.ConsumerIdleState;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.selector.MessageFields;
 import io.restante.identifier.Address;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
@@ -16,7 +17,6 @@ import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.message.TimedDelivery;
 import io.restante.queue.selection.SelectorReceiveService;
 import io.restante.queue.selection.SelectorSearchState;
-import io.restante.selector.MessageFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,8 @@ final class QueueFeed extends LeasedFeed {
 
   QueueFeed(FeedFactory.Services services, QueueAddress queue, FeedRequest request) {
     super(request.showsTokens());
-    this.selection = request.selector() == null ? null : new SelectorSearchState(request.selector());
+    this.selection =
+        request.selector() == null ? null : new SelectorSearchState(request.selector());
     this.services = services;
     this.queue = queue;
   }
@@ -95,7 +96,8 @@ final class QueueFeed extends LeasedFeed {
 
   private OutboundDelivery outgoing(TimedDelivery timed) {
     var delivery = timed.delivery();
-    OutboundDelivery.Builder message = new OutboundDelivery.Builder(delivery.messageId(), timed.enqueuedAt());
+    OutboundDelivery.Builder message =
+        new OutboundDelivery.Builder(delivery.messageId(), timed.enqueuedAt());
     message.properties().setGroupId(delivery.orderingKey());
     return message
         .leased(delivery.attempt(), delivery.fence())

@@ -3,24 +3,21 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.atomic.AtomicMembers;
-import io.restante.atomic.AtomicResult;
-import io.restante.atomic.AtomicService;
-import io.restante.command.ItemOrder;
-import io.restante.database.TransactionRetry;
-import io.restante.delay.Delays;
+import io.restante.delivery.delay.Delays;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.idempotency.IdempotencyKeyHasher;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.IdempotencyKeyHasher;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.idempotency.StoredAnswer;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.EnvelopeCommands;
 import io.restante.mailbox.service.EnvelopeService;
-import io.restante.pipeline.RequestDecision;
+import io.restante.platform.database.TransactionRetry;
 import io.restante.protocol.ErrorConditions;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.OutgoingMessage;
@@ -35,6 +32,9 @@ import io.restante.topic.TopicSettings;
 import io.restante.topic.service.TopicReader;
 import io.restante.topic.service.TopicService;
 import io.restante.topic.store.TopicDirectory;
+import io.restante.transaction.atomic.AtomicMembers;
+import io.restante.transaction.atomic.AtomicResult;
+import io.restante.transaction.atomic.AtomicService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -103,21 +103,36 @@ public class SendTargets {
     }
   }
 
-  /** Stores items that {@linkplain InboundMessage#fitsWith fit together}. Each has its own result. */
-  public CompletionStage<List<? extends RequestDecision<?>>> send(Caller caller, List<InboundMessage> items) {
+  /**
+   * Stores items that {@linkplain InboundMessage#fitsWith fit together}. Each has its own result.
+   */
+  public CompletionStage<List<? extends RequestDecision<?>>> send(
+      Caller caller, List<InboundMessage> items) {
     InboundMessage first = items.get(0);
     if (first.message() != null) {
       return queues
-          .enqueue(caller, InboundMessage.all(items, InboundMessage::message), ItemOrder.NONE, Optional.empty())
+          .enqueue(
+              caller,
+              InboundMessage.all(items, InboundMessage::message),
+              ItemOrder.NONE,
+              Optional.empty())
           .thenApply(WriteAnswer::outcome);
     }
     if (first.event() != null) {
       return topics
-          .publish(caller, InboundMessage.all(items, InboundMessage::event), ItemOrder.NONE, Optional.empty())
+          .publish(
+              caller,
+              InboundMessage.all(items, InboundMessage::event),
+              ItemOrder.NONE,
+              Optional.empty())
           .thenApply(WriteAnswer::outcome);
     }
     return envelopes
-        .submit(caller, InboundMessage.all(items, InboundMessage::envelope), ItemOrder.NONE, Optional.empty())
+        .submit(
+            caller,
+            InboundMessage.all(items, InboundMessage::envelope),
+            ItemOrder.NONE,
+            Optional.empty())
         .thenApply(WriteAnswer::outcome);
   }
 

@@ -3,13 +3,13 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.config.DedicatedExecutor;
-import io.restante.database.TransactionRetry;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.node.ThisNode;
+import io.restante.platform.config.DedicatedExecutor;
+import io.restante.platform.database.TransactionRetry;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.TopicSettings;
@@ -147,7 +147,9 @@ public class SubscriberRegistry {
    * @param settings returns the settings of a new group for those of its topic
    */
   public GroupAddress subscribe(
-      Caller caller, NamedSubscription subscription, Function<TopicSettings, GroupSettings> settings) {
+      Caller caller,
+      NamedSubscription subscription,
+      Function<TopicSettings, GroupSettings> settings) {
     GroupAddress group = subscriptions.addressOf(subscription);
     if (!mayManage(caller, group) || groups.exists(group)) {
       return group;

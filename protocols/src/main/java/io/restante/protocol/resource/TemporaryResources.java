@@ -1,17 +1,17 @@
 package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
-import io.restante.database.TransactionRetry;
+import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.database.TransactionRetry;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.TemporaryQueues;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.store.QueueEntry;
-import io.restante.resource.TemporaryResource;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;

@@ -6,29 +6,29 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.access.Caller;
+import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.access.service.TokenAuthenticator;
 import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
-import io.restante.amqp.ManualThreads;
 import io.restante.amqp.ConnectionMemory;
+import io.restante.amqp.ManualThreads;
 import io.restante.amqp.Warnings;
 import io.restante.amqp.link.LinkServices;
 import io.restante.amqp.peer.Frames;
-import io.restante.body.ByteSemaphore;
-import io.restante.body.LargeMessageMemory;
-import io.restante.config.MemoryBudget;
-import io.restante.config.SettingsReader;
+import io.restante.engine.body.ByteSemaphore;
+import io.restante.engine.body.LargeMessageMemory;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.metrics.MeterFactory;
+import io.restante.platform.config.MemoryBudget;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.metrics.MeterFactory;
 import io.restante.protocol.resource.Commands;
 import io.restante.protocol.resource.FakeQueue;
 import io.restante.protocol.resource.FakeServices;
 import io.restante.protocol.resource.ResourceAutoCreator;
 import io.restante.protocol.resource.SubscriberRegistry;
-import io.restante.protocol.resource.TemporaryResources;
 import io.restante.protocol.resource.SubscriptionRemover;
-import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.protocol.resource.TemporaryResources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,7 +71,8 @@ public abstract class NodeCase {
   protected boolean loginsFail;
 
   /** The memory for large messages of senders: two of the largest. */
-  protected final ByteSemaphore largeInput = new ByteSemaphore(32 * MIB, 100, Duration.ofMinutes(5));
+  protected final ByteSemaphore largeInput =
+      new ByteSemaphore(32 * MIB, 100, Duration.ofMinutes(5));
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final Set<AmqpConnection> connections = new HashSet<>();
@@ -86,7 +87,8 @@ public abstract class NodeCase {
   protected final MemoryPeer connect(Optional<String> tokenOfHeader) {
     nodeServices = nodeServices == null ? createHost() : nodeServices;
     assertThat(nodeServices.admission().enter(ADDRESS)).as("room for a connection").isTrue();
-    MemoryPeer peer = new MemoryPeer(threads, transport -> new AmqpConnection(nodeServices, transport, ADDRESS));
+    MemoryPeer peer =
+        new MemoryPeer(threads, transport -> new AmqpConnection(nodeServices, transport, ADDRESS));
     peers.add(peer);
     connections.add(peer.connection());
     peer.connection().start(tokenOfHeader);

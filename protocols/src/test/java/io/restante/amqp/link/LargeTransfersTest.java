@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.amqp.connection.MemoryPeer;
 import io.restante.amqp.connection.NodeCase;
-import io.restante.body.ByteSemaphore;
+import io.restante.engine.body.ByteSemaphore;
 import java.time.Duration;
 import java.util.Arrays;
 import org.apache.qpid.proton.amqp.Binary;

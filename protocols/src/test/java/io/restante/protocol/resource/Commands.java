@@ -3,9 +3,9 @@ package io.restante.protocol.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.amqp.ManualThreads;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.RequestDecision;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -66,7 +66,8 @@ public final class Commands {
 
     /** Answers with an error. After {@link #commit}, the effect stays. */
     public void fail(ErrorCode code) {
-      decision = RequestDecision.refused(new RestanteException(code, "The test refuses the command."));
+      decision =
+          RequestDecision.refused(new RestanteException(code, "The test refuses the command."));
       answer();
     }
 

@@ -3,15 +3,15 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.amqp.ManualThreads;
-import io.restante.body.LargeMessageMemory;
-import io.restante.body.MessageBody;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.notification.WaitingClient;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
-import io.restante.notification.WaitingClient;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
@@ -210,10 +210,12 @@ public final class FakeQueue {
         Caller caller, Settlement how, List<DeliverySettlement> deliveries) {
       return commands.run(
           Commands.Kind.valueOf(how.name()),
-          () -> deliveries.stream().map(one -> RequestDecision.from(() -> apply(how, one))).toList());
+          () ->
+              deliveries.stream().map(one -> RequestDecision.from(() -> apply(how, one))).toList());
     }
 
-    private CompletionStage<List<OutboundDelivery>> poll(Demand demand, Duration lease, Instant deadline) {
+    private CompletionStage<List<OutboundDelivery>> poll(
+        Demand demand, Duration lease, Instant deadline) {
       WaitingClient client = demand.client();
       client.authenticate();
       if (!client.isThere()) {

@@ -2,10 +2,10 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.amqp.ManualThreads;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.QueueAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +53,8 @@ public final class FakeServices {
       }
 
       @Override
-      public CompletionStage<List<? extends RequestDecision<?>>> send(Caller caller, List<InboundMessage> items) {
+      public CompletionStage<List<? extends RequestDecision<?>>> send(
+          Caller caller, List<InboundMessage> items) {
         return commands.run(
             Commands.Kind.SEND,
             () -> items.stream().map(item -> RequestDecision.from(() -> store(item))).toList());

@@ -1,14 +1,14 @@
 package io.restante.web.access;
 
 import io.restante.access.Caller;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.access.service.PrincipalFilter;
 import io.restante.access.service.PrincipalService;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.error.ValidationFailedException;
-import io.restante.ratelimit.RateLimit;
-import io.restante.resource.CursorCodec;
 import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;

@@ -1,13 +1,13 @@
 package io.restante.web.access;
 
+import io.restante.access.service.GrantWarnings;
 import io.restante.access.service.IssuedToken;
-import io.restante.access.service.PrincipalPolicy;
 import io.restante.access.service.PrincipalKind;
+import io.restante.access.service.PrincipalPolicy;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
-import io.restante.dispatch.DispatchState;
 import io.restante.node.ThisNode;
-import io.restante.access.service.GrantWarnings;
+import io.restante.platform.dispatch.DispatchState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

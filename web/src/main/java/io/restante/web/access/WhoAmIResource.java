@@ -2,8 +2,8 @@ package io.restante.web.access;
 
 import io.restante.access.Caller;
 import io.restante.access.service.PrincipalService;
-import io.restante.dispatch.DispatchGate;
 import io.restante.node.ThisNode;
+import io.restante.platform.dispatch.DispatchGate;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

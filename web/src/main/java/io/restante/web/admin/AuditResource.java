@@ -1,12 +1,12 @@
 package io.restante.web.admin;
 
 import io.restante.access.Caller;
+import io.restante.access.audit.AuditPage;
+import io.restante.access.audit.AuditQuery;
+import io.restante.access.audit.AuditReader;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AccessControl;
-import io.restante.audit.AuditPage;
-import io.restante.audit.AuditQuery;
-import io.restante.audit.AuditReader;
-import io.restante.ratelimit.RateLimit;
-import io.restante.resource.CursorCodec;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.web.request.Limited;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;

@@ -1,7 +1,7 @@
 package io.restante.web.admin;
 
-import io.restante.audit.AuditEntry;
-import io.restante.audit.RecordedEntry;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.RecordedEntry;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

@@ -1,9 +1,9 @@
 package io.restante.web.admin;
 
+import io.restante.engine.resource.NameRange;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.administration.MailboxPattern;
-import io.restante.resource.NameRange;
-import io.restante.resource.ResourceKind;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;

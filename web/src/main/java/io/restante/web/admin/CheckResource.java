@@ -1,19 +1,19 @@
 package io.restante.web.admin;
 
 import io.restante.access.Caller;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.ConsistencyTransaction;
-import io.restante.consistency.CountStore;
-import io.restante.consistency.CounterRepair;
-import io.restante.consistency.ResourceTotals;
+import io.restante.engine.consistency.ConsistencyCheck;
+import io.restante.engine.consistency.ConsistencyTransaction;
+import io.restante.engine.consistency.CountStore;
+import io.restante.engine.consistency.CounterRepair;
+import io.restante.engine.consistency.ResourceTotals;
+import io.restante.engine.resource.CursorCodec;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.identifier.Identifiers;
 import io.restante.mailbox.administration.MailboxTotals;
 import io.restante.queue.administration.QueueTotals;
-import io.restante.ratelimit.RateLimit;
 import io.restante.record.store.CollectionTotals;
-import io.restante.resource.CursorCodec;
-import io.restante.resource.ResourceKind;
 import io.restante.topic.administration.TopicTotals;
 import io.restante.topic.group.administration.GroupTotals;
 import io.restante.web.error.OpenApiRefusals;

@@ -1,9 +1,9 @@
 package io.restante.web.admin;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.decision.CommitAdministration;
-import io.restante.decision.CommitAdministration.CommitInDoubt;
-import io.restante.ratelimit.RateLimit;
+import io.restante.transaction.lastresource.CommitAdministration;
+import io.restante.transaction.lastresource.CommitAdministration.CommitInDoubt;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;

@@ -1,9 +1,9 @@
 package io.restante.web.admin;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.installation.DispatchStatus;
 import io.restante.installation.InstallationService;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;

@@ -1,8 +1,8 @@
 package io.restante.web.admin;
 
-import io.restante.encryption.EncryptionKeys;
-import io.restante.encryption.KeyState;
-import io.restante.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.encryption.EncryptionKeys;
+import io.restante.engine.encryption.KeyState;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;

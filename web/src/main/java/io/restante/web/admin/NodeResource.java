@@ -1,8 +1,8 @@
 package io.restante.web.admin;
 
-import io.restante.health.NodeReport;
-import io.restante.health.ClusterHealth;
-import io.restante.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.node.health.ClusterHealth;
+import io.restante.node.health.NodeReport;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,8 +1,8 @@
 package io.restante.web.admin;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.outbox.OutboxAdministration;
-import io.restante.ratelimit.RateLimit;
+import io.restante.engine.outbox.OutboxAdministration;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
@@ -55,6 +55,8 @@ public class OutboxResource {
     RequestFacts facts = RequestFacts.of(http);
     long id = QueryNumbers.parse("event", event, 0, 1, Long.MAX_VALUE);
     return writes.run(
-        facts, AuthorizationCheck.administrator("outbox.retry"), () -> outbox.retry(facts.caller(), id));
+        facts,
+        AuthorizationCheck.administrator("outbox.retry"),
+        () -> outbox.retry(facts.caller(), id));
   }
 }

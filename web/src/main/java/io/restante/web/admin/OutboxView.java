@@ -1,7 +1,7 @@
 package io.restante.web.admin;
 
-import io.restante.outbox.EventType;
-import io.restante.outbox.OutboxState;
+import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxState;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

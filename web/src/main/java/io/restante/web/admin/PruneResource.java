@@ -1,9 +1,9 @@
 package io.restante.web.admin;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.administration.TombstonePruning;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;

@@ -1,8 +1,8 @@
 package io.restante.web.admin;
 
-import io.restante.consistency.CounterComparison;
-import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.CounterRepair;
+import io.restante.engine.consistency.ConsistencyCheck;
+import io.restante.engine.consistency.CounterComparison;
+import io.restante.engine.consistency.CounterRepair;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.administration.QueueTotals;
 import java.time.Instant;

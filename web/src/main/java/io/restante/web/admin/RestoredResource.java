@@ -1,11 +1,11 @@
 package io.restante.web.admin;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.decision.CommitAdministration;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ValidationFailedException;
 import io.restante.installation.InstallationService;
-import io.restante.ratelimit.RateLimit;
-import io.restante.resource.ResourceKind;
+import io.restante.transaction.lastresource.CommitAdministration;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;

@@ -1,10 +1,10 @@
 package io.restante.web.admin;
 
 import io.restante.access.Caller;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.ratelimit.RateLimit;
-import io.restante.resource.CursorCodec;
-import io.restante.retention.RetentionChangeService;
+import io.restante.engine.resource.CursorCodec;
+import io.restante.mailbox.retention.RetentionChangeService;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;

@@ -1,9 +1,9 @@
 package io.restante.web.admin;
 
-import io.restante.retention.RetentionChangeService;
-import io.restante.retention.RetentionChangeState;
-import io.restante.retention.RetentionChangeState.Affected;
-import io.restante.retention.RetentionChangeState.Stage;
+import io.restante.mailbox.retention.RetentionChangeService;
+import io.restante.mailbox.retention.RetentionChangeState;
+import io.restante.mailbox.retention.RetentionChangeState.Affected;
+import io.restante.mailbox.retention.RetentionChangeState.Stage;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

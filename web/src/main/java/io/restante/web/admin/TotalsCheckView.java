@@ -1,12 +1,12 @@
 package io.restante.web.admin;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.restante.consistency.CounterComparison;
-import io.restante.consistency.ConsistencyCheck;
-import io.restante.consistency.CounterRepair;
-import io.restante.consistency.ResourceTotals;
+import io.restante.engine.consistency.ConsistencyCheck;
+import io.restante.engine.consistency.CounterComparison;
+import io.restante.engine.consistency.CounterRepair;
+import io.restante.engine.consistency.ResourceTotals;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.record.store.CollectionTotals;
-import io.restante.resource.ResourceKind;
 import io.restante.topic.administration.TopicTotals;
 import io.restante.topic.group.administration.GroupTotals;
 import java.time.Instant;

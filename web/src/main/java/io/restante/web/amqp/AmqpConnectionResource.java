@@ -1,11 +1,11 @@
 package io.restante.web.amqp;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.amqp.connection.AmqpNode;
 import io.restante.amqp.connection.ConnectionReport;
 import io.restante.amqp.link.LinkReport;
 import io.restante.node.ThisNode;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;

@@ -1,9 +1,9 @@
 package io.restante.web.amqp;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.adapter.AdapterNode;
 import io.restante.adapter.BeanReport;
 import io.restante.node.ThisNode;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;

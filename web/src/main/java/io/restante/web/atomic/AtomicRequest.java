@@ -1,10 +1,9 @@
 package io.restante.web.atomic;
 
-import io.restante.atomic.AtomicMembers;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.service.MessageChange;
@@ -13,6 +12,7 @@ import io.restante.record.WriteOptions;
 import io.restante.record.service.RecordChange;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
+import io.restante.transaction.atomic.AtomicMembers;
 import io.restante.web.json.Json;
 import io.restante.web.json.RawJson;
 import io.restante.web.mailbox.SubmitBatchRequest;

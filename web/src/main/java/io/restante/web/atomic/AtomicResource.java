@@ -1,13 +1,13 @@
 package io.restante.web.atomic;
 
-import io.restante.atomic.AtomicMembers;
-import io.restante.atomic.AtomicResult;
-import io.restante.atomic.AtomicService;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.transaction.atomic.AtomicMembers;
+import io.restante.transaction.atomic.AtomicResult;
+import io.restante.transaction.atomic.AtomicService;
 import io.restante.web.call.Call;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.error.ProblemMapper;
@@ -78,12 +78,16 @@ public class AtomicResource {
         .run(
             call.caller(),
             members,
-            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(call.facts(), request)
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> respond(answer, renderer, call.facts().requestId()));
   }
 
   private static Response respond(
-      WriteAnswer<AtomicResult> answer, WriteAnswer.Renderer<AtomicResult> renderer, String requestId) {
+      WriteAnswer<AtomicResult> answer,
+      WriteAnswer.Renderer<AtomicResult> renderer,
+      String requestId) {
     if (answer.outcome() instanceof AtomicResult.Refused result) {
       AtomicView.Refused refused = AtomicView.Refused.of(result, requestId);
       return ProblemMapper.response(refused.problem(), refused).build();

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.restante.atomic.AtomicResult;
+import io.restante.engine.idempotency.StoredAnswer;
 import io.restante.error.ErrorCode;
-import io.restante.idempotency.StoredAnswer;
 import io.restante.saga.SagaStatus;
 import io.restante.topic.service.Purged;
+import io.restante.transaction.atomic.AtomicResult;
 import io.restante.web.error.Problem;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.json.Json;

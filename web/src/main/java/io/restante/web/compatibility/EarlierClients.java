@@ -2,10 +2,10 @@ package io.restante.web.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.restante.config.LiveConfig;
-import io.restante.config.SettingsReader;
+import io.restante.platform.config.LiveConfig;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.time.Ticker;
 import io.restante.queue.QueuePolicy;
-import io.restante.time.Ticker;
 import io.restante.topic.WhenFull;
 import io.restante.web.json.Json;
 import jakarta.annotation.PostConstruct;

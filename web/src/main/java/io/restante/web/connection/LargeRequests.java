@@ -1,8 +1,8 @@
 package io.restante.web.connection;
 
-import io.restante.body.ByteSemaphore;
-import io.restante.body.LargeMessageMemory;
-import io.restante.config.HeapShare;
+import io.restante.engine.body.ByteSemaphore;
+import io.restante.engine.body.LargeMessageMemory;
+import io.restante.platform.config.HeapShare;
 import io.restante.queue.QueuePolicy;
 import io.undertow.server.Connectors;
 import io.undertow.server.HttpHandler;

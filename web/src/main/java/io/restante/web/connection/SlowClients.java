@@ -1,8 +1,8 @@
 package io.restante.web.connection;
 
-import io.restante.config.HeapShare;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.config.HeapShare;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;

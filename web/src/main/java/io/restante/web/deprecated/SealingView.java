@@ -1,9 +1,9 @@
 package io.restante.web.deprecated;
 
-import io.restante.encryption.KeyCounts;
-import io.restante.encryption.KeyCounts.Count;
-import io.restante.encryption.KeyState;
-import io.restante.encryption.KeyState.Role;
+import io.restante.engine.encryption.KeyCounts;
+import io.restante.engine.encryption.KeyCounts.Count;
+import io.restante.engine.encryption.KeyState;
+import io.restante.engine.encryption.KeyState.Role;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

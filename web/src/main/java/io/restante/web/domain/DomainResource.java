@@ -1,11 +1,11 @@
 package io.restante.web.domain;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.idempotency.StoredAnswer;
-import io.restante.ratelimit.RateLimit;
-import io.restante.resource.UpsertResult;
-import io.restante.resource.DomainService;
-import io.restante.resource.DomainState;
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.resource.DomainService;
+import io.restante.engine.resource.DomainState;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.web.call.Call;
 import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;

@@ -1,6 +1,6 @@
 package io.restante.web.domain;
 
-import io.restante.resource.DomainState;
+import io.restante.engine.resource.DomainState;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

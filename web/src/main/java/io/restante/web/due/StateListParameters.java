@@ -1,6 +1,6 @@
 package io.restante.web.due;
 
-import io.restante.resource.ResourceQuery;
+import io.restante.engine.resource.ResourceQuery;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;
 import jakarta.ws.rs.DefaultValue;

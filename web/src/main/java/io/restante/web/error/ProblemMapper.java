@@ -1,10 +1,10 @@
 package io.restante.web.error;
 
-import io.restante.database.TransactionRetry;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.database.TransactionRetry;
 import io.restante.web.json.Json;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.ClientErrorException;

@@ -1,6 +1,6 @@
 package io.restante.web.error;
 
-import io.restante.config.ProcessState;
+import io.restante.platform.config.ProcessState;
 import io.undertow.server.AbstractServerConnection;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;

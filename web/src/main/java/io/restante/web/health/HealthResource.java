@@ -1,8 +1,8 @@
 package io.restante.web.health;
 
-import io.restante.health.Check;
-import io.restante.health.ReadinessChecks;
 import io.restante.node.ThisNode;
+import io.restante.node.health.Check;
+import io.restante.node.health.ReadinessChecks;
 import io.restante.web.json.Json;
 import io.restante.web.request.PublicRoute;
 import jakarta.enterprise.context.ApplicationScoped;

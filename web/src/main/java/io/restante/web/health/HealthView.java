@@ -1,6 +1,6 @@
 package io.restante.web.health;
 
-import io.restante.health.Check;
+import io.restante.node.health.Check;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

@@ -1,7 +1,7 @@
 package io.restante.web.idempotency;
 
-import io.restante.idempotency.IdempotencyKey;
-import io.restante.idempotency.IdempotencyKeyHasher;
+import io.restante.engine.idempotency.IdempotencyKey;
+import io.restante.engine.idempotency.IdempotencyKeyHasher;
 import io.restante.web.json.FormerFingerprint;
 import io.restante.web.json.Json;
 import io.restante.web.request.RequestFacts;

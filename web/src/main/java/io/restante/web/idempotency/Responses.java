@@ -1,9 +1,9 @@
 package io.restante.web.idempotency;
 
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.RequestDecision;
 import io.restante.web.error.Problem;
 import io.restante.web.json.Json;
 import io.restante.web.request.RequestFacts;
@@ -60,7 +60,8 @@ public final class Responses {
    * ProblemMapper} adds the headers of errors. The answer to a retry is already complete.
    */
   public static <T> Response ofSingle(
-      WriteAnswer<List<RequestDecision<T>>> answer, WriteAnswer.Renderer<List<RequestDecision<T>>> renderer) {
+      WriteAnswer<List<RequestDecision<T>>> answer,
+      WriteAnswer.Renderer<List<RequestDecision<T>>> renderer) {
     if (!answer.replayed() && answer.outcome().get(0).refusal() != null) {
       throw answer.outcome().get(0).refusal();
     }

@@ -2,10 +2,10 @@ package io.restante.web.idempotency;
 
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.IdempotentWrite;
-import io.restante.idempotency.IdempotentWriteRunner;
-import io.restante.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.IdempotentWrite;
+import io.restante.engine.idempotency.IdempotentWriteRunner;
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +31,10 @@ public class Writes {
    * @param body the request body, or an empty record if there is none
    */
   public Response run(
-      RequestFacts request, Record body, AuthorizationCheck authorization, Supplier<StoredAnswer> work) {
+      RequestFacts request,
+      Record body,
+      AuthorizationCheck authorization,
+      Supplier<StoredAnswer> work) {
     return run(request, write(request, body, authorization, false), work);
   }
 
@@ -49,7 +52,10 @@ public class Writes {
 
   /** Runs a write whose response has a secret. The response is stored encrypted. */
   public Response runSecret(
-      RequestFacts request, Record body, AuthorizationCheck authorization, Supplier<StoredAnswer> work) {
+      RequestFacts request,
+      Record body,
+      AuthorizationCheck authorization,
+      Supplier<StoredAnswer> work) {
     return run(request, write(request, body, authorization, true), work);
   }
 

@@ -2,7 +2,9 @@ package io.restante.web.inbox;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.inbox.DeadLetterPage;
 import io.restante.inbox.DeadLetterQuery;
 import io.restante.inbox.InboxPurgeRequest;
@@ -11,8 +13,6 @@ import io.restante.inbox.MessageId;
 import io.restante.inbox.OpenMessagePage;
 import io.restante.inbox.OpenMessageQuery;
 import io.restante.inbox.service.InboxOperation;
-import io.restante.ratelimit.RateLimit;
-import io.restante.resource.CursorCodec;
 import io.restante.web.call.Call;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;

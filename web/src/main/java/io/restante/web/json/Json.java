@@ -20,7 +20,7 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.keys.Sha256;
+import io.restante.platform.keys.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

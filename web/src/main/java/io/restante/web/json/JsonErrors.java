@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import io.restante.body.JsonText;
+import io.restante.engine.body.JsonText;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import java.io.IOException;

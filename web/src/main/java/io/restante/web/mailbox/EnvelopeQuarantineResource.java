@@ -1,10 +1,10 @@
 package io.restante.web.mailbox;
 
 import io.restante.access.Capability;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantineService;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;

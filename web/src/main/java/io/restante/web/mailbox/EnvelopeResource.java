@@ -1,12 +1,12 @@
 package io.restante.web.mailbox;
 
 import io.restante.access.Caller;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.administration.EnvelopeInspection;
 import io.restante.mailbox.service.EnvelopeService;
-import io.restante.resource.CursorCodec;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;

@@ -1,7 +1,7 @@
 package io.restante.web.mailbox;
 
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.DiscardReceipt;
 import io.restante.mailbox.EnvelopeIdentity;
@@ -68,7 +68,9 @@ public class FinalizeResource {
             call.caller(),
             call.address(),
             identities,
-            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(call.facts(), request)
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
@@ -96,7 +98,9 @@ public class FinalizeResource {
             call.address(),
             request.toIdentity(),
             request.reason(),
-            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(call.facts(), request)
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
@@ -126,7 +130,9 @@ public class FinalizeResource {
             call.caller(),
             call.address(),
             max,
-            idempotency.key(call.facts(), new Drain(max)).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(call.facts(), new Drain(max))
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 

@@ -1,7 +1,7 @@
 package io.restante.web.mailbox;
 
+import io.restante.engine.resource.ResourceLists;
 import io.restante.mailbox.administration.MailboxDescription;
-import io.restante.resource.ResourceLists;
 import io.restante.web.call.Call;
 import io.restante.web.request.ListParameters;
 import jakarta.enterprise.context.ApplicationScoped;

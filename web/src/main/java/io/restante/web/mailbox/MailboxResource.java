@@ -2,11 +2,11 @@ package io.restante.web.mailbox;
 
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.service.MailboxService;
-import io.restante.resource.UpsertResult;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;

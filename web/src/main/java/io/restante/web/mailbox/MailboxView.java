@@ -1,11 +1,11 @@
 package io.restante.web.mailbox;
 
+import io.restante.engine.resource.ResourcePage;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.administration.ListedMailbox;
-import io.restante.resource.ResourcePage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -2,12 +2,12 @@ package io.restante.web.mailbox;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantinePage;
 import io.restante.mailbox.administration.QuarantineService;
-import io.restante.ratelimit.RateLimit;
-import io.restante.resource.CursorCodec;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;

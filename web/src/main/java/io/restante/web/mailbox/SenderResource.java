@@ -1,12 +1,12 @@
 package io.restante.web.mailbox;
 
 import io.restante.access.Capability;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.SenderDiscard;
 import io.restante.mailbox.administration.SenderList;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;

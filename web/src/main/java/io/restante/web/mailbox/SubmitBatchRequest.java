@@ -1,12 +1,12 @@
 package io.restante.web.mailbox;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import io.restante.command.ItemOrder;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
-import io.restante.pipeline.RequestDecision;
 import io.restante.web.json.BatchItems;
 import io.restante.web.request.Items;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.restante.web.mailbox;
 
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.idempotency.StoredAnswer;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.service.EnvelopeService;
-import io.restante.pipeline.RequestDecision;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.call.Call;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -71,12 +71,16 @@ public class SubmitBatchResource {
             call.caller(),
             submissions,
             request.order(),
-            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(call.facts(), request)
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
   private static StoredAnswer batch(
-      List<RequestDecision<SubmitReceipt>> outcome, SubmitBatchRequest request, RequestFacts facts) {
+      List<RequestDecision<SubmitReceipt>> outcome,
+      SubmitBatchRequest request,
+      RequestFacts facts) {
     return Responses.json(
         200,
         new SubmitView.Batch(

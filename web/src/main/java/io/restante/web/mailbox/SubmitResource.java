@@ -1,13 +1,13 @@
 package io.restante.web.mailbox;
 
-import io.restante.command.ItemOrder;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.service.EnvelopeService;
-import io.restante.pipeline.RequestDecision;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
@@ -77,7 +77,9 @@ public class SubmitResource {
             call.caller(),
             List.of(RequestDecision.of(submission)),
             ItemOrder.NONE,
-            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(call.facts(), request)
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

@@ -1,7 +1,7 @@
 package io.restante.web.mailbox;
 
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.mailbox.SubmitReceipt;
-import io.restante.pipeline.RequestDecision;
 import io.restante.web.error.Problem;
 import java.time.Instant;
 import java.util.List;

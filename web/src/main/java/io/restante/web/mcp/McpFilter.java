@@ -3,7 +3,7 @@ package io.restante.web.mcp;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.http.McpSettings;
+import io.restante.platform.http.McpSettings;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Priorities;

@@ -1,7 +1,7 @@
 package io.restante.web.mcp;
 
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.web.json.UnreadJson;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Limited;

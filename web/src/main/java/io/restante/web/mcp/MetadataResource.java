@@ -1,9 +1,9 @@
 package io.restante.web.mcp;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.restante.access.jwt.JwtVerifier;
 import io.restante.error.NotFoundException;
-import io.restante.http.McpSettings;
-import io.restante.jwt.JwtVerifier;
+import io.restante.platform.http.McpSettings;
 import io.restante.web.request.PublicRoute;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package io.restante.web.mcp;
 
-import io.restante.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.web.request.AuthenticationFilter;
 import io.restante.web.route.RouteNames;
 import jakarta.ws.rs.BeanParam;

@@ -1,9 +1,9 @@
 package io.restante.web.mcp;
 
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.access.service.AccessControl;
-import io.restante.http.McpSettings;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.platform.http.McpSettings;
 import io.restante.web.json.UnreadJson;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;

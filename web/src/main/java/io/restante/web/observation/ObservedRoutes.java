@@ -1,6 +1,6 @@
 package io.restante.web.observation;
 
-import io.restante.metrics.MeterFactory;
+import io.restante.platform.metrics.MeterFactory;
 import io.restante.web.route.RouteNames;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.container.ContainerRequestContext;

@@ -2,8 +2,8 @@ package io.restante.web.observation;
 
 import io.micrometer.core.instrument.Counter;
 import io.restante.error.ErrorCode;
-import io.restante.metrics.MeterFactory;
-import io.restante.metrics.MetricDefinition;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.metrics.MetricDefinition;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import jakarta.annotation.PostConstruct;

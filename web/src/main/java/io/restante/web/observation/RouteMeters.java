@@ -2,8 +2,8 @@ package io.restante.web.observation;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
-import io.restante.metrics.MeterFactory;
-import io.restante.metrics.MetricDefinition;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.metrics.MetricDefinition;
 import io.undertow.util.StatusCodes;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.restante.web.operator;
 
+import io.restante.monitoring.sample.SampleReader;
 import io.restante.queue.administration.DomainSamples;
-import io.restante.sample.SampleReader;
 import io.restante.web.call.Call;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

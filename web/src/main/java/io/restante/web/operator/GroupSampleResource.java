@@ -1,6 +1,6 @@
 package io.restante.web.operator;
 
-import io.restante.sample.SampleReader;
+import io.restante.monitoring.sample.SampleReader;
 import io.restante.topic.group.administration.GroupDescription;
 import io.restante.web.call.GroupCall;
 import jakarta.enterprise.context.ApplicationScoped;

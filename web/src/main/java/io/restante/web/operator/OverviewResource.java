@@ -1,10 +1,10 @@
 package io.restante.web.operator;
 
-import io.restante.overview.Attention;
-import io.restante.overview.DomainOverview;
-import io.restante.overview.OverviewFinding;
-import io.restante.overview.Overviews;
-import io.restante.overview.DomainTotal;
+import io.restante.monitoring.overview.Attention;
+import io.restante.monitoring.overview.DomainOverview;
+import io.restante.monitoring.overview.DomainTotal;
+import io.restante.monitoring.overview.OverviewFinding;
+import io.restante.monitoring.overview.Overviews;
 import io.restante.web.call.Call;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

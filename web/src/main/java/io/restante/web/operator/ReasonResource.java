@@ -1,8 +1,8 @@
 package io.restante.web.operator;
 
-import io.restante.deadletter.DeadLetterReasons;
-import io.restante.deadletter.ReasonCount;
-import io.restante.deadletter.DeadLetterReasonQuery;
+import io.restante.monitoring.deadletter.DeadLetterReasonQuery;
+import io.restante.monitoring.deadletter.DeadLetterReasons;
+import io.restante.monitoring.deadletter.ReasonCount;
 import io.restante.web.call.Call;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;

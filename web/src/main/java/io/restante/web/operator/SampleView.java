@@ -1,7 +1,7 @@
 package io.restante.web.operator;
 
-import io.restante.sample.SampleHistory;
-import io.restante.sample.ChartSeries;
+import io.restante.monitoring.sample.ChartSeries;
+import io.restante.monitoring.sample.SampleHistory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.restante.web.operator;
 
+import io.restante.access.jwt.SignIn;
 import io.restante.error.ValidationFailedException;
-import io.restante.jwt.SignIn;
 import io.restante.node.ThisNode;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;

@@ -1,6 +1,6 @@
 package io.restante.web.operator;
 
-import io.restante.sample.SampleReader;
+import io.restante.monitoring.sample.SampleReader;
 import io.restante.topic.administration.TopicDescription;
 import io.restante.web.call.TopicCall;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,8 +1,8 @@
 package io.restante.web.push;
 
-import io.restante.push.PushAdministration;
-import io.restante.push.PushRequest;
-import io.restante.push.PushState;
+import io.restante.delivery.push.PushAdministration;
+import io.restante.delivery.push.PushRequest;
+import io.restante.delivery.push.PushState;
 import io.restante.web.call.GroupCall;
 import io.restante.web.error.OpenApiRefusals;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,6 +1,6 @@
 package io.restante.web.push;
 
-import io.restante.push.PushAdministration;
+import io.restante.delivery.push.PushAdministration;
 import io.restante.web.call.Call;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

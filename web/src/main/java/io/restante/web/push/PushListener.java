@@ -1,7 +1,7 @@
 package io.restante.web.push;
 
-import io.restante.push.DeliveryJson;
-import io.restante.push.PushSupervisor;
+import io.restante.delivery.push.DeliveryJson;
+import io.restante.delivery.push.PushSupervisor;
 import io.restante.queue.Delivery;
 import io.restante.topic.EventDelivery;
 import io.restante.web.json.Json;

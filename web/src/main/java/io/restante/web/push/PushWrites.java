@@ -1,10 +1,10 @@
 package io.restante.web.push;
 
+import io.restante.delivery.push.PushAdministration;
+import io.restante.delivery.push.PushRequest;
+import io.restante.delivery.push.PushState;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.identifier.Address;
-import io.restante.push.PushAdministration;
-import io.restante.push.PushRequest;
-import io.restante.push.PushState;
-import io.restante.resource.UpsertResult;
 import io.restante.web.call.Call;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;

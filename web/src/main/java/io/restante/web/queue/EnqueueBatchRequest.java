@@ -1,10 +1,10 @@
 package io.restante.web.queue;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import io.restante.command.ItemOrder;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.web.json.BatchItems;

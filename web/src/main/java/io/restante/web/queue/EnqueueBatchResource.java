@@ -1,14 +1,14 @@
 package io.restante.web.queue;
 
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.RequestDecision;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.service.QueueService;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.call.Call;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
@@ -71,12 +71,16 @@ public class EnqueueBatchResource {
             call.caller(),
             messages,
             request.order(),
-            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(call.facts(), request)
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 
   private static StoredAnswer batch(
-      List<RequestDecision<EnqueueReceipt>> outcome, EnqueueBatchRequest request, RequestFacts facts) {
+      List<RequestDecision<EnqueueReceipt>> outcome,
+      EnqueueBatchRequest request,
+      RequestFacts facts) {
     return Responses.json(
         200,
         new EnqueueView.Batch(

@@ -1,13 +1,13 @@
 package io.restante.web.queue;
 
-import io.restante.command.ItemOrder;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.pipeline.RequestDecision;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.service.QueueService;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.QueueCall;
 import io.restante.web.connection.SlowClients;
 import io.restante.web.error.OpenApiRefusals;
@@ -76,7 +76,9 @@ public class EnqueueResource {
             call.caller(),
             List.of(RequestDecision.of(message)),
             ItemOrder.NONE,
-            idempotency.key(call.facts(), request).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(call.facts(), request)
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

@@ -1,6 +1,6 @@
 package io.restante.web.queue;
 
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageState;
 import io.restante.web.error.Problem;

@@ -1,8 +1,8 @@
 package io.restante.web.queue;
 
+import io.restante.engine.resource.ResourceLists;
 import io.restante.identifier.JmsNames;
 import io.restante.queue.administration.QueueDescription;
-import io.restante.resource.ResourceLists;
 import io.restante.web.call.Call;
 import io.restante.web.compatibility.EarlierClients;
 import io.restante.web.compatibility.HasSettings;

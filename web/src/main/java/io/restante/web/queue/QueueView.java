@@ -2,6 +2,7 @@ package io.restante.web.queue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.restante.engine.resource.ResourcePage;
 import io.restante.queue.OnExpiry;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
@@ -9,7 +10,6 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.queue.administration.ListedQueue;
 import io.restante.queue.diagnosis.FailingSender;
-import io.restante.resource.ResourcePage;
 import io.restante.web.json.ProtectedParts;
 import java.time.Instant;
 import java.util.List;

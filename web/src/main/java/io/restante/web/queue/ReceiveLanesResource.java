@@ -1,6 +1,7 @@
 package io.restante.web.queue;
 
-import io.restante.command.ConsumerIdleState;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.command.ConsumerIdleState;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -8,7 +9,6 @@ import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.service.QueueService;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.Call;
 import io.restante.web.error.ProblemMapper;
 import io.restante.web.request.Limited;

@@ -1,13 +1,13 @@
 package io.restante.web.queue;
 
-import io.restante.command.ConsumerIdleState;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.command.ConsumerIdleState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.selection.SelectorReceiveService;
 import io.restante.queue.service.QueueService;
-import io.restante.ratelimit.RateLimit;
 import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.BodyLimit;
@@ -66,7 +66,8 @@ public class ReceiveResource {
         call,
         body,
         (acks, replay) ->
-            queues.settle(call.caller(), queue, Settlement.ACK, acks, replay, ConsumerIdleState.NONE),
+            queues.settle(
+                call.caller(), queue, Settlement.ACK, acks, replay, ConsumerIdleState.NONE),
         (wait, client) ->
             request.selector() == null
                 ? queues

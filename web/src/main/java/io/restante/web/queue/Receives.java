@@ -1,8 +1,8 @@
 package io.restante.web.queue;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.restante.engine.notification.WaitingClient;
 import io.restante.error.ValidationFailedException;
-import io.restante.notification.WaitingClient;
 import io.restante.web.call.Call;
 import io.restante.web.connection.SlowClients;
 import io.restante.web.error.Problem;

@@ -1,6 +1,6 @@
 package io.restante.web.queue;
 
-import io.restante.command.ConsumerIdleState;
+import io.restante.engine.command.ConsumerIdleState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Settlement;
 import io.restante.queue.service.QueueService;
@@ -108,6 +108,7 @@ public class SettleResource {
         settlement,
         request,
         (deliveries, replay) ->
-            queues.settle(facts.caller(), queue, settlement, deliveries, replay, ConsumerIdleState.NONE));
+            queues.settle(
+                facts.caller(), queue, settlement, deliveries, replay, ConsumerIdleState.NONE));
   }
 }

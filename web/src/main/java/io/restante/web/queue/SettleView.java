@@ -1,7 +1,7 @@
 package io.restante.web.queue;
 
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.RestanteException;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.MessageState;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

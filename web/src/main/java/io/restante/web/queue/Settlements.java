@@ -1,11 +1,11 @@
 package io.restante.web.queue;
 
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.StoredReceive;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.idempotency.StoredReceive;
-import io.restante.pipeline.RequestDecision;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.Settlement;
@@ -66,7 +66,8 @@ public class Settlements {
         .exceptionally(failure -> refused(tokens, failure, facts.requestId()));
   }
 
-  private static List<SettleView.Item> items(WriteAnswer<List<RequestDecision<MessageState>>> answer) {
+  private static List<SettleView.Item> items(
+      WriteAnswer<List<RequestDecision<MessageState>>> answer) {
     return answer.replayed()
         ? ((SettleView)
                 Json.read(new ByteArrayInputStream(answer.stored().body()), SettleView.class))

@@ -2,12 +2,12 @@ package io.restante.web.record;
 
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.resource.ResourceLists;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.record.CollectionAddress;
 import io.restante.record.service.CollectionAdministration;
 import io.restante.record.store.CollectionDescription;
 import io.restante.record.store.CollectionRow;
-import io.restante.resource.UpsertResult;
-import io.restante.resource.ResourceLists;
 import io.restante.web.call.Call;
 import io.restante.web.call.CollectionCall;
 import io.restante.web.error.OpenApiRefusals;

@@ -1,9 +1,9 @@
 package io.restante.web.record;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.restante.engine.resource.ResourcePage;
 import io.restante.record.store.CollectionRow;
 import io.restante.record.store.CollectionSettings;
-import io.restante.resource.ResourcePage;
 import io.restante.web.json.ProtectedParts;
 import java.time.Instant;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.restante.web.record;
 
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.RequestDecision;
 import io.restante.record.StoredRecord;
 import io.restante.record.WriteOptions;
 import io.restante.record.service.RecordChange;
 import io.restante.record.service.RecordService;
-import io.restante.resource.UpsertResult;
 import io.restante.web.call.CollectionCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
@@ -158,7 +158,8 @@ public class RecordResource {
 
   private CompletionStage<Response> change(
       RequestFacts facts, RecordChange change, Function<UpsertResult<Long>, StoredAnswer> view) {
-    WriteAnswer.Renderer<List<RequestDecision<UpsertResult<Long>>>> renderer = Responses.single(view, facts);
+    WriteAnswer.Renderer<List<RequestDecision<UpsertResult<Long>>>> renderer =
+        Responses.single(view, facts);
     return records
         .change(
             facts.caller(),

@@ -1,9 +1,9 @@
 package io.restante.web.record;
 
+import io.restante.engine.resource.UpsertResult;
 import io.restante.record.StoredRecord;
 import io.restante.record.service.RecordService;
 import io.restante.record.store.RecordRow;
-import io.restante.resource.UpsertResult;
 import io.restante.web.json.ProtectedParts;
 import io.restante.web.json.RawJson;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.restante.web.request;
 
-import io.restante.ratelimit.ClientAddresses;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.access.ratelimit.ClientAddresses;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.web.route.HealthRoutes;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import jakarta.inject.Inject;

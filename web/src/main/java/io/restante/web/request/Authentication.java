@@ -1,11 +1,11 @@
 package io.restante.web.request;
 
 import io.restante.access.Caller;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.access.service.TokenAuthenticator;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

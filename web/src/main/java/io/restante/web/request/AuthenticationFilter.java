@@ -1,9 +1,9 @@
 package io.restante.web.request;
 
 import io.restante.access.Caller;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.error.ValidationFailedException;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
 import io.restante.web.route.RouteNames;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

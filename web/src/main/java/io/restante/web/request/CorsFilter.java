@@ -2,7 +2,7 @@ package io.restante.web.request;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.http.AllowedOrigins;
+import io.restante.platform.http.AllowedOrigins;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletResponse;

@@ -1,9 +1,9 @@
 package io.restante.web.request;
 
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
-import io.restante.pipeline.RequestDecision;
 import io.restante.web.json.BatchItems;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.restante.web.request;
 
-import io.restante.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RateLimit;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

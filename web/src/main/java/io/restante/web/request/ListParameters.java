@@ -1,8 +1,8 @@
 package io.restante.web.request;
 
+import io.restante.engine.resource.ListedState;
+import io.restante.engine.resource.ResourceQuery;
 import io.restante.error.ValidationFailedException;
-import io.restante.resource.ListedState;
-import io.restante.resource.ResourceQuery;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.QueryParam;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

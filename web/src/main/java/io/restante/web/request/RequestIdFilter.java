@@ -1,6 +1,6 @@
 package io.restante.web.request;
 
-import io.restante.audit.AuditEntry;
+import io.restante.access.audit.AuditEntry;
 import io.restante.web.error.ProblemMapper;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

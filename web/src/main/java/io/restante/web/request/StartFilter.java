@@ -1,6 +1,6 @@
 package io.restante.web.request;
 
-import io.restante.database.Start;
+import io.restante.platform.database.Start;
 import io.restante.web.route.HealthRoutes;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;

@@ -3,7 +3,7 @@ package io.restante.web.saga;
 import io.restante.error.ValidationFailedException;
 import io.restante.saga.SagaAddress;
 import io.restante.saga.SagaState;
-import io.restante.saga.service.SagaRequest;
+import io.restante.scheduling.saga.SagaRequest;
 import io.restante.web.json.RawJson;
 import java.util.List;
 import java.util.Objects;

@@ -1,19 +1,19 @@
 package io.restante.web.saga;
 
-import io.restante.command.CommandBus;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.ResourceLists;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.pipeline.RequestDecision;
-import io.restante.resource.ResourceLists;
 import io.restante.saga.SagaAddress;
 import io.restante.saga.SagaState;
 import io.restante.saga.SagaStatus;
 import io.restante.saga.Sagas;
-import io.restante.saga.service.SagaCommands;
-import io.restante.saga.service.SagaList;
-import io.restante.saga.service.SagaRequest;
+import io.restante.scheduling.saga.SagaCommands;
+import io.restante.scheduling.saga.SagaList;
+import io.restante.scheduling.saga.SagaRequest;
 import io.restante.web.call.Call;
 import io.restante.web.call.SagaCall;
 import io.restante.web.due.StateListParameters;

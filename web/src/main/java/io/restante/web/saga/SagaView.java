@@ -1,7 +1,7 @@
 package io.restante.web.saga;
 
 import io.restante.due.SendRefusal;
-import io.restante.resource.ResourcePage;
+import io.restante.engine.resource.ResourcePage;
 import io.restante.saga.SagaDetails;
 import io.restante.saga.SagaState;
 import io.restante.saga.SagaStatus;

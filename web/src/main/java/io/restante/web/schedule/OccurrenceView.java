@@ -2,9 +2,9 @@ package io.restante.web.schedule;
 
 import io.restante.queue.MessageState;
 import io.restante.schedule.Occurrence;
-import io.restante.schedule.service.Backfill;
-import io.restante.schedule.service.HistoryEntry;
-import io.restante.schedule.service.ScheduleHistory;
+import io.restante.scheduling.schedule.Backfill;
+import io.restante.scheduling.schedule.HistoryEntry;
+import io.restante.scheduling.schedule.ScheduleHistory;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.restante.web.schedule;
 
 import io.restante.due.SendRefusal;
-import io.restante.resource.ResourcePage;
+import io.restante.engine.resource.ResourcePage;
 import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.SchedulePlan;
 import io.restante.schedule.SchedulePolicy;

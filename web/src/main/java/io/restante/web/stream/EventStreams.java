@@ -1,10 +1,10 @@
 package io.restante.web.stream;
 
-import io.restante.config.DedicatedExecutor;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.StreamLimits;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.notification.ArrivalNotifier;
-import io.restante.notification.StreamLimits;
+import io.restante.platform.config.DedicatedExecutor;
 import io.restante.web.connection.SlowClients;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.RequestFacts;

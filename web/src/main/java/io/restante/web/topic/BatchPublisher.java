@@ -1,12 +1,12 @@
 package io.restante.web.topic;
 
-import io.restante.command.ItemOrder;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.idempotency.StoredAnswer;
-import io.restante.pipeline.RequestDecision;
-import io.restante.ratelimit.RateLimit;
-import io.restante.ratelimit.RequestRateLimiter;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RequestRateLimiter;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.service.TopicService;
@@ -57,7 +57,9 @@ class BatchPublisher {
   }
 
   private static StoredAnswer batch(
-      List<RequestDecision<PublishReceipt>> outcome, IntFunction<String> eventId, RequestFacts facts) {
+      List<RequestDecision<PublishReceipt>> outcome,
+      IntFunction<String> eventId,
+      RequestFacts facts) {
     return Responses.json(
         200,
         new PublishView.Batch(

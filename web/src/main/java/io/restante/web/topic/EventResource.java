@@ -1,7 +1,7 @@
 package io.restante.web.topic;
 
 import io.restante.access.Caller;
-import io.restante.resource.CursorCodec;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.topic.EventQuery;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.service.TopicService;

@@ -3,7 +3,7 @@ package io.restante.web.topic;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.idempotency.StoredAnswer;
+import io.restante.engine.idempotency.StoredAnswer;
 import io.restante.topic.EventQuery;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.administration.TopicAdministration;

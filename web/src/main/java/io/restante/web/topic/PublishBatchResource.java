@@ -1,6 +1,6 @@
 package io.restante.web.topic;
 
-import io.restante.ratelimit.RateLimit;
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.web.call.Call;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Limited;

@@ -1,11 +1,11 @@
 package io.restante.web.topic;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import io.restante.command.ItemOrder;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
-import io.restante.pipeline.RequestDecision;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;

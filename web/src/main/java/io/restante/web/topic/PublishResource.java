@@ -1,11 +1,11 @@
 package io.restante.web.topic;
 
-import io.restante.command.ItemOrder;
+import io.restante.access.ratelimit.RateLimit;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
-import io.restante.pipeline.RequestDecision;
-import io.restante.ratelimit.RateLimit;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.TopicAddress;

@@ -1,6 +1,6 @@
 package io.restante.web.topic;
 
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.topic.PublishReceipt;
 import io.restante.web.error.Problem;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.restante.web.topic;
 
-import io.restante.resource.ResourceLists;
+import io.restante.engine.resource.ResourceLists;
 import io.restante.topic.administration.TopicDescription;
 import io.restante.web.call.Call;
 import io.restante.web.compatibility.HasSettings;

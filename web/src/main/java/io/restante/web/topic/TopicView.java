@@ -2,7 +2,7 @@ package io.restante.web.topic;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.restante.resource.ResourcePage;
+import io.restante.engine.resource.ResourcePage;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;

@@ -1,11 +1,11 @@
 package io.restante.web.webhook;
 
 import io.restante.access.Caller;
+import io.restante.delivery.webhook.MailWatch;
+import io.restante.delivery.webhook.MailWatchService;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.stream.EventStreams;
-import io.restante.webhook.MailWatch;
-import io.restante.webhook.MailWatchService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;

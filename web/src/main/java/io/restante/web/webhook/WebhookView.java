@@ -1,7 +1,7 @@
 package io.restante.web.webhook;
 
-import io.restante.webhook.WebhookService.RegisteredWebhook;
-import io.restante.webhook.WebhookState;
+import io.restante.delivery.webhook.WebhookService.RegisteredWebhook;
+import io.restante.delivery.webhook.WebhookState;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.restante.body.JsonText;
+import io.restante.engine.body.JsonText;
 import io.restante.error.ValidationFailedException;
 import java.io.ByteArrayInputStream;
 import java.util.stream.Stream;

@@ -19,8 +19,8 @@ import org.mariadb.jdbc.Driver;
  * Watches the connections to one host, and asks the server about them over a connection of its own.
  *
  * <ul>
- *   <li>If a read or write has waited for {@link #SILENCE_TIMEOUT}, the socket is closed, unless the
- *       server confirms that it runs the statement. So a long statement goes on, and a lost one
+ *   <li>If a read or write has waited for {@link #SILENCE_TIMEOUT}, the socket is closed, unless
+ *       the server confirms that it runs the statement. So a long statement goes on, and a lost one
  *       fails.
  *   <li>If the server refuses the question, it is at work, and no socket is closed.
  *   <li>If the server still has the session of a closed socket, that session is ended. Otherwise it
@@ -159,7 +159,9 @@ final class ConnectionWatchdog {
   }
 
   private List<WaitTrackingSocket> overdue() {
-    return watched.keySet().stream().filter(socket -> socket.waitsLongerThan(SILENCE_TIMEOUT)).toList();
+    return watched.keySet().stream()
+        .filter(socket -> socket.waitsLongerThan(SILENCE_TIMEOUT))
+        .toList();
   }
 
   /** Closes and returns the sockets that are lost, and that have not had an answer by now. */
@@ -171,7 +173,8 @@ final class ConnectionWatchdog {
       LOG.log(
           Level.WARNING,
           "The database %s did not answer for %d s. Connections closed: %d."
-              .formatted(configuration.addresses().get(0), SILENCE_TIMEOUT.toSeconds(), silent.size()));
+              .formatted(
+                  configuration.addresses().get(0), SILENCE_TIMEOUT.toSeconds(), silent.size()));
     }
     return silent;
   }

@@ -92,7 +92,8 @@ final class DatabaseHost {
         throw new SQLNonTransientConnectionException(
             "A proxy does not keep the connection on one session", "08000");
       }
-      DatabaseSessionId session = new DatabaseSessionId(row.getLong(1), row.getString(2), row.getString(5));
+      DatabaseSessionId session =
+          new DatabaseSessionId(row.getLong(1), row.getString(2), row.getString(5));
       WatchedSockets.last().ifPresent(socket -> watchdog.watch(socket, session));
       if (connection instanceof PooledConnection pooled) {
         pooled.readSettings();

@@ -108,7 +108,9 @@ public final class PrimaryDriver implements Driver {
   private static List<DatabaseHost> hostsOf(Configuration all) {
     return all.addresses().stream()
         .filter(address -> address.primary)
-        .map(address -> new DatabaseHost(all.toBuilder().haMode(HaMode.NONE).addresses(address).build()))
+        .map(
+            address ->
+                new DatabaseHost(all.toBuilder().haMode(HaMode.NONE).addresses(address).build()))
         .toList();
   }
 

@@ -78,7 +78,9 @@ final class ProcessList {
     if (activity == null) {
       return isHidden(session);
     }
-    return activity.isIdle() ? activity.duration().compareTo(MAX_RESPONSE_DELAY) < 0 : !activity.isSending();
+    return activity.isIdle()
+        ? activity.duration().compareTo(MAX_RESPONSE_DELAY) < 0
+        : !activity.isSending();
   }
 
   boolean isIdleFor(DatabaseSessionId session, Duration time) {

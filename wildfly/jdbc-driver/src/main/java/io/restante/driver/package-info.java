@@ -4,12 +4,14 @@
  *
  * <ul>
  *   <li>{@link io.restante.driver.PrimaryDriver} finds the host that takes writes.
- *   <li>{@link io.restante.driver.ConnectionWatchdog} ends connections that fell silent, on both sides.
+ *   <li>{@link io.restante.driver.ConnectionWatchdog} ends connections that fell silent, on both
+ *       sides.
  *   <li>{@link io.restante.driver.TransactionWatch} notices a transaction that the server has
  *       rolled back (ADR 60).
  *   <li>{@link io.restante.driver.SharedSessionClient} keeps applications and Restante apart in one
  *       session (ADR 61).
- *   <li>{@link io.restante.driver.PoolValidator} tells the pool which connections to replace (ADR 62).
+ *   <li>{@link io.restante.driver.PoolValidator} tells the pool which connections to replace (ADR
+ *       62).
  * </ul>
  *
  * <p>The package is a module of WildFly. It uses only the JDK and Connector/J.

@@ -66,7 +66,8 @@ class PrimaryDriverTest {
   void hostThatHasJustFailedIsTriedLast() throws IOException, SQLException {
     List<DatabaseHost> hosts = new ArrayList<>();
     for (String name : List.of("a", "b", "c")) {
-      hosts.add(new DatabaseHost(Configuration.parse("jdbc:mariadb://" + host(name) + "/restante")));
+      hosts.add(
+          new DatabaseHost(Configuration.parse("jdbc:mariadb://" + host(name) + "/restante")));
     }
     assertThat(PrimaryDriver.inOrderOfTrial(hosts)).isEqualTo(hosts);
 

@@ -1,8 +1,8 @@
 package io.restante.jms;
 
 import io.restante.jms.bean.Activation;
-import io.restante.jms.bean.MdbReceiver;
 import io.restante.jms.bean.DeliveryWorkers;
+import io.restante.jms.bean.MdbReceiver;
 import io.restante.jms.connection.SharedConnection;
 import io.restante.jms.server.ServerState;
 import jakarta.resource.NotSupportedException;

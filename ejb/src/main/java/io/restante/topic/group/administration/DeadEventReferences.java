@@ -1,10 +1,10 @@
 package io.restante.topic.group.administration;
 
-import io.restante.command.CommandTransaction;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.outbox.DeadLetterRedriver;
+import io.restante.engine.outbox.DeadLetterReference;
+import io.restante.engine.outbox.OutboxSubjectNames;
 import io.restante.identifier.Ids;
-import io.restante.outbox.DeadLetterReference;
-import io.restante.outbox.DeadLetterRedriver;
-import io.restante.outbox.OutboxSubjectNames;
 import io.restante.topic.group.GroupChangeCommand;
 import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.DeadEventStore;
@@ -35,7 +35,9 @@ class DeadEventReferences implements DeadLetterRedriver, OutboxSubjectNames {
   @Override
   public OutboxSubjectNames.Name nameOf(long groupId) {
     return entry(groupId)
-        .map(group -> new OutboxSubjectNames.Name(group.address().domain(), group.address().resource()))
+        .map(
+            group ->
+                new OutboxSubjectNames.Name(group.address().domain(), group.address().resource()))
         .orElse(OutboxSubjectNames.Name.NONE);
   }
 

@@ -1,11 +1,11 @@
 package io.restante.topic.group.administration;
 
-import io.restante.consistency.CountStore;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.engine.consistency.CountStore;
+import io.restante.engine.prepared.LeasePin;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.NotFoundException;
-import io.restante.prepared.LeasePin;
-import io.restante.resource.ResourceKind;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.GroupEntry;
@@ -70,7 +70,8 @@ class GroupCountStore extends CountStore<GroupTotals> {
           """);
 
   private static final SqlStatement SKIP =
-      new SqlStatement("UPDATE topic_progress SET next_fence = next_fence + ?, generation = generation + 1");
+      new SqlStatement(
+          "UPDATE topic_progress SET next_fence = next_fence + ?, generation = generation + 1");
 
   /** The first position of an empty topic jumps, too. Groups without lag have lost nothing. */
   private static final SqlStatement FOLLOW_EMPTY_TOPICS =

@@ -1,8 +1,8 @@
 package io.restante.topic.group.administration;
 
 import io.restante.access.Capability;
-import io.restante.deadletter.DeadLetterSource;
-import io.restante.deadletter.DeadLetterResourceQuery;
+import io.restante.monitoring.deadletter.DeadLetterResourceQuery;
+import io.restante.monitoring.deadletter.DeadLetterSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -25,7 +25,8 @@ class GroupDeadLetterSource implements DeadLetterSource {
 
   @Override
   public List<RankedResource> resources(DeadLetterResourceQuery search) {
-    return search.byCounter(entities, GroupDiagnosisSql.TABLES, "g.id", GroupDiagnosisSql.NAME, "p.dead_letters");
+    return search.byCounter(
+        entities, GroupDiagnosisSql.TABLES, "g.id", GroupDiagnosisSql.NAME, "p.dead_letters");
   }
 
   @Override

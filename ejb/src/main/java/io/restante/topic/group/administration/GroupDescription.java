@@ -4,17 +4,17 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.error.NotFoundException;
-import io.restante.gauge.GaugedKind;
-import io.restante.gauge.GaugeDefinition;
-import io.restante.overview.AttentionReason;
-import io.restante.overview.AttentionCondition;
-import io.restante.overview.NewDeadLetters;
-import io.restante.overview.OverviewPart;
-import io.restante.overview.OverviewBuilder;
-import io.restante.overview.DomainTotal;
-import io.restante.sample.LastSampleStore;
-import io.restante.sample.SampledKind;
-import io.restante.sample.ChartSeries;
+import io.restante.monitoring.gauge.GaugeDefinition;
+import io.restante.monitoring.gauge.GaugedKind;
+import io.restante.monitoring.overview.AttentionCondition;
+import io.restante.monitoring.overview.AttentionReason;
+import io.restante.monitoring.overview.DomainTotal;
+import io.restante.monitoring.overview.NewDeadLetters;
+import io.restante.monitoring.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewPart;
+import io.restante.monitoring.sample.ChartSeries;
+import io.restante.monitoring.sample.LastSampleStore;
+import io.restante.monitoring.sample.SampledKind;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -69,7 +69,12 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
         SAMPLE_CODE,
         "topic_group",
         COUNTERS,
-        EnumSet.of(ChartSeries.LEASED, ChartSeries.FINISHED, ChartSeries.PARKED, ChartSeries.STORED, ChartSeries.DEAD));
+        EnumSet.of(
+            ChartSeries.LEASED,
+            ChartSeries.FINISHED,
+            ChartSeries.PARKED,
+            ChartSeries.STORED,
+            ChartSeries.DEAD));
   }
 
   @Override

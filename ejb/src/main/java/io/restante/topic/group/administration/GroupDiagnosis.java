@@ -1,7 +1,7 @@
 package io.restante.topic.group.administration;
 
+import io.restante.engine.resource.HolderStore;
 import io.restante.error.NotFoundException;
-import io.restante.resource.HolderStore;
 import io.restante.topic.EventFilter;
 import io.restante.topic.EventStatus;
 import io.restante.topic.EventStatus.EventState;
@@ -13,10 +13,10 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.BusyKey;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
-import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.group.store.GroupProgress;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.UnfinishedEvent;
+import io.restante.topic.group.store.UnfinishedEventRange;
 import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventFilterEvaluator;
@@ -82,7 +82,9 @@ class GroupDiagnosis {
   private Integer neededBytes(StoredGroup stored) {
     GroupProgress progress = stored.progress();
     Optional<StoredEvent> again =
-        unfinished.due(progress.groupId(), progress.firstDue(), clock.instant(), MAX_EXAMINED).stream()
+        unfinished
+            .due(progress.groupId(), progress.firstDue(), clock.instant(), MAX_EXAMINED)
+            .stream()
             .map(UnfinishedEventRange::position)
             .min(Comparator.naturalOrder())
             .flatMap(position -> event(progress, position));

@@ -1,7 +1,7 @@
 package io.restante.topic.group.administration;
 
-import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.DeliveryWindow;
+import io.restante.topic.group.store.GroupStore;
 
 /**
  * What {@link GroupDiagnosis} finds for one group, as SQL for all groups of a domain. The aliases

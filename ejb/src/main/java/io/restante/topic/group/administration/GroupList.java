@@ -1,8 +1,8 @@
 package io.restante.topic.group.administration;
 
 import io.restante.access.Capability;
-import io.restante.database.ResultRow;
-import io.restante.resource.ListedKind;
+import io.restante.engine.resource.ListedKind;
+import io.restante.platform.database.ResultRow;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.StoredGroup;
 import java.sql.SQLException;

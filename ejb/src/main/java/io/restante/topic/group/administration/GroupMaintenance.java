@@ -1,17 +1,17 @@
 package io.restante.topic.group.administration;
 
-import io.restante.command.Command;
-import io.restante.command.CommandBus;
-import io.restante.database.BoundedSweep;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.pipeline.RequestDecision;
+import io.restante.engine.command.Command;
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.platform.database.BoundedSweep;
 import io.restante.topic.group.ExcludedEventRange;
 import io.restante.topic.group.GroupChangeCommand;
 import io.restante.topic.group.GroupReader;
 import io.restante.topic.group.SkipEventsCommand;
-import io.restante.topic.group.store.TopicSegment;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.StoredGroup;
+import io.restante.topic.group.store.TopicSegment;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -51,7 +51,8 @@ class GroupMaintenance {
     for (GroupEntry group : reader.entries(reader.withExhausted())) {
       BoundedSweep.run(
           limit ->
-              run(new GroupChangeCommand<>(group, List.of(), locked -> locked.expire(limit)), 0).join(),
+              run(new GroupChangeCommand<>(group, List.of(), locked -> locked.expire(limit)), 0)
+                  .join(),
           MAX_BATCHES);
     }
   }
@@ -64,7 +65,9 @@ class GroupMaintenance {
     while (!page.isEmpty()) {
 
       skip(page);
-      page = reader.idleWithFilter(page.get(page.size() - 1).group().id(), IDLE_TIMEOUT, GROUP_PAGE_SIZE);
+      page =
+          reader.idleWithFilter(
+              page.get(page.size() - 1).group().id(), IDLE_TIMEOUT, GROUP_PAGE_SIZE);
     }
   }
 
@@ -75,7 +78,8 @@ class GroupMaintenance {
         .collect(
             Collectors.groupingBy(
                 group ->
-                    new ExaminedPosition(group.progress().topicId(), group.progress().window().issued())))
+                    new ExaminedPosition(
+                        group.progress().topicId(), group.progress().window().issued())))
         .forEach((place, together) -> excluded.putAll(examine(place, together)));
     excluded.values().removeIf(events -> events.last() == null);
     reader.entries(excluded.keySet()).stream()

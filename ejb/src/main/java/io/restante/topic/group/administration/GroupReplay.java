@@ -1,6 +1,6 @@
 package io.restante.topic.group.administration;
 
-import io.restante.command.CommandTransaction;
+import io.restante.engine.command.CommandTransaction;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.topic.group.GroupChangeCommand;

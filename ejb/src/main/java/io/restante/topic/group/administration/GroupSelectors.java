@@ -2,12 +2,12 @@ package io.restante.topic.group.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Protection;
-import io.restante.body.ProtectedContent;
-import io.restante.body.MixedVersionGuard;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.selector.PublisherIdentity;
+import io.restante.engine.selector.Selector;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
-import io.restante.selector.PublisherIdentity;
-import io.restante.selector.Selector;
 import io.restante.topic.EventFilter;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.EventFilterEvaluator;

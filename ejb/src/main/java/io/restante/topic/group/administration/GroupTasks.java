@@ -1,9 +1,9 @@
 package io.restante.topic.group.administration;
 
-import io.restante.job.MaintenanceTask;
-import io.restante.notification.ArrivalCounterColumn;
-import io.restante.resource.ResourceKind;
-import io.restante.resource.TemporaryResource;
+import io.restante.engine.notification.ArrivalCounterColumn;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.engine.resource.TemporaryResource;
+import io.restante.platform.job.MaintenanceTask;
 import io.restante.topic.group.GroupReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;

@@ -1,6 +1,6 @@
 package io.restante.topic.group.administration;
 
-import io.restante.consistency.ResourceTotals;
+import io.restante.engine.consistency.ResourceTotals;
 
 /**
  * The numbers of a group, by its progress or by its rows.

@@ -1,10 +1,10 @@
 package io.restante.topic.group.administration;
 
+import io.restante.engine.resource.TemporaryResource;
+import io.restante.engine.selector.PublisherIdentity;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.JmsNames;
-import io.restante.keys.Sha256;
-import io.restante.resource.TemporaryResource;
-import io.restante.selector.PublisherIdentity;
+import io.restante.platform.keys.Sha256;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
 import java.util.Optional;

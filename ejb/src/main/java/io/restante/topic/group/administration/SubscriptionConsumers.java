@@ -1,11 +1,11 @@
 package io.restante.topic.group.administration;
 
 import io.restante.access.Caller;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
@@ -105,7 +105,8 @@ public class SubscriptionConsumers {
 
   private void requireUnused(GroupEntry group, String instance) {
     List<String> nodes =
-        OTHER_NODE.list(entities, ResultRow::text, group.id(), instance, clock.instant().minus(NODE_TIMEOUT));
+        OTHER_NODE.list(
+            entities, ResultRow::text, group.id(), instance, clock.instant().minus(NODE_TIMEOUT));
     if (!nodes.isEmpty()) {
       throw new RestanteException(
           ErrorCode.CONFLICT,

@@ -3,10 +3,10 @@ package io.restante.topic.group.administration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.access.Caller;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -55,7 +55,8 @@ public class SubscriptionGroups {
           "SELECT g.id FROM topic_group g WHERE g.name = ? AND g.subscription IS NULL"
               + " AND g.temporary_until IS NULL LIMIT 1000");
 
-  private static final SqlStatement MARK = new SqlStatement("UPDATE topic_group SET subscription = ? WHERE id = ?");
+  private static final SqlStatement MARK =
+      new SqlStatement("UPDATE topic_group SET subscription = ? WHERE id = ?");
 
   @PersistenceContext private EntityManager entities;
   @Inject private GroupStore store;
@@ -78,7 +79,9 @@ public class SubscriptionGroups {
    * @param settings returns the settings of the group for those of its topic
    */
   public GroupAddress ensure(
-      Caller caller, NamedSubscription subscription, Function<TopicSettings, GroupSettings> settings) {
+      Caller caller,
+      NamedSubscription subscription,
+      Function<TopicSettings, GroupSettings> settings) {
     Topic topic =
         topics
             .find(subscription.topic())
@@ -129,7 +132,8 @@ public class SubscriptionGroups {
   /** Returns the groups that the subscription has created for other topics. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<GroupAddress> ofOtherTopics(NamedSubscription subscription) {
-    return addresses(MARKED.list(entities, ResultRow::number, (Object) subscription.mark())).stream()
+    return addresses(MARKED.list(entities, ResultRow::number, (Object) subscription.mark()))
+        .stream()
         .filter(group -> !group.topic().equals(subscription.topic()))
         .toList();
   }
@@ -168,7 +172,9 @@ public class SubscriptionGroups {
         .find(group)
         .filter(
             entry ->
-                !OF_ANOTHER.list(entities, ResultRow::number, entry.id(), subscription.mark()).isEmpty())
+                !OF_ANOTHER
+                    .list(entities, ResultRow::number, entry.id(), subscription.mark())
+                    .isEmpty())
         .isPresent();
   }
 }

@@ -1,13 +1,13 @@
 package io.restante.topic.group.administration;
 
 import io.restante.access.Caller;
-import io.restante.audit.AuditEntry;
-import io.restante.audit.AuditTrail;
-import io.restante.body.MixedVersionGuard;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.NotFoundException;
-import io.restante.resource.TemporaryResource;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupStart;

@@ -1,8 +1,8 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -26,7 +26,8 @@ public class BusyKeyStore {
 
   private static final SqlStatement DELETE = new SqlStatement("DELETE b FROM " + KEYS);
 
-  private static final SqlStatement DELETE_ALL = new SqlStatement("DELETE FROM topic_busy_key WHERE group_id = ?");
+  private static final SqlStatement DELETE_ALL =
+      new SqlStatement("DELETE FROM topic_busy_key WHERE group_id = ?");
 
   private static final SqlStatement BACKLOG =
       new SqlStatement(

@@ -1,9 +1,9 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.ResultRow;
-import io.restante.failure.FailureKey;
-import io.restante.outbox.DeadLetterReference;
+import io.restante.engine.failure.FailureKey;
+import io.restante.engine.outbox.DeadLetterReference;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.ResultRow;
 import io.restante.topic.GroupAddress;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -1,10 +1,10 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
-import io.restante.failure.FailureDetailStore;
+import io.restante.engine.failure.FailureDetailStore;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -50,7 +50,8 @@ public class DeadEventStore {
       new SqlStatement("DELETE FROM topic_dead_letter WHERE group_id = ? AND position > ?");
 
   private static final SqlStatement END_REDRIVES =
-      new SqlStatement("UPDATE topic_dead_letter SET redriven = FALSE WHERE group_id = ? AND redriven");
+      new SqlStatement(
+          "UPDATE topic_dead_letter SET redriven = FALSE WHERE group_id = ? AND redriven");
 
   private static final SqlStatement COUNT =
       new SqlStatement("SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = ?");
@@ -65,8 +66,10 @@ public class DeadEventStore {
           WHERE d.topic_id = e.topic_id AND d.position = e.position)
       """;
 
-  private static final SqlStatement DELETE_BODIES = new SqlStatement(DELETE_REMOVED.formatted("topic_body"));
-  private static final SqlStatement DELETE_EVENTS = new SqlStatement(DELETE_REMOVED.formatted("topic_event"));
+  private static final SqlStatement DELETE_BODIES =
+      new SqlStatement(DELETE_REMOVED.formatted("topic_body"));
+  private static final SqlStatement DELETE_EVENTS =
+      new SqlStatement(DELETE_REMOVED.formatted("topic_event"));
 
   private static final SqlStatement DELETED =
       new SqlStatement("SELECT first_position, events_from FROM topic_counter WHERE topic_id = ?");

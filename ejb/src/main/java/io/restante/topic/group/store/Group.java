@@ -1,6 +1,6 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.ResultRow;
+import io.restante.platform.database.ResultRow;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;

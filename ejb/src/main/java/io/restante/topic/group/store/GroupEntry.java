@@ -1,8 +1,8 @@
 package io.restante.topic.group.store;
 
-import io.restante.resource.ResourceDirectory;
-import io.restante.resource.ResourceId;
-import io.restante.resource.ResourceKind;
+import io.restante.engine.resource.ResourceDirectory;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.topic.GroupAddress;
 
 /**

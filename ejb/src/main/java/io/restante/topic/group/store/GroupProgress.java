@@ -1,8 +1,8 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.ResultRow;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.database.ResultRow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

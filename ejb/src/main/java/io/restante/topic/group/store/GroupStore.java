@@ -1,11 +1,11 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.BulkUpdate;
-import io.restante.database.entity.EntityLookup;
-import io.restante.database.ResultRow;
-import io.restante.database.RowLock;
-import io.restante.database.SqlStatement;
 import io.restante.error.NotFoundException;
+import io.restante.platform.database.BulkUpdate;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.RowLock;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.entity.EntityLookup;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -100,7 +100,8 @@ public class GroupStore {
           "SELECT g.name FROM topic_group g WHERE g.topic_id = ?"
               + " AND JSON_CONTAINS(JSON_KEYS(g.filter, '$.headers'), JSON_QUOTE(?)) LIMIT 1");
 
-  private static final SqlStatement IDS = new SqlStatement("SELECT g.id FROM topic_group g WHERE g.topic_id = ?");
+  private static final SqlStatement IDS =
+      new SqlStatement("SELECT g.id FROM topic_group g WHERE g.topic_id = ?");
 
   private static final RowLock<Long> LOCK_ONLY =
       new RowLock<>("p.generation", "topic_progress p", "p.group_id", "", ResultRow::number);
@@ -206,7 +207,11 @@ public class GroupStore {
    */
   public Optional<RetentionHold> oldestNeed(long topicId, long firstPosition) {
     return NEEDED
-        .list(entities, row -> new RetentionHold(row.number(), row.text()), topicId, firstPosition - 1)
+        .list(
+            entities,
+            row -> new RetentionHold(row.number(), row.text()),
+            topicId,
+            firstPosition - 1)
         .stream()
         .findFirst();
   }

@@ -1,9 +1,9 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 

@@ -1,9 +1,9 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.prepared.LeasePin;
+import io.restante.engine.prepared.LeasePin;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
 import jakarta.json.stream.JsonGenerator;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.ResultRow;
+import io.restante.platform.database.ResultRow;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;

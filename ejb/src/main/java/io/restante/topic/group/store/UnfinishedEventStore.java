@@ -1,9 +1,9 @@
 package io.restante.topic.group.store;
 
-import io.restante.database.BulkInsert;
-import io.restante.database.JsonList;
-import io.restante.database.ResultRow;
-import io.restante.database.SqlStatement;
+import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -24,7 +24,8 @@ import java.util.TreeSet;
  */
 @ApplicationScoped
 public class UnfinishedEventStore {
-  private static final String EVENTS = "SELECT " + SqlStatement.columns("d", UnfinishedEventRange.COLUMNS);
+  private static final String EVENTS =
+      "SELECT " + SqlStatement.columns("d", UnfinishedEventRange.COLUMNS);
 
   private static final String KEYS =
       """
@@ -121,7 +122,8 @@ public class UnfinishedEventStore {
 
   private static final SqlStatement DELETE = new SqlStatement("DELETE d FROM " + KEYS);
 
-  private static final SqlStatement DELETE_ALL = new SqlStatement("DELETE FROM topic_delivery WHERE group_id = ?");
+  private static final SqlStatement DELETE_ALL =
+      new SqlStatement("DELETE FROM topic_delivery WHERE group_id = ?");
 
   @PersistenceContext private EntityManager entities;
 
@@ -132,7 +134,10 @@ public class UnfinishedEventStore {
     }
     List<UnfinishedEventRange> found =
         new ArrayList<>(
-            FIND.list(entities, UnfinishedEventRange::read, JsonList.of(keys, UnfinishedEvent.Key::writeTo)));
+            FIND.list(
+                entities,
+                UnfinishedEventRange::read,
+                JsonList.of(keys, UnfinishedEvent.Key::writeTo)));
     Map<Long, NavigableSet<Long>> missing = new HashMap<>();
     keys.forEach(
         key -> missing.computeIfAbsent(key.groupId(), id -> new TreeSet<>()).add(key.position()));
@@ -153,7 +158,11 @@ public class UnfinishedEventStore {
       long last = positions.floor(positions.first() + POSITIONS_PER_SEARCH);
       for (UnfinishedEventRange range :
           RANGES.list(
-              entities, UnfinishedEventRange::read, groupId, positions.first() - UnfinishedEventRange.MAX_SIZE, last)) {
+              entities,
+              UnfinishedEventRange::read,
+              groupId,
+              positions.first() - UnfinishedEventRange.MAX_SIZE,
+              last)) {
         Set<Long> inside = positions.subSet(range.position(), range.end());
         if (!inside.isEmpty()) {
           found.add(range);
@@ -176,8 +185,10 @@ public class UnfinishedEventStore {
   }
 
   /** Returns up to {@code limit} rows with events whose last lease has expired. */
-  public List<UnfinishedEventRange> exhausted(long groupId, Instant now, int maxAttempts, int limit) {
-    return EXHAUSTED_OF_GROUP.list(entities, UnfinishedEventRange::read, groupId, now, maxAttempts, limit);
+  public List<UnfinishedEventRange> exhausted(
+      long groupId, Instant now, int maxAttempts, int limit) {
+    return EXHAUSTED_OF_GROUP.list(
+        entities, UnfinishedEventRange::read, groupId, now, maxAttempts, limit);
   }
 
   /** Returns when the next event can be leased again that cannot be leased now. */

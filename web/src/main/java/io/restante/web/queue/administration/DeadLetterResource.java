@@ -1,10 +1,10 @@
 package io.restante.web.queue.administration;
 
 import io.restante.access.Caller;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.MessagePage;
-import io.restante.resource.CursorCodec;
 import io.restante.web.call.QueueCall;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,11 +1,11 @@
 package io.restante.web.queue.administration;
 
-import io.restante.backoff.Failing;
-import io.restante.resource.ResourceLists;
-import io.restante.resource.ResourcePage;
-import io.restante.resource.ResourceQuery;
-import io.restante.transfer.ForwardDescription;
-import io.restante.transfer.ForwardState;
+import io.restante.delivery.transfer.ForwardDescription;
+import io.restante.delivery.transfer.ForwardState;
+import io.restante.engine.resource.ResourceLists;
+import io.restante.engine.resource.ResourcePage;
+import io.restante.engine.resource.ResourceQuery;
+import io.restante.platform.backoff.Failing;
 import io.restante.web.call.Call;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -2,11 +2,11 @@ package io.restante.web.queue.administration;
 
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.delivery.transfer.ForwardAdministration;
+import io.restante.delivery.transfer.ForwardState;
+import io.restante.delivery.transfer.ForwardTarget;
+import io.restante.engine.resource.UpsertResult;
 import io.restante.queue.QueueAddress;
-import io.restante.resource.UpsertResult;
-import io.restante.transfer.ForwardAdministration;
-import io.restante.transfer.ForwardState;
-import io.restante.transfer.ForwardTarget;
 import io.restante.web.call.QueueCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;

@@ -2,6 +2,7 @@ package io.restante.web.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.resource.CursorCodec;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
@@ -10,7 +11,6 @@ import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.service.MessageChange;
 import io.restante.queue.store.MessageFilter;
-import io.restante.resource.CursorCodec;
 import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;

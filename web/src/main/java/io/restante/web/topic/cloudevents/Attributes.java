@@ -3,7 +3,7 @@ package io.restante.web.topic.cloudevents;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Times;
-import io.restante.keys.Sha256;
+import io.restante.platform.keys.Sha256;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Instant;

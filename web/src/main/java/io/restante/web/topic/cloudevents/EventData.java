@@ -2,7 +2,7 @@ package io.restante.web.topic.cloudevents;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.restante.body.JsonText;
+import io.restante.engine.body.JsonText;
 import io.restante.error.ValidationFailedException;
 import io.restante.web.json.Json;
 import io.restante.web.json.RawJson;

@@ -1,9 +1,9 @@
 package io.restante.web.topic.group;
 
+import io.restante.access.ratelimit.RateLimit;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
-import io.restante.ratelimit.RateLimit;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupService;
 import io.restante.web.call.GroupCall;

@@ -3,9 +3,9 @@ package io.restante.web.topic.group;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
+import io.restante.engine.idempotency.ReplayableRequest;
+import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.error.ValidationFailedException;
-import io.restante.idempotency.WriteAnswer;
-import io.restante.idempotency.ReplayableRequest;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import io.restante.topic.GroupAddress;
@@ -182,14 +182,17 @@ public class GroupSettleResource {
                 request.delaySeconds(),
                 request.detail())
             .toDelivery(settlement);
-    WriteAnswer.Renderer<Integer> renderer = settled -> Responses.json(200, new SettledPage(settled));
+    WriteAnswer.Renderer<Integer> renderer =
+        settled -> Responses.json(200, new SettledPage(settled));
     return groups
         .settlePage(
             facts.caller(),
             group,
             settlement,
             page,
-            idempotency.key(facts, request.withoutItems()).map(key -> new ReplayableRequest<>(key, renderer)))
+            idempotency
+                .key(facts, request.withoutItems())
+                .map(key -> new ReplayableRequest<>(key, renderer)))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 

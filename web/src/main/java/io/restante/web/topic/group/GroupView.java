@@ -1,8 +1,8 @@
 package io.restante.web.topic.group;
 
+import io.restante.engine.resource.ResourcePage;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
-import io.restante.resource.ResourcePage;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupState;
 import io.restante.topic.Idle;

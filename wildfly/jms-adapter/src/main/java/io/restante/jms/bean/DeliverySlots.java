@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The free slots of one bean, its {@link PrefetchBuffer} and its back-off. The receiver waits here. The
- * reserve has messages only while no slot is free.
+ * The free slots of one bean, its {@link PrefetchBuffer} and its back-off. The receiver waits here.
+ * The reserve has messages only while no slot is free.
  */
 final class DeliverySlots {
   static final Duration PREFETCH_RATE_INTERVAL = Duration.ofMillis(80);
@@ -43,7 +43,12 @@ final class DeliverySlots {
 
   DeliverySlots(int all, LongSupplier nanos) {
     this.all = all;
-    this.prefetchBuffer = new PrefetchBuffer<>(PREFETCH_RATE_INTERVAL, PREFETCH_HOLD_TIMEOUT, nanos, held -> count(held, -1).release());
+    this.prefetchBuffer =
+        new PrefetchBuffer<>(
+            PREFETCH_RATE_INTERVAL,
+            PREFETCH_HOLD_TIMEOUT,
+            nanos,
+            held -> count(held, -1).release());
   }
 
   /** Waits until the bean may receive. Returns nothing after the stop. */
@@ -158,7 +163,9 @@ final class DeliverySlots {
   /** Returns how many messages to lease in advance now. It waits until a receive is worth it. */
   synchronized int refill() {
     int target = prefetchBuffer.target();
-    return prefetchBuffer.size() <= target / 4 && prefetchedBytes < MAX_PREFETCH_BYTES ? target - prefetchBuffer.size() : 0;
+    return prefetchBuffer.size() <= target / 4 && prefetchedBytes < MAX_PREFETCH_BYTES
+        ? target - prefetchBuffer.size()
+        : 0;
   }
 
   private Delivery count(Delivery reserved, long sign) {

@@ -21,7 +21,8 @@ import javax.naming.NamingException;
 @SuppressWarnings("BanJNDI") // The names come from the deployment, and never from a message.
 final class DestinationLookup {
 
-  private static final Pattern APPLICATION_JNDI_NAME = Pattern.compile("(java:(?:app|module|comp))/(.+)");
+  private static final Pattern APPLICATION_JNDI_NAME =
+      Pattern.compile("(java:(?:app|module|comp))/(.+)");
 
   /**
    * A plain name, or the beginning of an address. No JNDI name of a destination looks like this.

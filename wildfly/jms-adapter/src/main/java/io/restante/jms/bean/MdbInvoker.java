@@ -49,7 +49,8 @@ final class MdbInvoker {
    *
    * @param onTimeout see {@link Delivery#join(Runnable)}
    */
-  Optional<Delivery.Failure> call(Delivery delivery, JmsMessageDecoder decoder, Runnable onTimeout) {
+  Optional<Delivery.Failure> call(
+      Delivery delivery, JmsMessageDecoder decoder, Runnable onTimeout) {
     JmsMessage message;
     try {
       message = decoder.decode(delivery.message());

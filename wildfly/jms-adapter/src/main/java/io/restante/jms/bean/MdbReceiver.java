@@ -21,8 +21,8 @@ import org.jboss.logging.Logger;
 
 /**
  * One active message-driven bean. Its thread leases as many messages as the bean has free slots,
- * and a reserve for a fast one, and gives them to the {@link DeliveryWorkers}. The leases are committed
- * before the delivery, so an attempt counts whatever happens later.
+ * and a reserve for a fast one, and gives them to the {@link DeliveryWorkers}. The leases are
+ * committed before the delivery, so an attempt counts whatever happens later.
  */
 public final class MdbReceiver implements Registry.Bean {
 
@@ -67,7 +67,8 @@ public final class MdbReceiver implements Registry.Bean {
   private record ResolvedSource(Place place, SourceReader reader, JmsMessageDecoder decoder) {}
 
   /** To be called on the thread of the activation. */
-  public MdbReceiver(MessageEndpointFactory endpoints, Activation activation, DeliveryWorkers workers)
+  public MdbReceiver(
+      MessageEndpointFactory endpoints, Activation activation, DeliveryWorkers workers)
       throws ResourceException {
     this.activation = activation;
     this.workers = workers;
@@ -181,7 +182,8 @@ public final class MdbReceiver implements Registry.Bean {
       } else {
         found
             .reader()
-            .receive(Math.min(demand.messages(), PAGE_SIZE), demand.patience().orElse(RECEIVE_TIMEOUT))
+            .receive(
+                Math.min(demand.messages(), PAGE_SIZE), demand.patience().orElse(RECEIVE_TIMEOUT))
             .forEach(delivery -> dispatch(delivery, demand));
       }
     } catch (Refusal refusal) {
@@ -202,7 +204,8 @@ public final class MdbReceiver implements Registry.Bean {
     } catch (Refusal refusal) {
       if (!refusal.mayPass()
           || (!isUnbound
-              && (System.nanoTime() - begun < JNDI_BIND_TIMEOUT.toNanos() || ServerState.isStarting()))) {
+              && (System.nanoTime() - begun < JNDI_BIND_TIMEOUT.toNanos()
+                  || ServerState.isStarting()))) {
         throw refusal;
       }
       Place place = lookup.byLastPart().orElseThrow(() -> refusal);
@@ -219,13 +222,17 @@ public final class MdbReceiver implements Registry.Bean {
   private void use(Place place) {
     if (found == null || !found.place().equals(place)) {
       closeReader();
-      found = new ResolvedSource(place, new SourceReader(activation.request(place)), new JmsMessageDecoder(place));
+      found =
+          new ResolvedSource(
+              place, new SourceReader(activation.request(place)), new JmsMessageDecoder(place));
       activation.doubtAbout(place).ifPresent(error::set);
     }
   }
 
   private void onRefusal(Refusal refusal) {
-    if (found == null && refusal.mayPass() && System.nanoTime() - begun < JNDI_BIND_TIMEOUT.toNanos()) {
+    if (found == null
+        && refusal.mayPass()
+        && System.nanoTime() - begun < JNDI_BIND_TIMEOUT.toNanos()) {
       slots.pause(LOOKUP_INTERVAL);
       return;
     }

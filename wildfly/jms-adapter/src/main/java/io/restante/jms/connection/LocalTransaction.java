@@ -132,7 +132,8 @@ final class LocalTransaction {
 
   private static JMSException error(String code, String text, Exception failure) {
     Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-    JMSException error = JmsExceptions.of(new Refusal(code, text + " " + cause.getMessage(), false));
+    JMSException error =
+        JmsExceptions.of(new Refusal(code, text + " " + cause.getMessage(), false));
     error.setLinkedException(failure);
     return error;
   }

@@ -53,7 +53,8 @@ final class ServerConsumer {
     long left = limit;
     do {
       if (isStarted.getAsBoolean()) {
-        List<Delivery> page = reader.receive(1, Duration.ofNanos(Math.min(left, RECEIVE_TIMEOUT.toNanos())));
+        List<Delivery> page =
+            reader.receive(1, Duration.ofNanos(Math.min(left, RECEIVE_TIMEOUT.toNanos())));
         if (!page.isEmpty() && isStarted.getAsBoolean()) {
           dispatch(page.get(0));
           return;

@@ -11,7 +11,9 @@ import org.apache.qpid.jms.JmsTopicPublisher;
 import org.apache.qpid.jms.message.JmsMessageTransformation;
 import org.apache.qpid.jms.meta.JmsProducerId;
 
-/** A producer that returns the destination which it was given. See {@link MessageDestinationProxy}. */
+/**
+ * A producer that returns the destination which it was given. See {@link MessageDestinationProxy}.
+ */
 final class ServerProducer extends JmsTopicPublisher implements QueueSender {
 
   private final Destination given;

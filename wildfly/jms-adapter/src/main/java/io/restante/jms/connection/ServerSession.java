@@ -1,7 +1,7 @@
 package io.restante.jms.connection;
 
-import io.restante.jms.server.ServerState;
 import io.restante.jms.server.JtaTransactions;
+import io.restante.jms.server.ServerState;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.SourceRequest;

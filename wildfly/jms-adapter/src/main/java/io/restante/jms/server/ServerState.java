@@ -63,7 +63,8 @@ public final class ServerState {
     if (JtaTransactions.hasTimedOut()) {
       throw new Refusal(
           Refusal.ROLLED_BACK,
-          "The transaction has timed out while it waited for the start of Restante. " + TIMEOUT_HINT,
+          "The transaction has timed out while it waited for the start of Restante. "
+              + TIMEOUT_HINT,
           false);
     }
     if (System.nanoTime() - startedAt > START_TIMEOUT.toNanos()) {

@@ -49,7 +49,12 @@ class DeliverySlotsTest {
 
   @Test
   void reserveIsReleasedAfterItsTime() {
-    PrefetchBuffer<String> prefetchBuffer = new PrefetchBuffer<>(DeliverySlots.PREFETCH_RATE_INTERVAL, DeliverySlots.PREFETCH_HOLD_TIMEOUT, () -> now, released::add);
+    PrefetchBuffer<String> prefetchBuffer =
+        new PrefetchBuffer<>(
+            DeliverySlots.PREFETCH_RATE_INTERVAL,
+            DeliverySlots.PREFETCH_HOLD_TIMEOUT,
+            () -> now,
+            released::add);
     List.of("b", "c").forEach(prefetchBuffer::add);
 
     now += DeliverySlots.PREFETCH_HOLD_TIMEOUT.toNanos() - 1;

@@ -1,0 +1,52 @@
+package io.restante.access.audit;
+
+import io.restante.platform.database.OldestEntryFinder;
+import io.restante.platform.database.TimeIndex;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.time.Clock;
+import java.time.Duration;
+
+/**
+ * Adds entries to the audit trail.
+ *
+ * <p>Rows of table {@code audit_record} are never changed, and deleted only when they are old. A
+ * new entry locks no other row.
+ */
+@Stateless
+public class AuditTrail {
+  private static final TimeIndex BY_AGE = TimeIndex.of("audit_record", "audit_record_at", "at");
+
+  @PersistenceContext private EntityManager entities;
+  @Inject private OldestEntryFinder oldestEntries;
+  @Inject private Clock clock;
+
+  /**
+   * Stores an entry in the transaction of the caller. So a change is committed together with its
+   * entry, or not at all.
+   */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void record(AuditEntry entry) {
+    store(entry);
+  }
+
+  /** Stores an entry in its own transaction. For events that change nothing, such as refusals. */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void recordAlone(AuditEntry entry) {
+    store(entry);
+  }
+
+  /** Deletes up to {@code limit} entries that have reached an age. Returns how many. */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public int prune(Duration age, int limit) {
+    return oldestEntries.delete(BY_AGE, clock.instant().minus(age), limit);
+  }
+
+  private void store(AuditEntry entry) {
+    entities.persist(new AuditRecord(clock.instant(), entry));
+  }
+}

@@ -1,0 +1,156 @@
+package io.restante.access.jwt;
+
+import io.restante.platform.config.LiveConfig;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.time.Ticker;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.security.Key;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.jwt.JwtClaims;
+import org.jose4j.jwt.MalformedClaimException;
+import org.jose4j.jwt.NumericDate;
+import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.jwt.consumer.JwtConsumerBuilder;
+import org.jose4j.jwt.consumer.JwtContext;
+import org.jose4j.jwx.JsonWebStructure;
+import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
+import org.jose4j.lang.UnresolvableKeyException;
+
+/**
+ * Verifies tokens of the identity provider: signature, algorithm, issuer, audience, type, subject
+ * and times. The reason for a refusal is neither logged nor returned, because it contains parts of
+ * the token.
+ */
+@ApplicationScoped
+public class JwtVerifier {
+  /** A signed token has three parts. Encrypted tokens have five, and are not accepted. */
+  private static final Pattern FORM = Pattern.compile("[\\w-]+\\.[\\w-]+\\.[\\w-]+");
+
+  /** A token with 200 groups has about 11 KiB. The listeners accept 32 KiB of headers. */
+  private static final int MAX_LENGTH = 16 << 10;
+
+  private static final int MAX_SUBJECT = 255;
+
+  /**
+   * Later expiry times are replaced by this one, because an {@link Instant} cannot have every time.
+   * No cache keeps a token for so long.
+   */
+  private static final long MAX_VALIDITY_SECONDS = Duration.ofDays(1).toSeconds();
+
+  private LiveConfig<JwtConfig> config;
+  private Clock clock;
+  private LongSupplier nanos;
+  private volatile SigningKeys keys;
+
+  /** For the container. */
+  protected JwtVerifier() {}
+
+  @Inject
+  public JwtVerifier(SettingsReader settings, Clock clock, Ticker ticker) {
+    this(settings, clock, ticker::nanos);
+  }
+
+  JwtVerifier(SettingsReader settings, Clock clock, LongSupplier nanos) {
+    this.config = new LiveConfig<>(() -> JwtConfig.read(settings), nanos);
+    this.clock = clock;
+    this.nanos = nanos;
+  }
+
+  /** Returns the subject of a token, if it is valid now and from the configured provider. */
+  public Optional<VerifiedSubject> verify(String token) {
+    JwtConfig provider = config.get();
+    if (provider.issuer().isEmpty()
+        || token.length() > MAX_LENGTH
+        || !FORM.matcher(token).matches()) {
+      return Optional.empty();
+    }
+    try {
+      JwtContext signed = process(provider, token);
+      return hasType(provider, signed)
+          ? verified(provider, signed.getJwtClaims())
+          : Optional.empty();
+    } catch (InvalidJwtException | MalformedClaimException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the issuer of the identity provider, if one is configured. */
+  public Optional<String> issuer() {
+    return config.get().issuer();
+  }
+
+  /** Returns the current settings, for the log. */
+  String describe() {
+    return config.get().toString();
+  }
+
+  private JwtContext process(JwtConfig provider, String token) throws InvalidJwtException {
+    SigningKeys known = keysOf(provider);
+    return new JwtConsumerBuilder()
+        .setExpectedIssuer(provider.issuer().orElseThrow())
+        .setExpectedAudience(provider.audiences().toArray(String[]::new))
+        .setRequireSubject()
+        .setRequireExpirationTime()
+        .setAllowedClockSkewInSeconds((int) provider.clockSkew().toSeconds())
+        .setEvaluationTime(NumericDate.fromMilliseconds(clock.millis()))
+        .setJwsAlgorithmConstraints(
+            ConstraintType.PERMIT, provider.algorithms().toArray(String[]::new))
+        .setVerificationKeyResolver((jws, outer) -> key(known, jws, outer))
+        .build()
+        .process(token);
+  }
+
+  /** RFC 9068 puts the type of an access token into the header, and Keycloak into the claims. */
+  private static boolean hasType(JwtConfig provider, JwtContext token) {
+    return provider.acceptsType(token.getJoseObjects().get(0).getObjectHeader("typ"))
+        || provider.acceptsType(token.getJwtClaims().getClaimValue("typ"));
+  }
+
+  private static Key key(SigningKeys known, JsonWebSignature jws, List<JsonWebStructure> outer)
+      throws UnresolvableKeyException {
+    try {
+      return resolver(known.keys()).resolveKey(jws, outer);
+    } catch (UnresolvableKeyException e) {
+      return resolver(known.newestKeys()).resolveKey(jws, outer);
+    }
+  }
+
+  private static JwksVerificationKeyResolver resolver(List<JsonWebKey> keys) {
+    JwksVerificationKeyResolver resolver = new JwksVerificationKeyResolver(keys);
+    resolver.setDisambiguateWithVerifySignature(true);
+    return resolver;
+  }
+
+  private Optional<VerifiedSubject> verified(JwtConfig provider, JwtClaims claims)
+      throws MalformedClaimException {
+    String subject = claims.getSubject();
+    if (subject.isBlank() || subject.length() > MAX_SUBJECT) {
+      return Optional.empty();
+    }
+    long seconds =
+        Math.min(
+            claims.getExpirationTime().getValue(),
+            clock.instant().getEpochSecond() + MAX_VALIDITY_SECONDS);
+    Instant expiresAt = Instant.ofEpochSecond(seconds);
+    return Optional.of(new VerifiedSubject(subject, expiresAt.plus(provider.clockSkew())));
+  }
+
+  private SigningKeys keysOf(JwtConfig provider) {
+    SigningKeys present = keys;
+    if (present == null || !present.areAt(provider.jwks())) {
+      present = new SigningKeys(provider.jwks(), nanos);
+      keys = present;
+    }
+    return present;
+  }
+}

@@ -1,0 +1,124 @@
+package io.restante.access.jwt;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.lang.JoseException;
+
+/**
+ * The public keys of an identity provider. They are read when they are first needed, and again when
+ * they are old or a token has an unknown key, but at most every ten seconds. If they cannot be
+ * read, the known keys remain valid for an hour.
+ *
+ * <p>While one request reads the keys, others wait for up to half a second, and then use the known
+ * ones.
+ */
+final class SigningKeys {
+  private static final Logger LOG = Logger.getLogger("io.restante.jwt.SigningKeys");
+  private static final long MIN_READ_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long MAX_AGE_NANOS = Duration.ofHours(1).toNanos();
+  private static final long LOCK_TIMEOUT_MILLIS = 500;
+
+  private final JwksLocation location;
+  private final LongSupplier nanos;
+  private final ReentrantLock reading = new ReentrantLock();
+  private volatile CachedKeys known = new CachedKeys(List.of(), 0, false);
+  private volatile Attempt last;
+
+  /**
+   * @param nanos the time of a {@link io.restante.platform.time.Ticker}
+   */
+  SigningKeys(JwksLocation location, LongSupplier nanos) {
+    this.location = location;
+    this.nanos = nanos;
+  }
+
+  boolean areAt(JwksLocation wanted) {
+    return location.equals(wanted);
+  }
+
+  /** Returns the keys. Reads them first if the known ones are too old. */
+  List<JsonWebKey> keys() {
+    CachedKeys now = known;
+    if (!now.present() || age(now) >= location.maxAge().toNanos()) {
+      readAgain();
+    }
+    return usable();
+  }
+
+  /** Returns the keys. Reads them first, unless this was tried within the last ten seconds. */
+  List<JsonWebKey> newestKeys() {
+    readAgain();
+    return usable();
+  }
+
+  private List<JsonWebKey> usable() {
+    CachedKeys now = known;
+    return now.present() && age(now) < MAX_AGE_NANOS ? now.keys() : List.of();
+  }
+
+  private void readAgain() {
+    if (!isDue() || !enter()) {
+      return;
+    }
+    try {
+      if (isDue()) {
+        read();
+      }
+    } finally {
+      reading.unlock();
+    }
+  }
+
+  private boolean isDue() {
+    Attempt attempt = last;
+    return attempt == null || nanos.getAsLong() - attempt.at() >= MIN_READ_INTERVAL_NANOS;
+  }
+
+  /** Waits for the first read to end, because no request can succeed without keys. */
+  private boolean enter() {
+    if (last == null) {
+      reading.lock();
+      return true;
+    }
+    try {
+      return reading.tryLock(LOCK_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private void read() {
+    boolean failedBefore = last != null && last.failed();
+    boolean failed = false;
+    try {
+      known = new CachedKeys(location.read(), nanos.getAsLong(), true);
+      if (failedBefore) {
+        LOG.info("The keys of the identity provider can be read again.");
+      }
+    } catch (IOException | JoseException | RuntimeException e) {
+      failed = true;
+      if (!failedBefore) {
+        LOG.warnf(
+            "The keys of the identity provider cannot be read from restante.jwt.jwks: %s. The known"
+                + " keys remain valid for an hour after they were read.",
+            e.getClass().getName());
+      }
+    }
+    last = new Attempt(nanos.getAsLong(), failed);
+  }
+
+  private long age(CachedKeys now) {
+    return nanos.getAsLong() - now.readAt();
+  }
+
+  private record CachedKeys(List<JsonWebKey> keys, long readAt, boolean present) {}
+
+  private record Attempt(long at, boolean failed) {}
+}

@@ -1,6 +1,0 @@
-package io.restante.audit;
-
-import java.time.Instant;
-
-/** An entry of the audit trail and its time. */
-public record RecordedEntry(Instant at, AuditEntry entry) {}

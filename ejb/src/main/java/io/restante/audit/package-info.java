@@ -1,2 +1,0 @@
-/** Engine layer. The audit trail: what administrators did, and what was refused. */
-package io.restante.audit;

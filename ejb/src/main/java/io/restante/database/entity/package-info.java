@@ -1,2 +1,0 @@
-/** Platform layer. Reads entities by their id, and inserts those of hot tables in bulk. */
-package io.restante.database.entity;

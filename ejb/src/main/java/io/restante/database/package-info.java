@@ -1,6 +1,0 @@
-/**
- * Platform layer. The database: migrations, the meaning of errors, repeated transactions,
- * statements without entities, and deletion of old rows in batches. Until the application has
- * started, {@link io.restante.database.Start} refuses requests and calls of session beans.
- */
-package io.restante.database;

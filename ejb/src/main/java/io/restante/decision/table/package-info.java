@@ -1,5 +1,0 @@
-/**
- * Edges layer. The table {@code restante_decision} in the databases of applications, and how a node
- * finds and reaches them.
- */
-package io.restante.decision.table;

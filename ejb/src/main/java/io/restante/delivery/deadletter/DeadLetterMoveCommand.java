@@ -1,0 +1,66 @@
+package io.restante.delivery.deadletter;
+
+import io.restante.engine.command.Command;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.resource.ResourceId;
+import io.restante.error.RestanteException;
+import io.restante.queue.EnqueueReceipt;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A command that sends the copies of dead letters, and finishes those whose copy is stored. It
+ * returns the refusals of the target. After a refusal that may pass it sends no more, so that the
+ * copies keep their order.
+ *
+ * @param isCurrent tells under the lock whether the route still exists
+ */
+record DeadLetterMoveCommand<T>(
+    DeadLetterCursor<T> source,
+    Map<T, ItemsCommand<EnqueueReceipt>> copies,
+    BooleanSupplier isCurrent)
+    implements Command<Map<T, RestanteException>> {
+  @Override
+  public Collection<ResourceId> resources() {
+    return parts().flatMap(part -> part.resources().stream()).distinct().toList();
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    parts().forEach(part -> part.announce(work));
+  }
+
+  @Override
+  public Map<T, RestanteException> execute(UnitOfWork work) {
+    Map<T, RestanteException> refusals = new LinkedHashMap<>();
+    if (isCurrent.getAsBoolean()) {
+      finish(letter -> send(letter, work, refusals)).execute(work);
+    }
+    return refusals;
+  }
+
+  private boolean send(T letter, UnitOfWork work, Map<T, RestanteException> refusals) {
+    if (!refusals.values().stream().allMatch(DeadLetterBackoff::isLasting)) {
+      return false;
+    }
+    RestanteException refusal = copies.get(letter).execute(work).get(0).refusal();
+    if (refusal != null) {
+      refusals.put(letter, refusal);
+    }
+    return refusal == null;
+  }
+
+  private Command<?> finish(Predicate<T> sendsCopy) {
+    return source.finish(List.copyOf(copies.keySet()), sendsCopy);
+  }
+
+  private Stream<Command<?>> parts() {
+    return Stream.concat(Stream.of(finish(letter -> false)), copies.values().stream());
+  }
+}

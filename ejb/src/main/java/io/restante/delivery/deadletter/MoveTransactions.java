@@ -1,0 +1,45 @@
+package io.restante.delivery.deadletter;
+
+import io.restante.engine.command.Command;
+import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.route.DeadLetterRoute;
+import io.restante.engine.route.DeadLetterRouteStore;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The transactions of moves.
+ *
+ * <p>Order of locks: the progress of a group, and then the counters of queues by ascending id. The
+ * copy and the end of the dead letter are committed together, so a crash leaves each in one place.
+ * If two nodes move the same dead letter, the second one finds it changed.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+public class MoveTransactions {
+  @Inject private CommandTransaction commands;
+  @Inject private DeadLetterRouteStore routes;
+  @Inject private Clock clock;
+
+  public <T> T move(Command<T> move, Optional<Command<?>> afterwards) {
+    T outcome = commands.runWithCaller(move);
+    afterwards.ifPresent(commands::runWithCaller);
+    return outcome;
+  }
+
+  /** See {@link DeadLetterRouteStore#report}. */
+  public boolean report(DeadLetterRoute route, String code, String problem) {
+    return routes.report(route, code, problem, clock.instant());
+  }
+
+  /** Reads committed rows, without a lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public <T> T read(Supplier<T> reader) {
+    return reader.get();
+  }
+}

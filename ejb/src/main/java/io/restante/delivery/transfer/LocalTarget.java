@@ -1,0 +1,57 @@
+package io.restante.delivery.transfer;
+
+import io.restante.access.Caller;
+import io.restante.engine.command.ItemOrder;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.platform.database.FailureLog;
+import io.restante.platform.http.HttpFailure;
+import io.restante.queue.EnqueueReceipt;
+import io.restante.queue.OutgoingMessage;
+import io.restante.queue.service.QueueService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Sends batches to queues of this installation. Rate limits do not apply. */
+@ApplicationScoped
+class LocalTarget {
+  @Inject private QueueService queues;
+
+  /** Returns a result for each message, within the time limit. */
+  List<SendResult> send(Caller runsAs, List<OutgoingMessage> messages, Duration limit) {
+    return CompletableFuture.completedFuture(messages.stream().map(RequestDecision::of).toList())
+        .thenCompose(items -> queues.enqueue(runsAs, items, ItemOrder.NONE, Optional.empty()))
+        .thenApply(answer -> answer.outcome().stream().map(LocalTarget::ofItem).toList())
+        .exceptionally(
+            failure -> Collections.nCopies(messages.size(), ofRequest(failure.getCause())))
+        .completeOnTimeout(
+            Collections.nCopies(
+                messages.size(), SendResult.released(HttpFailure.TIMEOUT.name(), null)),
+            limit.toMillis(),
+            TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  private static SendResult ofItem(RequestDecision<EnqueueReceipt> decision) {
+    RestanteException refusal = decision.refusal();
+    return refusal == null
+        ? SendResult.ACCEPTED
+        : SendResult.refused(
+            refusal.code().name(), refusal.code().retryable(), refusal.retryAfter().orElse(null));
+  }
+
+  private static SendResult ofRequest(Throwable failure) {
+    if (failure instanceof RestanteException refusal) {
+      return SendResult.released(refusal.code().name(), refusal.retryAfter().orElse(null));
+    }
+    FailureLog.failed("The send of a forward", failure);
+    return SendResult.released(ErrorCode.INTERNAL.name(), null);
+  }
+}

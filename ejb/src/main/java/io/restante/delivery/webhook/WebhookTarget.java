@@ -1,0 +1,42 @@
+package io.restante.delivery.webhook;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.restante.platform.keys.KeyRing;
+import java.util.Optional;
+
+/**
+ * The URL and the secret of a webhook. They are stored encrypted, and can be decrypted only for
+ * their own mailbox.
+ */
+record WebhookTarget(WebhookUrl url, WebhookSecret secret) {
+  private static final char SEPARATOR = '\n';
+
+  byte[] encrypt(KeyRing keys, long mailboxId) {
+    return keys.encrypt(
+        (url.text() + SEPARATOR + secret.text()).getBytes(US_ASCII), purpose(mailboxId));
+  }
+
+  /**
+   * Returns the URL and the secret, or nothing if they cannot be decrypted.
+   *
+   * @throws io.restante.platform.keys.MissingKeyException if this node does not have the encryption
+   *     key
+   */
+  static Optional<WebhookTarget> decrypt(
+      KeyRing keys, long mailboxId, byte[] encrypted, long encryptionKey) {
+    return keys.decrypt(encrypted, encryptionKey, purpose(mailboxId))
+        .map(bytes -> new String(bytes, US_ASCII))
+        .map(
+            text -> {
+              int between = text.indexOf(SEPARATOR);
+              return new WebhookTarget(
+                  WebhookUrl.parse(text.substring(0, between)),
+                  new WebhookSecret(text.substring(between + 1)));
+            });
+  }
+
+  private static String purpose(long mailboxId) {
+    return "webhook " + mailboxId;
+  }
+}

@@ -1,0 +1,148 @@
+package io.restante.engine.body;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.restante.content.AmqpForm;
+import io.restante.content.Payloads;
+import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Headers;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonString;
+import jakarta.json.spi.JsonProvider;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The content of a message or an event. As bytes, its length counts against the limits of the queue
+ * or topic.
+ *
+ * @param contentType null for JSON: see {@link Payloads}
+ * @param amqp the message that an AMQP client has sent, or null. The other fields are read from it
+ */
+public record MessageBody(
+    String payload, Map<String, String> headers, String contentType, AmqpForm amqp) {
+  /** The methods of {@code jakarta.json.Json} would look up the provider with each call. */
+  private static final JsonProvider JSON = JsonProvider.provider();
+
+  /** In the place of the length of the headers, this says that an AMQP message follows. */
+  static final int AMQP = -1;
+
+  /** The limit of the payload as JSON. Without it, a page could need many times its stored size. */
+  private static final int MAX_GROWTH_FACTOR = 3;
+
+  private static final int GROWTH_MARGIN_BYTES = 64 << 10;
+
+  /** Creates content with a JSON payload. */
+  public MessageBody(String payload, Map<String, String> headers) {
+    this(payload, headers, null, null);
+  }
+
+  /** Returns true if the stored form is JSON, which all builds can read. */
+  public boolean isJson() {
+    return contentType == null && amqp == null;
+  }
+
+  /**
+   * Returns the stored form. For JSON, this is the length of the headers, the headers as JSON, and
+   * the payload. Other content is an AMQP message.
+   *
+   * @throws ValidationFailedException if the payload does not fit the content type
+   */
+  public byte[] bytes() {
+    if (isJson()) {
+      return asJson(payload);
+    }
+    byte[] message = amqp == null ? AmqpBodies.stored(this) : amqp.bytes();
+    if (payload.length() > (long) MAX_GROWTH_FACTOR * message.length + GROWTH_MARGIN_BYTES) {
+      throw new ValidationFailedException(
+          "payload", "must have at most three times its size and 64 KiB if it is written as JSON");
+    }
+    return ByteBuffer.allocate(Integer.BYTES + message.length).putInt(AMQP).put(message).array();
+  }
+
+  /**
+   * Returns the bytes that the hash covers, or nothing if these are {@link #bytes}. They are the
+   * same for each protocol, and have no trace headers, times or annotations.
+   */
+  public Optional<byte[]> compared() {
+    if (isJson() && Collections.disjoint(headers.keySet(), Headers.TRACE)) {
+      return Optional.empty();
+    }
+    // No JSON text begins with a media type.
+    return Optional.of(
+        withoutTrace()
+            .asJson(contentType == null ? payload : contentType + '\n' + payloadAsRead()));
+  }
+
+  /**
+   * Returns true if the payloads are equal as JSON, and the headers differ at most in the trace.
+   */
+  public boolean isEquivalent(MessageBody other) {
+    return Objects.equals(contentType, other.contentType)
+        && withoutTrace().headers.equals(other.withoutTrace().headers)
+        && JsonText.areEqual(payload, other.payload);
+  }
+
+  public static MessageBody ofBytes(byte[] bytes) {
+    ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    int first = buffer.getInt();
+    if (first == AMQP) {
+      return AmqpBodies.ofStored(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length));
+    }
+    String headers = new String(bytes, Integer.BYTES, first, UTF_8);
+    int start = Integer.BYTES + first;
+    return new MessageBody(
+        new String(bytes, start, bytes.length - start, UTF_8),
+        first == 0 ? Map.of() : headersOf(headers));
+  }
+
+  /** Returns text or bytes as receivers get them, with other escapes or without line breaks. */
+  private String payloadAsRead() {
+    if (amqp != null) {
+      return payload;
+    }
+    return Payloads.isText(contentType)
+        ? Payloads.quote(Payloads.text(contentType, payload))
+        : Payloads.ofBytes(contentType, Payloads.bytes(contentType, payload));
+  }
+
+  private MessageBody withoutTrace() {
+    Map<String, String> others = new HashMap<>(headers);
+    others.keySet().removeAll(Headers.TRACE);
+    return new MessageBody(payload, others, contentType, amqp);
+  }
+
+  private byte[] asJson(String text) {
+    byte[] first = headers.isEmpty() ? new byte[0] : headersAsJson(headers).getBytes(UTF_8);
+    byte[] second = text.getBytes(UTF_8);
+    return ByteBuffer.allocate(Integer.BYTES + first.length + second.length)
+        .putInt(first.length)
+        .put(first)
+        .put(second)
+        .array();
+  }
+
+  public static String headersAsJson(Map<String, String> headers) {
+    JsonObjectBuilder json = JSON.createObjectBuilder();
+    new TreeMap<>(headers).forEach(json::add);
+    return json.build().toString();
+  }
+
+  public static Map<String, String> headersOf(String json) {
+    Map<String, String> headers = new TreeMap<>();
+    try (JsonReader reader = JSON.createReader(new StringReader(json))) {
+      JsonObject object = reader.readObject();
+      object.forEach((name, value) -> headers.put(name, ((JsonString) value).getString()));
+    }
+    return headers;
+  }
+}

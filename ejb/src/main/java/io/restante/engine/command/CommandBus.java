@@ -1,0 +1,83 @@
+package io.restante.engine.command;
+
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.WritePipeline;
+import io.restante.engine.resource.ResourceId;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.error.RestanteException;
+import io.restante.platform.dispatch.DispatchGate;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Accepts the commands of remote callers, and answers after their commit. {@link CommandWorkers}
+ * runs them. This is no session bean, so that the calls do not pass the container's interceptors.
+ */
+@ApplicationScoped
+public class CommandBus {
+  private static final int LINGER_MILLIS = 5;
+
+  private volatile Map<ResourceKind, WritePipeline<Command<?>, WriteAnswer<?>>> pipelines =
+      Map.of();
+
+  private volatile LingeringCommands lingering;
+  private volatile WritePipeline<Command<?>, WriteAnswer<?>> ofLarge;
+
+  @Inject private DispatchGate gate;
+
+  void open(
+      Map<ResourceKind, WritePipeline<Command<?>, WriteAnswer<?>>> started,
+      WritePipeline<Command<?>, WriteAnswer<?>> large,
+      Consumer<Runnable> together) {
+    ofLarge = large;
+    lingering =
+        new LingeringCommands(
+            together,
+            CompletableFuture.delayedExecutor(LINGER_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+    pipelines = started;
+  }
+
+  /**
+   * Runs a command. Does not block. The stage completes after the commit, on a thread of an
+   * executor.
+   */
+  public <T> CompletionStage<WriteAnswer<T>> run(Command<T> command) {
+    return run(command, ConsumerIdleState.NONE);
+  }
+
+  /** Runs a command of a consumer. During a lull, it first waits up to 5 ms for another command. */
+  @SuppressWarnings("unchecked") // A command's answer has the command's type.
+  public <T> CompletionStage<WriteAnswer<T>> run(Command<T> command, ConsumerIdleState idleState) {
+    ResourceId resource = command.resources().iterator().next();
+    CompletableFuture<CompletionStage<WriteAnswer<?>>> submitted = new CompletableFuture<>();
+    Runnable submission = () -> submitted.complete(submit(resource.kind(), command));
+    lingering.follow(resource, command.phase(), idleState, submission);
+    return submitted.thenCompose(Function.identity()).thenApply(answer -> (WriteAnswer<T>) answer);
+  }
+
+  /**
+   * Calls a task with the next command of a resource, or after a time. The commands that the task
+   * runs share the transaction of that command. The task must not wait.
+   */
+  public void withNextCommand(ResourceId resource, Duration latest, Runnable task) {
+    lingering.attach(
+        resource,
+        task,
+        CompletableFuture.delayedExecutor(latest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run));
+  }
+
+  private CompletionStage<WriteAnswer<?>> submit(ResourceKind kind, Command<?> command) {
+    Optional<RestanteException> refusal = command.refusalIn(gate.state());
+    return refusal.isPresent()
+        ? CompletableFuture.failedStage(refusal.get())
+        : (command.isLarge() ? ofLarge : pipelines.get(kind)).submit(command);
+  }
+}

@@ -1,0 +1,35 @@
+package io.restante.engine.command;
+
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
+import java.util.Collection;
+
+/** A command that has the resources and the rows of another one, and only judges its outcome. */
+public interface DelegatingCommand<T> extends Command<T> {
+  ItemsCommand<?> command();
+
+  /** Throws the first refusal that is clear before the transaction. */
+  default void requireNotRefused() {
+    command().requireNotRefused();
+  }
+
+  @Override
+  default Collection<ResourceId> resources() {
+    return command().resources();
+  }
+
+  @Override
+  default RequestSize size() {
+    return command().size();
+  }
+
+  @Override
+  default void announce(UnitOfWork work) {
+    command().announce(work);
+  }
+
+  @Override
+  default boolean isLarge() {
+    return command().isLarge();
+  }
+}

@@ -1,0 +1,55 @@
+package io.restante.engine.command;
+
+import io.restante.engine.pipeline.RequestSize;
+import io.restante.engine.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Commands of a caller's transaction that share one unit of work, and so their statements. They run
+ * in the order in which they were added. Each must throw its refusal.
+ */
+final class JoinedCommands implements Command<Void> {
+
+  private static final int MAX_UNITS = 100;
+  private static final long MAX_BYTES = 8 << 20;
+
+  private final List<Command<?>> commands = new ArrayList<>();
+  private RequestSize size = RequestSize.NONE;
+
+  /** Adds a command to a list. It joins the last one if that has room. */
+  static void join(List<Command<?>> commands, Command<?> command) {
+    if (commands.isEmpty()
+        || !(commands.get(commands.size() - 1) instanceof JoinedCommands last)
+        || last.isFull()) {
+      commands.add(new JoinedCommands());
+    }
+    ((JoinedCommands) commands.get(commands.size() - 1)).add(command);
+  }
+
+  private boolean isFull() {
+    return size.units() >= MAX_UNITS || size.bytes() >= MAX_BYTES;
+  }
+
+  private void add(Command<?> command) {
+    commands.add(command);
+    size = size.plus(command.size());
+  }
+
+  @Override
+  public Collection<ResourceId> resources() {
+    return commands.stream().flatMap(command -> command.resources().stream()).toList();
+  }
+
+  @Override
+  public void announce(UnitOfWork work) {
+    commands.forEach(command -> command.announce(work));
+  }
+
+  @Override
+  public Void execute(UnitOfWork work) {
+    commands.forEach(command -> command.execute(work));
+    return null;
+  }
+}

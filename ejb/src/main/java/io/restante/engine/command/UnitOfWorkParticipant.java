@@ -1,0 +1,62 @@
+package io.restante.engine.command;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The resources of one kind in a {@link UnitOfWork}. Locks, reads and writes their rows. */
+public interface UnitOfWorkParticipant {
+  /**
+   * Locks resources, the lowest id first. Resources that do not exist are left out.
+   *
+   * @param waiting whether to wait for resources that another transaction has locked
+   * @return the existing resources that were left out because another transaction has locked them
+   */
+  Set<Long> lock(SortedSet<Long> ids, boolean waiting);
+
+  /**
+   * Locks announced resources that no command waits for. Leaves out those that another transaction
+   * has locked.
+   */
+  default void lockIfFree() {}
+
+  /**
+   * Returns the result of {@link #lock} after a statement that has skipped locked rows.
+   *
+   * @param existing returns those of some ids that exist, read without a lock
+   */
+  static Set<Long> skipped(
+      Set<Long> wanted, Stream<Long> locked, Function<Collection<Long>, List<Long>> existing) {
+    Set<Long> absent = new HashSet<>(wanted);
+    locked.forEach(absent::remove);
+    return absent.isEmpty() ? Set.of() : Set.copyOf(existing.apply(absent));
+  }
+
+  /** Reads the rows that the commands have announced. */
+  void read();
+
+  /**
+   * Reads the earlier rows with the ids of announced new ones, if {@link #read} has left them out.
+   * See {@link UnitOfWork#mayInsertUnchecked}.
+   *
+   * @return true if it has found some now
+   */
+  default boolean findDuplicates() {
+    return false;
+  }
+
+  /** Adds everything to a mark that a command for these resources may change. */
+  void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids);
+
+  /**
+   * Writes all changes that are not written yet.
+   *
+   * @throws io.restante.error.RestanteException RECOVERY_REQUIRED if the counters of a resource do
+   *     not match its rows. Then the transaction must not be committed
+   */
+  void write();
+}

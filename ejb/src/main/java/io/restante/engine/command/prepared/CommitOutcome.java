@@ -1,0 +1,26 @@
+package io.restante.engine.command.prepared;
+
+/**
+ * How a prepared commit ends.
+ *
+ * @param detail why the attempt has failed, for a dead letter; or null
+ */
+public record CommitOutcome(Kind kind, String detail) {
+  public static final CommitOutcome FINISH = new CommitOutcome(Kind.FINISH, null);
+  public static final CommitOutcome RELEASE = new CommitOutcome(Kind.RELEASE, null);
+
+  /** The reason of the nack after a failed commit. */
+  public static final String ROLLBACK = "ROLLBACK";
+
+  /** All but the first are aborts. */
+  public enum Kind {
+    FINISH,
+    /** The attempt does not count. */
+    RELEASE,
+    NACK
+  }
+
+  public boolean finishes() {
+    return kind == Kind.FINISH;
+  }
+}

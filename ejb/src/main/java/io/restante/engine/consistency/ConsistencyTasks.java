@@ -1,0 +1,75 @@
+package io.restante.engine.consistency;
+
+import io.restante.engine.resource.NameRange;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.metrics.MetricDefinition;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jboss.logging.Logger;
+
+@ApplicationScoped
+class ConsistencyTasks {
+  private static final Logger LOG = Logger.getLogger("io.restante.consistency.ConsistencyTasks");
+
+  private final Map<ResourceKind, AtomicLong> marked = new EnumMap<>(ResourceKind.class);
+
+  @Produces
+  MaintenanceTask check(ConsistencyCheck check, @Any Instance<CountStore<?>> kinds) {
+    return MaintenanceTask.hourly(
+            "17",
+            "45",
+            "compare counters with rows",
+            () -> {
+              kinds.forEach(kind -> check(check, kind));
+              check.noteEnd();
+            })
+        .alsoInAPause();
+  }
+
+  /**
+   * Updates the metrics {@code restante_mailbox_inconsistent} and {@code
+   * restante_queue_inconsistent}.
+   */
+  @Produces
+  MaintenanceTask count(
+      ConsistencyTransaction transaction, MeterFactory meters, @Any Instance<CountStore<?>> kinds) {
+    for (CountStore<?> resources : kinds) {
+      AtomicLong count = new AtomicLong();
+      marked.put(resources.kind(), count);
+      String label = resources.kind().label();
+      meters.gauge(
+          new MetricDefinition(
+              "restante_" + label + "_inconsistent",
+              "Resources of the kind " + label + " whose counters need a repair"),
+          count::get);
+    }
+    return MaintenanceTask.at(
+            "7/10",
+            "count inconsistent resources",
+            () -> kinds.forEach(kind -> marked.get(kind.kind()).set(transaction.countMarked(kind))))
+        .alsoInAPause();
+  }
+
+  private static <F extends ResourceTotals<F>> void check(
+      ConsistencyCheck check, CountStore<F> resources) {
+    ConsistencyCheck.Batch<F> batch;
+    long position = 0;
+    do {
+      batch = check.run(resources, null, NameRange.ALL, position);
+      position = batch.position();
+      if (!batch.found().isEmpty()) {
+        LOG.errorf(
+            "The %s check found %d resources whose counters do not match their rows, or that miss"
+                + " bodies. POST /admin/check lists them, and shows which need a repair.",
+            resources.kind().label(), batch.found().size());
+      }
+    } while (batch.hasMore());
+  }
+}

@@ -1,0 +1,13 @@
+package io.restante.engine.idempotency;
+
+import io.restante.platform.job.MaintenanceTask;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+
+@ApplicationScoped
+class IdempotencyTasks {
+  @Produces
+  MaintenanceTask prune(IdempotentTransaction records) {
+    return MaintenanceTask.deleting("5/10", "delete expired answers", records::prune);
+  }
+}

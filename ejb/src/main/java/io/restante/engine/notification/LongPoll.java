@@ -1,0 +1,85 @@
+package io.restante.engine.notification;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The time and the client of a request that is repeated until it finds something. Between two
+ * rounds, it holds no thread and no connection.
+ */
+public final class LongPoll {
+
+  private final long end;
+  private final WaitingClient client;
+  private final Executor usual;
+  private final ArrivalNotifier arrivals;
+  private final long endsBefore;
+
+  LongPoll(Duration wait, WaitingClient client, Executor usual, ArrivalNotifier arrivals) {
+    this.end = System.nanoTime() + wait.toNanos();
+    this.client = client;
+    this.usual = usual;
+    this.arrivals = arrivals;
+    this.endsBefore = arrivals.endsOfWaits();
+  }
+
+  public WaitingClient client() {
+    return client;
+  }
+
+  /** Checks the token of the client before a round. Returns true if the client has disconnected. */
+  public boolean isAbandoned() {
+    client.authenticate();
+    return !client.isThere();
+  }
+
+  public boolean waits() {
+    return !left().isZero();
+  }
+
+  /** Returns the remaining time. A suspension of the server ends it. */
+  public Duration left() {
+    return arrivals.endsOfWaits() != endsBefore
+        ? Duration.ZERO
+        : Duration.ofNanos(Math.max(0, end - System.nanoTime()));
+  }
+
+  /**
+   * Returns how long to wait for an arrival: until the next transition is due, or for the longest
+   * time.
+   *
+   * @param nextDue null if there is none
+   */
+  public static Duration pause(Instant now, Instant nextDue, Duration longest) {
+    Duration untilDue = nextDue == null ? longest : Duration.between(now, nextDue).plusMillis(1);
+    return untilDue.compareTo(longest) < 0 ? untilDue : longest;
+  }
+
+  /** Runs the next round of a request that does not know yet whether there is something to read. */
+  public <S, T> CompletionStage<T> continueAfter(
+      CompletionStage<S> signal, Function<S, CompletionStage<T>> round) {
+    return signal
+        .thenComposeAsync(round, client.executor(usual))
+        .exceptionallyCompose(LongPollRunner::unavailableIfStopping);
+  }
+
+  /**
+   * Runs the next round after an arrival. If the server stops, the wait ends as if its time were
+   * over.
+   */
+  public <S, T> CompletionStage<T> repeatAfter(
+      CompletionStage<S> arrival, Function<S, CompletionStage<T>> round, Supplier<T> empty) {
+    return arrival
+        .thenComposeAsync(round, client.executor(usual))
+        .exceptionallyCompose(
+            failure ->
+                LongPollRunner.isStopping(failure)
+                    ? CompletableFuture.completedStage(empty.get())
+                    : CompletableFuture.failedStage(failure));
+  }
+}

@@ -1,0 +1,275 @@
+package io.restante.engine.outbox;
+
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * An outbox event. It is PENDING until a dispatcher has claimed and PUBLISHED it. Then it is DONE
+ * when its consumer has carried it out, or DEAD after the last failed attempt. It changes only
+ * under the lock of its row. The picture is in docs/internals/state-machines.md.
+ */
+@Entity
+@Table(name = "outbox")
+class OutboxEvent {
+  /** The number of failed attempts after which an event is dead. */
+  static final int MAX_ATTEMPTS = 10;
+
+  /** The error of an event that was published, but not carried out in time. */
+  static final String NOT_HANDLED = "NOT_HANDLED";
+
+  private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration CONSUMER_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
+
+  /** The states of an event. The names are stored. */
+  enum State {
+    PENDING,
+    PUBLISHED,
+    DONE,
+    DEAD
+  }
+
+  @Id private long id;
+
+  @Enumerated(EnumType.STRING)
+  @Column(name = "event_type", updatable = false)
+  private EventType type;
+
+  @Column(name = "subject_type", updatable = false)
+  private String subjectType;
+
+  @Column(name = "subject_id", updatable = false)
+  private long subjectId;
+
+  @Column(updatable = false)
+  private String detail;
+
+  @Enumerated(EnumType.STRING)
+  private State state;
+
+  @Column(name = "created_at", updatable = false)
+  private Instant createdAt;
+
+  @Column(name = "available_at")
+  private Instant availableAt;
+
+  @Column(name = "lease_until")
+  private Instant leaseUntil;
+
+  private int attempts;
+  private int generation;
+
+  @Column(name = "coalesce_key")
+  private String coalesceKey;
+
+  @Column(name = "last_error")
+  private String lastError;
+
+  @Column(name = "finished_at")
+  private Instant finishedAt;
+
+  protected OutboxEvent() {}
+
+  long id() {
+    return id;
+  }
+
+  DueOutboxEvent due() {
+    return new DueOutboxEvent(id, type, subjectId, detail);
+  }
+
+  /** Returns true if the event is still to be carried out. */
+  boolean isOpen() {
+    return state == State.PENDING || state == State.PUBLISHED;
+  }
+
+  boolean isDead() {
+    return state == State.DEAD;
+  }
+
+  /** Returns true if the event is dead, and was not retried after this generation. */
+  boolean isDead(int ofGeneration) {
+    return isDead() && generation == ofGeneration;
+  }
+
+  OutboxState.Dead dead() {
+    return new OutboxState.Dead(id, type, attempts, lastError, createdAt, finishedAt);
+  }
+
+  /** Returns the reference to this dead event. */
+  DeadLetterReference reference(OutboxSubjectNames.Name subject) {
+    return new DeadLetterReference(
+        type.kind().orElseThrow(),
+        subject.domain(),
+        subject.resource(),
+        null,
+        id,
+        generation,
+        lastError,
+        attempts,
+        createdAt);
+  }
+
+  String subjectType() {
+    return subjectType;
+  }
+
+  long subjectId() {
+    return subjectId;
+  }
+
+  /**
+   * Begins an attempt. Until the lease expires, no dispatcher begins another one.
+   *
+   * <p>Removes the coalesce key, so that the next intent with this key is stored as a new event.
+   * All transactions that have relied on this event are committed, because each of them had locked
+   * this row until then.
+   */
+  void claim(Instant now) {
+    // An earlier claim that has expired was no call.
+    if (!countsOnlyCalls() || leaseUntil == null) {
+      attempts++;
+    }
+    leaseUntil = now.plus(CLAIM_TIMEOUT);
+    coalesceKey = null;
+  }
+
+  /**
+   * Marks the event as published. Its consumer has two minutes. Has no effect if the consumer has
+   * already finished the event.
+   */
+  void published(Instant now) {
+    if (state == State.PENDING && leaseUntil != null) {
+      state = State.PUBLISHED;
+      leaseUntil = null;
+      availableAt = now.plus(CONSUMER_TIMEOUT);
+    }
+  }
+
+  /**
+   * Ends an attempt that the broker has refused, and does not count it. The pause until the next
+   * attempt grows with the age of the event.
+   */
+  void unpublished(Instant now) {
+    if (state == State.PENDING && leaseUntil != null) {
+      leaseUntil = null;
+      attempts--;
+      availableAt = now.plus(pause(Duration.between(createdAt, now)));
+    }
+  }
+
+  /**
+   * Ends an attempt on a node that lacks an encryption key, and does not count it. Another node may
+   * have the key.
+   */
+  void returnUncounted(Instant now) {
+    hold(now.plus(pause(Duration.between(createdAt, now))));
+  }
+
+  /** Ends an attempt, and does not count it. The event is due again at the given time. */
+  void hold(Instant until) {
+    // The reconciler may have ended the attempt already.
+    if (state == State.PUBLISHED || leaseUntil != null) {
+      attempts = Math.max(0, attempts - 1);
+    }
+    state = State.PENDING;
+    leaseUntil = null;
+    availableAt = until;
+  }
+
+  /** Ends an attempt as {@link #hold} does, and records why. */
+  void postpone(String reason, Instant until) {
+    lastError = reason;
+    hold(until);
+  }
+
+  /**
+   * Ends an attempt that Restante could not complete. For a webhook, the attempt does not count,
+   * because its receiver has not failed.
+   */
+  void aborted(String error, Instant now) {
+    if (!countsOnlyCalls()) {
+      failed(error, now);
+    } else if (error.equals(lastError)) {
+      returnUncounted(now);
+    } else {
+      postpone(error, now.plus(pause(MIN_RETRY_DELAY)));
+    }
+  }
+
+  private boolean countsOnlyCalls() {
+    return type == EventType.WEBHOOK;
+  }
+
+  /** Marks the event as done. An effect in the database is in the same transaction. */
+  void done(Instant now) {
+    finish(State.DONE, now);
+    lastError = null;
+  }
+
+  /**
+   * Records a failed attempt. The event is tried again later, or is dead after the last attempt.
+   */
+  void failed(String error, Instant now) {
+    lastError = error;
+    if (attempts >= MAX_ATTEMPTS) {
+      finish(State.DEAD, now);
+    } else {
+      state = State.PENDING;
+      leaseUntil = null;
+      availableAt = now.plus(pause(MIN_RETRY_DELAY.multipliedBy(1L << Math.max(0, attempts - 1))));
+    }
+  }
+
+  /** Moves the next attempt, if there is one, and if it is earlier. */
+  void notBefore(Instant time) {
+    if (state == State.PENDING && availableAt.isBefore(time)) {
+      availableAt = time;
+    }
+  }
+
+  /**
+   * Makes a dead event pending again, without attempts.
+   *
+   * @throws RestanteException CONFLICT if the event is not dead
+   */
+  void retry(Instant now) {
+    if (!isDead()) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT, "The event is not DEAD. Only dead events can be retried.");
+    }
+    state = State.PENDING;
+    attempts = 0;
+    generation++;
+    finishedAt = null;
+    availableAt = now;
+  }
+
+  /**
+   * Returns a random pause of half to all of the wanted time, so that events that failed together
+   * are not tried together. The wanted time is limited to between one second and five minutes.
+   */
+  private static Duration pause(Duration wanted) {
+    long limit =
+        Math.max(
+            MIN_RETRY_DELAY.toMillis(), Math.min(MAX_RETRY_DELAY.toMillis(), wanted.toMillis()));
+    return Duration.ofMillis(ThreadLocalRandom.current().nextLong(limit / 2, limit + 1));
+  }
+
+  private void finish(State end, Instant now) {
+    state = end;
+    leaseUntil = null;
+    coalesceKey = null;
+    finishedAt = now;
+  }
+}

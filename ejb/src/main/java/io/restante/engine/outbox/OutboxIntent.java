@@ -1,0 +1,51 @@
+package io.restante.engine.outbox;
+
+import io.restante.platform.database.BulkInsert;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Set;
+
+/**
+ * An event for the outbox: work that follows the commit of the current transaction.
+ *
+ * @param subjectType the type of the subject, such as {@code mailbox}
+ * @param subjectId the id of the subject
+ * @param detail JSON with ids only, at most 1,024 ASCII characters
+ * @param coalesceKey null, or at most 64 ASCII characters. If an event with this key is waiting,
+ *     this one is not stored. All transactions that insert the same key must first take the same
+ *     lock
+ */
+public record OutboxIntent(
+    EventType type,
+    String subjectType,
+    long subjectId,
+    String detail,
+    Instant at,
+    String coalesceKey) {
+  private static final short VERSION = 1;
+
+  /** Returns an intent without a coalesce key, which is always stored. */
+  public static OutboxIntent of(
+      EventType type, String subjectType, long subjectId, String detail, Instant at) {
+    return new OutboxIntent(type, subjectType, subjectId, detail, at, null);
+  }
+
+  /** Returns true if the coalesce key is one of these keys. */
+  boolean isAmong(Set<String> keys) {
+    return coalesceKey != null && keys.contains(coalesceKey);
+  }
+
+  /** Sets the parameters of {@link OutboxStore#insert}. */
+  void bindTo(PreparedStatement row) throws SQLException {
+    row.setString(1, type.name());
+    row.setShort(2, VERSION);
+    row.setString(3, subjectType);
+    row.setLong(4, subjectId);
+    row.setString(5, detail);
+    row.setString(6, OutboxEvent.State.PENDING.name());
+    row.setObject(7, BulkInsert.utc(at));
+    row.setObject(8, BulkInsert.utc(at));
+    row.setString(9, coalesceKey);
+  }
+}

@@ -1,0 +1,70 @@
+package io.restante.engine.prepared;
+
+import io.restante.platform.database.ResultRow;
+import java.sql.SQLException;
+
+/**
+ * A prepared commit, and where it is decided.
+ *
+ * @param datasource the JNDI name
+ * @param database the random id in its table of decisions
+ * @param node the name of the node that has prepared the commit
+ * @param process null, unless the database is in the memory of a process
+ * @param isRestored whether it was prepared before a restore of Restante's database
+ * @param marker the id of a row that tells its database from earlier copies. Null on {@code
+ *     RestanteDS}, and for a commit of release 5
+ */
+public record PreparedCommit(
+    CommitId id,
+    String datasource,
+    String database,
+    String node,
+    ServerProcess process,
+    boolean isRestored,
+    CommitId marker) {
+
+  public PreparedCommit(
+      CommitId id,
+      String datasource,
+      String database,
+      String node,
+      ServerProcess process,
+      boolean isRestored) {
+    this(id, datasource, database, node, process, isRestored, null);
+  }
+
+  public PreparedCommit withMarker(CommitId row) {
+    return new PreparedCommit(id, datasource, database, node, process, isRestored, row);
+  }
+
+  /** One run of a server. */
+  public record ServerProcess(String server, String run) {
+    /** Returns true if this run proves that another one has ended. */
+    public boolean follows(ServerProcess other) {
+      return other != null && server.equals(other.server) && !run.equals(other.run);
+    }
+  }
+
+  static PreparedCommit read(ResultRow row) throws SQLException {
+    CommitId id = new CommitId(row.number(), row.number());
+    RecoveryFacts origin = RecoveryFacts.parse(row.text());
+    return new PreparedCommit(
+        id,
+        origin.text(0),
+        origin.text(1),
+        origin.text(2),
+        origin.text(3) == null ? null : new ServerProcess(origin.text(3), origin.text(4)),
+        row.flag(),
+        origin.get(5, text -> CommitId.parse(text).orElse(null)));
+  }
+
+  RecoveryFacts origin() {
+    return RecoveryFacts.of(
+        datasource,
+        database,
+        node,
+        process == null ? null : process.server(),
+        process == null ? null : process.run(),
+        marker == null ? null : marker.text());
+  }
+}

@@ -1,0 +1,60 @@
+package io.restante.engine.resource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The rows of a list, as the second half of a statement.
+ *
+ * @param sql from {@code FROM} on, with a question mark for each parameter
+ */
+record ListFromClause(String sql, List<Object> parameters) {
+  /**
+   * Returns the rows of a domain.
+   *
+   * @param granted the patterns of the resources that the caller may read
+   */
+  static ListFromClause of(
+      ListedKind<?> kind, long domainId, List<String> granted, ResourceQuery query) {
+    String collection = kind.collection();
+    NameRanges names =
+        NameRanges.of(
+            granted, collection, NameRange.startingWith(collection + "/" + query.prefix()));
+    List<Object> parameters = new ArrayList<>();
+    parameters.add(domainId);
+    parameters.addAll(names.parameters());
+    return new ListFromClause(
+        " FROM "
+            + kind.tables()
+            + " WHERE r.domain_id = ? AND "
+            + names.condition("r.name")
+            + " AND "
+            + condition(kind, query.state()),
+        parameters);
+  }
+
+  /** Returns the rows without that of a name, which may be null. */
+  ListFromClause without(String name) {
+    return name == null
+        ? this
+        : new ListFromClause(sql + " AND r.name <> ?", List.of(parametersAnd(name)));
+  }
+
+  /** Returns the parameters, followed by those of the rest of the statement. */
+  Object[] parametersAnd(Object... more) {
+    return Stream.concat(parameters.stream(), Stream.of(more)).toArray();
+  }
+
+  private static String condition(ListedKind<?> kind, ListedState state) {
+    if (state == null) {
+      return kind.filter();
+    }
+    String inconsistent = kind.inconsistentSince() + " IS NOT NULL";
+    return switch (state) {
+      case RUNNING -> "NOT (" + kind.paused() + " OR " + inconsistent + ")";
+      case PAUSED -> kind.paused();
+      case INCONSISTENT -> inconsistent;
+    };
+  }
+}

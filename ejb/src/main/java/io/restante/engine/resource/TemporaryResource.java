@@ -1,0 +1,77 @@
+package io.restante.engine.resource;
+
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
+import io.restante.platform.job.MaintenanceTask;
+import jakarta.persistence.EntityManager;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** What temporary queues, topics and groups have in common. */
+public enum TemporaryResource {
+  QUEUE("queue"),
+  TOPIC("topic"),
+  GROUP("topic_group");
+
+  /** The beginning of their names. */
+  public static final String PREFIX = "tmp.";
+
+  /** How long one exists after its last extension. */
+  public static final Duration TIME_TO_LIVE = Duration.ofMinutes(10);
+
+  /** How often a node extends those of its consumers. */
+  public static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
+
+  /** The most that one run of a task deletes. */
+  private static final int MAX_DELETIONS = 100;
+
+  private final String table;
+
+  TemporaryResource(String table) {
+    this.table = table;
+  }
+
+  /** Makes a resource temporary, or extends its time. Locks only its row. */
+  public void extend(EntityManager entities, long id, Instant now) {
+    new SqlStatement("UPDATE " + table + " SET temporary_until = ? WHERE id = ?")
+        .execute(entities, now.plus(TIME_TO_LIVE), id);
+  }
+
+  public boolean includes(EntityManager entities, long id) {
+    return !select(entities, "r.id = ? AND r.temporary_until IS NOT NULL", id).isEmpty();
+  }
+
+  /** Passes on the id of one resource whose time is over. Returns false if there is none. */
+  public boolean deleteAbandoned(EntityManager entities, Instant now, Consumer<List<Long>> delete) {
+    List<Long> ids = select(entities, "r.temporary_until < ? LIMIT 1", now);
+    if (!ids.isEmpty()) {
+      delete.accept(ids);
+    }
+    return !ids.isEmpty();
+  }
+
+  private List<Long> select(EntityManager entities, String condition, Object value) {
+    return new SqlStatement("SELECT r.id FROM " + table + " r WHERE " + condition)
+        .list(entities, ResultRow::number, value);
+  }
+
+  /**
+   * Returns the task that deletes those whose time is over.
+   *
+   * @param deleteOne returns false if none is left
+   */
+  public static MaintenanceTask task(String name, BooleanSupplier deleteOne) {
+    return MaintenanceTask.at(
+        "6/10",
+        name,
+        () -> {
+          int deleted = 0;
+          while (deleted < MAX_DELETIONS && deleteOne.getAsBoolean()) {
+            deleted++;
+          }
+        });
+  }
+}

@@ -1,6 +1,0 @@
-/**
- * Engine layer. The gauges of resources for Prometheus. Each kind of resource describes its values
- * as a {@link io.restante.gauge.GaugedKind}, and each node reads them from the counters in the
- * database. Uses only the platform and the job package.
- */
-package io.restante.gauge;

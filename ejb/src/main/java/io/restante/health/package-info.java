@@ -1,2 +1,0 @@
-/** Edges layer. The readiness of this node. */
-package io.restante.health;

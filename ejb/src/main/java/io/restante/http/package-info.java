@@ -1,5 +1,0 @@
-/**
- * Platform layer. The HTTP client with which Restante calls webhooks and peers, and the settings
- * for browsers and MCP clients.
- */
-package io.restante.http;

@@ -1,2 +1,0 @@
-/** Engine layer. Periodic tasks of each node. */
-package io.restante.job;

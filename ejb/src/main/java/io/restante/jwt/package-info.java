@@ -1,5 +1,0 @@
-/**
- * Engine layer. Verifies tokens of the organisation's identity provider. Without settings, none are
- * accepted.
- */
-package io.restante.jwt;

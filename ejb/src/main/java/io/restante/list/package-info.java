@@ -1,2 +1,0 @@
-/** Platform layer. Operations on lists that the JDK lacks. */
-package io.restante.list;

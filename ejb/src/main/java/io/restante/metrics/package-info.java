@@ -1,2 +1,0 @@
-/** Platform layer. The metrics of this node. */
-package io.restante.metrics;

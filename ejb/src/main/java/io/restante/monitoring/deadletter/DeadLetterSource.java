@@ -1,0 +1,29 @@
+package io.restante.monitoring.deadletter;
+
+import io.restante.access.Capability;
+import java.util.List;
+
+/** The part of the count of dead letters that differs between kinds of resources. */
+public interface DeadLetterSource {
+  /** Returns the first part of paths and grants, such as {@code queues}. */
+  String collection();
+
+  Capability reader();
+
+  /** Returns resources with dead letters, in the order of their ranks and then of their names. */
+  List<RankedResource> resources(DeadLetterResourceQuery search);
+
+  /**
+   * Returns a statement that selects {@code reason} and {@code sent_at} of the dead letters of a
+   * holder, newest first. Its parameters are the key of the holder.
+   */
+  String newest();
+
+  /**
+   * A resource with dead letters.
+   *
+   * @param rank resources with a higher rank come first
+   * @param name the part of the resource after its collection
+   */
+  record RankedResource(long rank, String name, List<Object> key) {}
+}

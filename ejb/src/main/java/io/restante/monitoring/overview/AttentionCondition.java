@@ -1,0 +1,36 @@
+package io.restante.monitoring.overview;
+
+/**
+ * When a resource needs attention. The texts are SQL, and never contain values of a request. {@code
+ * clock.now} is the present time.
+ */
+public record AttentionCondition(
+    AttentionReason reason, String holds, String count, String since, String code) {
+  public static final int NEARLY_FULL_PERCENT = 90;
+
+  public static AttentionCondition of(AttentionReason reason, String holds) {
+    return new AttentionCondition(reason, holds, "NULL", "NULL", "NULL");
+  }
+
+  /** Returns a condition that holds since the time in a column, unless that is NULL. */
+  public static AttentionCondition since(AttentionReason reason, String column) {
+    return of(reason, column + " IS NOT NULL").withSince(column);
+  }
+
+  public static AttentionCondition nearlyFull(String percent) {
+    return of(AttentionReason.NEARLY_FULL, percent + " >= " + NEARLY_FULL_PERCENT)
+        .withCount(percent);
+  }
+
+  public AttentionCondition withCount(String sql) {
+    return new AttentionCondition(reason, holds, sql, since, code);
+  }
+
+  public AttentionCondition withSince(String sql) {
+    return new AttentionCondition(reason, holds, count, sql, code);
+  }
+
+  public AttentionCondition withCode(String sql) {
+    return new AttentionCondition(reason, holds, count, since, sql);
+  }
+}

@@ -1,0 +1,10 @@
+package io.restante.monitoring.overview;
+
+/** A sum over the resources of a domain. */
+public enum DomainTotal {
+  STORED_MESSAGES,
+  IN_FLIGHT_MESSAGES,
+  DEAD_LETTER_MESSAGES,
+  PENDING_ENVELOPES,
+  GROUP_LAG
+}

@@ -1,0 +1,15 @@
+package io.restante.monitoring.sample;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The samples of a resource.
+ *
+ * @param ends the end of each step, oldest first. The last step may not have ended yet
+ * @param values one value for each step
+ */
+public record SampleHistory(
+    Duration step, List<Instant> ends, Map<ChartSeries, List<Long>> values) {}

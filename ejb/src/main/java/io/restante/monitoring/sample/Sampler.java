@@ -1,0 +1,115 @@
+package io.restante.monitoring.sample;
+
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Stores and deletes samples.
+ *
+ * <p>A round locks the row of {@code sample_round}, and then the rows that it writes. It locks no
+ * counters, so it delays no request. If a node dies during a round, nothing of it is stored, and
+ * the next round includes its minute.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+public class Sampler {
+  /** The resources whose samples are in memory at one time. */
+  private static final int PAGE_SIZE = 2_000;
+
+  @Inject @Any private Instance<SampledKind<?>> kinds;
+  @Inject private SamplingRoundStore rounds;
+  @Inject private LastSampleStore last;
+  @Inject private SampleStore samples;
+  @Inject private Clock clock;
+
+  /** Stores the samples of the minute that has ended, unless another node does it. */
+  public void storeRound() {
+    Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
+    SamplingRound round = rounds.lockIfFree().filter(locked -> !locked.covers(minute)).orElse(null);
+    if (round == null) {
+      return;
+    }
+    for (SampledKind.Source kind : sources()) {
+      List<LastSampleStore.ChangedCounters> page = List.of();
+      do {
+        long after = page.isEmpty() ? 0 : page.get(page.size() - 1).subject();
+        page = last.changed(kind, clock.instant(), after, PAGE_SIZE);
+        store(kind, page, round, minute);
+      } while (page.size() == PAGE_SIZE);
+    }
+    rounds.save(round.next(minute));
+  }
+
+  private void store(
+      SampledKind.Source source,
+      List<LastSampleStore.ChangedCounters> page,
+      SamplingRound round,
+      Instant minute) {
+    int kind = source.code();
+    List<LastSampleStore.LastSampleRow> rows = new ArrayList<>();
+    List<SampleStore.Step> steps = new ArrayList<>();
+    for (LastSampleStore.ChangedCounters counters : page) {
+      CounterSample now = counters.now();
+      CounterSample before = counters.before();
+      CounterSample growth = now.since(before, source.finishesByExpiry());
+      CounterSample step = round.comparable() ? growth : growth.onlyParked();
+      rows.add(
+          new LastSampleStore.LastSampleRow(
+              kind, counters, step, round.minutesUntil(minute), minute));
+      if (before.oldestSeconds() != null
+          || !step.equals(CounterSample.quiet(before.stored(), before.dead(), null))) {
+        for (SampleResolution span : SampleResolution.values()) {
+          steps.add(
+              new SampleStore.Step(
+                  span, span.endOf(minute), kind, counters.subject(), step, before));
+        }
+      }
+    }
+    last.save(rows);
+    samples.add(steps);
+  }
+
+  /**
+   * Makes the next round ignore the growth of counters, because this transaction raises them. So
+   * charts show no jump.
+   */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void forgetGrowth() {
+    rounds.forgetGrowth();
+  }
+
+  /** Deletes up to {@code limit} old samples. Returns how many. */
+  public int deleteOld(int limit) {
+    int deleted = 0;
+    for (SampleResolution span : SampleResolution.values()) {
+      deleted += deleted < limit ? samples.deleteOld(span, clock.instant(), limit - deleted) : 0;
+    }
+    return deleted;
+  }
+
+  /** Deletes up to {@code limit} last samples of deleted resources. Returns how many. */
+  public int deleteOrphans(int limit) {
+    int deleted = 0;
+    for (SampledKind.Source kind : sources()) {
+      deleted += deleted < limit ? last.deleteOrphans(kind, limit - deleted) : 0;
+    }
+    return deleted;
+  }
+
+  private List<SampledKind.Source> sources() {
+    return kinds.stream()
+        .map(SampledKind::source)
+        .sorted(Comparator.comparingInt(SampledKind.Source::code))
+        .toList();
+  }
+}

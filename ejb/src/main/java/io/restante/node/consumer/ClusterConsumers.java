@@ -1,0 +1,88 @@
+package io.restante.node.consumer;
+
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
+import io.restante.identifier.Address;
+import io.restante.monitoring.overview.OverviewBuilder;
+import io.restante.monitoring.overview.OverviewFinding;
+import io.restante.monitoring.overview.OverviewPart;
+import io.restante.platform.job.MaintenanceTask;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.util.Map;
+import java.util.function.BiPredicate;
+
+/** The consumers of all nodes, and the findings of beans that fail. */
+@ApplicationScoped
+public class ClusterConsumers implements OverviewPart {
+
+  @Inject private LocalConsumers local;
+  @Inject private ConsumerStore store;
+  @Inject private AccessControl access;
+
+  /** What the row has, so that an idle node writes nothing. Null until the first report. */
+  private volatile Map<String, Consumption> stored;
+
+  @Produces
+  MaintenanceTask task() {
+    return MaintenanceTask.at("8/10", "report the consumers of this node", this::report)
+        .urgent()
+        .alsoInAPause();
+  }
+
+  private void report() {
+    Map<String, Consumption> current = local.all();
+    if (!current.equals(stored)) {
+      store.write(current);
+      stored = current;
+    }
+  }
+
+  /** Returns the use of a queue or a group. The caller checks the grant. */
+  public Consumption of(Address source) {
+    return store
+        .withOtherNodes(local.all())
+        .getOrDefault(LocalConsumers.addressOf(source), Consumption.NONE);
+  }
+
+  @Override
+  public void addTo(OverviewBuilder overview) {
+    store
+        .withOtherNodes(local.attached(LocalConsumers.Kind.BEAN))
+        .forEach(
+            (source, use) ->
+                use.consumers().stream()
+                    .filter(bean -> bean.error() != null)
+                    .forEach(bean -> add(overview, source, bean)));
+  }
+
+  private void add(OverviewBuilder overview, String source, SourceConsumer bean) {
+    String prefix = "/domains/" + overview.domain() + "/";
+    boolean isInDomain = source.startsWith(prefix);
+    String resource = isInDomain ? source.substring(prefix.length()) : "nodes/" + bean.node();
+    if (isInDomain
+        ? maySee(overview, resource)
+        : source.equals(LocalConsumers.NO_SOURCE) && access.isAdministrator(overview.caller())) {
+      overview.add(
+          new OverviewFinding(
+              "BEAN_FAILED",
+              resource,
+              null,
+              null,
+              null,
+              "The bean %s on %s has an error. %s"
+                  .formatted(bean.name(), bean.node(), bean.error())));
+    }
+  }
+
+  private boolean maySee(OverviewBuilder overview, String resource) {
+    BiPredicate<Capability, String> has =
+        (capability, name) -> access.allows(overview.caller(), capability, overview.domain(), name);
+    return resource.startsWith("queues/")
+        ? has.test(Capability.QUEUE_INSPECT, resource)
+            || has.test(Capability.QUEUE_MANAGE, resource)
+        : has.test(Capability.GROUP_MANAGE, resource)
+            && has.test(Capability.TOPIC_READ, resource.replaceFirst("/groups/[^/]+$", ""));
+  }
+}

@@ -1,0 +1,88 @@
+package io.restante.node.consumer;
+
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.LastReceiveTimes;
+import io.restante.identifier.Address;
+import io.restante.identifier.UnicodeText;
+import io.restante.node.ThisNode;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The consumers on this node, by the address of their source: {@code /domains/main/queues/orders}.
+ */
+@ApplicationScoped
+public class LocalConsumers {
+
+  /** The address of a bean that has no source. */
+  static final String NO_SOURCE = "";
+
+  private static final int MAX_TEXT_LENGTH = 500;
+
+  @Inject private ArrivalNotifier arrivals;
+  @Inject private ThisNode node;
+  @Inject private LastReceiveTimes receives;
+
+  private final Map<Kind, Supplier<Stream<AttachedConsumer>>> reporters = new ConcurrentHashMap<>();
+
+  /** The consumers that stay between their receives. */
+  public enum Kind {
+    LINK,
+    BEAN
+  }
+
+  /** A consumer as its protocol reports it. The source and the error may be null. */
+  public record AttachedConsumer(String source, String name, String error) {}
+
+  public void register(Kind kind, Supplier<Stream<AttachedConsumer>> reporter) {
+    reporters.put(kind, reporter);
+  }
+
+  static String addressOf(Address source) {
+    return "/domains/" + source.domain() + "/" + source.resource();
+  }
+
+  /** Waits up to two seconds for the AMQP connections. */
+  Map<String, Consumption> all() {
+    Map<String, Consumption> all = attached(Kind.values());
+    receives
+        .all()
+        .forEach(
+            (address, last) ->
+                all.merge(
+                    addressOf(address),
+                    new Consumption(last.time(), arrivals.waiters(last.source()), List.of()),
+                    Consumption::plus));
+    return all;
+  }
+
+  Map<String, Consumption> attached(Kind... kinds) {
+    Map<String, Consumption> all = new HashMap<>();
+    for (Kind kind : kinds) {
+      for (AttachedConsumer each : reporters.getOrDefault(kind, Stream::empty).get().toList()) {
+        SourceConsumer consumer =
+            new SourceConsumer(
+                node.name(),
+                kind.name(),
+                cut(Objects.toString(each.name(), "")),
+                cut(each.error()));
+        all.merge(
+            Objects.toString(each.source(), NO_SOURCE),
+            new Consumption(null, 0, List.of(consumer)),
+            Consumption::plus);
+      }
+    }
+    return all;
+  }
+
+  private static String cut(String text) {
+    return text == null ? null : UnicodeText.cut(text, MAX_TEXT_LENGTH);
+  }
+}

@@ -1,0 +1,150 @@
+package io.restante.node.health;
+
+import io.restante.engine.outbox.ArtemisBroker;
+import io.restante.engine.pipeline.RunningBatches;
+import io.restante.node.NodeReporter;
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.platform.database.MixedVersions;
+import io.restante.platform.database.Start;
+import io.restante.platform.database.migration.SchemaMigration;
+import io.restante.platform.database.pool.ConnectionPools;
+import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.job.TimerWatchdog;
+import io.restante.platform.time.CachedValue;
+import io.restante.platform.time.Ticker;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Checks the database, whether it takes writes, the schema, the clock, the other nodes, the timers
+ * and the broker. Without the broker the node serves all requests, and events wait in the outbox.
+ */
+@ApplicationScoped
+public class ReadinessChecks {
+  private static final Duration MAX_SKEW = Duration.ofSeconds(2);
+
+  /**
+   * The results are kept for this time, because callers need no token and each check is a query.
+   */
+  private static final Duration CACHE_TTL = Duration.ofSeconds(1);
+
+  /** MariaDB 12 returns {@code read_only} as text, and earlier versions return a number. */
+  private static final String QUERY =
+      """
+      SELECT CAST(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 AS SIGNED INTEGER),
+             @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only,
+             @@global.log_bin AND @@global.binlog_format = 'STATEMENT'
+      """;
+
+  @Inject private SchemaMigration schema;
+  @Inject private Start start;
+  @Inject private NodeReporter reporter;
+  @Inject private MixedVersions versions;
+  @Inject private Clock clock;
+  @Inject private ArtemisBroker broker;
+  @Inject private RunningBatches batches;
+  @Inject private Ticker ticker;
+  @Inject private DispatchGate gate;
+  @Inject private TimerWatchdog watchdog;
+
+  private final CachedValue<List<Check>> checks =
+      new CachedValue<>(this::check, CACHE_TTL, () -> ticker.nanos());
+
+  /** Returns the results of all checks. They are at most one second old. */
+  public List<Check> checks() {
+    return checks.get();
+  }
+
+  private List<Check> check() {
+    try (Connection connection = ConnectionPools.connection();
+        Statement statement = connection.createStatement()) {
+      Instant before = clock.instant();
+      try (ResultSet rows = statement.executeQuery(QUERY)) {
+        rows.next();
+        Instant database = Instant.ofEpochMilli(rows.getLong(1));
+        return List.of(
+            database(rows.getBoolean(2), rows.getBoolean(3)),
+            start.isComplete()
+                ? Check.up("schema", schema.version())
+                : Check.down("schema", "the node has not started"),
+            clock(before, database, clock.instant()),
+            nodes(),
+            dispatch(),
+            messaging(),
+            timers());
+      }
+    } catch (SQLException e) {
+      return List.of(Check.down("database", reason(e)), messaging());
+    }
+  }
+
+  /**
+   * With READ COMMITTED, InnoDB refuses each write that the binary log would keep as a statement.
+   */
+  private Check database(boolean isWritable, boolean logsStatements) {
+    if (!isWritable) {
+      return Check.down("database", "read-only");
+    }
+    if (batches.isAnyStuck()) {
+      return Check.down("database", "a batch is stuck");
+    }
+    return logsStatements
+        ? Check.down("database", "binlog_format=STATEMENT")
+        : Check.up("database", null);
+  }
+
+  private static String reason(SQLException failure) {
+    if (DatabaseErrors.isReadOnly(failure)) {
+      return "read-only";
+    }
+    // The errors of the driver have no positive number.
+    int number = DatabaseErrors.number(failure);
+    return number > 0 ? "error " + number : "no connection";
+  }
+
+  private Check nodes() {
+    int earlier = versions.earlierNodes().size();
+    return reporter.conflicts().isEmpty()
+        ? Check.up("nodes", earlier == 0 ? null : earlier + " with an earlier build")
+        : Check.degraded("nodes", "conflict with another node, see the log");
+  }
+
+  private Check dispatch() {
+    return gate.isRunning()
+        ? Check.up("dispatch", null)
+        : Check.degraded("dispatch", start.isComplete() ? gate.state().name() : null);
+  }
+
+  private Check timers() {
+    return watchdog
+        .lateness()
+        .map(late -> Check.degraded("timers", "late by " + late.toSeconds() + " s"))
+        .orElseGet(() -> Check.up("timers", null));
+  }
+
+  private Check messaging() {
+    return broker.isReachable()
+        ? Check.up("messaging", null)
+        : Check.degraded("messaging", "the broker cannot be reached");
+  }
+
+  /**
+   * Compares the clocks. The query takes time, so the time of the database should be between the
+   * times of this node before and after it. The skew is the distance from this range.
+   */
+  private static Check clock(Instant before, Instant database, Instant after) {
+    Duration behind = Duration.between(database, before);
+    Duration ahead = Duration.between(after, database);
+    Duration skew = behind.compareTo(ahead) > 0 ? behind : ahead;
+    String detail = "skew " + Math.max(0, skew.toMillis()) + " ms";
+    return skew.compareTo(MAX_SKEW) > 0 ? Check.down("clock", detail) : Check.up("clock", detail);
+  }
+}

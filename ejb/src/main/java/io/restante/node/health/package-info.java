@@ -1,0 +1,2 @@
+/** Edges layer. The readiness of this node. */
+package io.restante.node.health;

@@ -1,0 +1,11 @@
+package io.restante.platform.backoff;
+
+import java.time.Instant;
+
+/** The code of the last failure, the time of the first one, and the time of the next trial. */
+public record Failing(String code, Instant since, Instant nextAt) {
+  /** Returns the state for the columns of a row, or null if it does not back off. */
+  public static Failing of(String code, Instant since, Instant nextAt) {
+    return since == null ? null : new Failing(code, since, nextAt);
+  }
+}

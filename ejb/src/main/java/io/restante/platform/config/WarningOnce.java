@@ -1,0 +1,21 @@
+package io.restante.platform.config;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+
+/** Warnings that each message would repeat. The log has each text once, and at most 1,000 texts. */
+public final class WarningOnce {
+
+  private static final Logger LOG = Logger.getLogger("io.restante.config.WarningOnce");
+  private static final int MAX_TEXTS = 1_000;
+  private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
+
+  private WarningOnce() {}
+
+  public static void log(String text) {
+    if (LOGGED.size() < MAX_TEXTS && LOGGED.add(text)) {
+      LOG.warn(text);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.restante.platform.database.pool;
+
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/**
+ * Chooses the pool for each connection of Restante (ADR 61).
+ *
+ * <ul>
+ *   <li>In the transaction of an application, Restante uses the connection that this transaction
+ *       has of {@code RestanteDS}.
+ *   <li>All other work uses {@code RestanteOwnDS}. So applications can neither take the last
+ *       connection of REST, nor wait for a second one of their own pool.
+ * </ul>
+ *
+ * <p>The state is static, because Hibernate creates its {@link PoolsProvider} without CDI. {@link
+ * PoolsStart} sets it.
+ */
+public final class ConnectionPools {
+  private static volatile Sources sources;
+  private static volatile boolean ownPoolWorks;
+
+  /**
+   * @param own the same as {@code shared} on a server with earlier scripts
+   */
+  record Sources(
+      DataSource shared, DataSource own, TransactionSynchronizationRegistry transactions) {}
+
+  private ConnectionPools() {}
+
+  static void start(Sources ofServer) {
+    sources = ofServer;
+  }
+
+  /**
+   * Checks a connection of {@code RestanteDS}, and returns the own pool. The driver opens the
+   * connections of that pool like the last one of {@code RestanteDS}, so this must come first.
+   */
+  public static DataSource open() throws SQLException {
+    try (Connection connection = sources.shared().getConnection()) {
+      DriverOptions.requireSafe(connection);
+    }
+    ownPoolWorks = true;
+    return sources.own();
+  }
+
+  /**
+   * Notes that the thread's transaction is that of an application. Must be called before Restante
+   * uses the database in it. Takes no connection.
+   */
+  public static CallersConnection joinCaller() {
+    CallersConnection joined = ofCaller();
+    if (joined == null) {
+      joined = new CallersConnection();
+      sources.transactions().putResource(CallersConnection.class, joined);
+    }
+    return joined;
+  }
+
+  /**
+   * Notes that the thread's transaction is Restante's own. Must be called before it calls a session
+   * bean of applications, which would take it for theirs.
+   */
+  public static void keepOwn() {
+    sources.transactions().putResource(ConnectionPools.class, true);
+  }
+
+  /** Returns false on a server with earlier scripts, where batches use the pool of applications. */
+  public static boolean hasOwn() {
+    return System.getProperty(PoolsStart.OWN_POOL) != null;
+  }
+
+  /** Returns a connection for the thread's transaction. The caller must close it. */
+  public static Connection connection() throws SQLException {
+    CallersConnection ofCaller = ofCaller();
+    DataSource own = ownPoolWorks ? sources.own() : sources.shared();
+    if (ofCaller != null) {
+      return ofCaller.share((isInForeignTransaction() ? sources.shared() : own).getConnection());
+    }
+    return own.getConnection();
+  }
+
+  /** Returns true if a caller of a session bean has a transaction, and is not Restante itself. */
+  static boolean isInForeignTransaction() {
+    return hasTransaction() && sources.transactions().getResource(ConnectionPools.class) == null;
+  }
+
+  private static boolean hasTransaction() {
+    return sources.transactions().getTransactionKey() != null;
+  }
+
+  private static CallersConnection ofCaller() {
+    return hasTransaction()
+        ? (CallersConnection) sources.transactions().getResource(CallersConnection.class)
+        : null;
+  }
+}

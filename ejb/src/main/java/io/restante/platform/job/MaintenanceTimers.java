@@ -1,0 +1,83 @@
+package io.restante.platform.job;
+
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.platform.database.FailureLog;
+import io.restante.platform.dispatch.DispatchGate;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Resource;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.Timeout;
+import jakarta.ejb.Timer;
+import jakarta.ejb.TimerConfig;
+import jakarta.ejb.TimerService;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Runs all maintenance tasks, each by its own timer. The timers do not exist before the application
+ * has started, because a timer that calls a session bean waits for the deployment: forever if the
+ * deployment fails, and then the undeployment waits for the timer.
+ */
+@Singleton
+@Startup
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class MaintenanceTimers {
+  private final Map<String, WatchedTask> tasks = new HashMap<>();
+
+  @Inject @Any private Instance<MaintenanceTask> produced;
+  @Inject private DispatchGate gate;
+  @Inject private TimerWatchdog watchdog;
+  @Resource private TimerService timers;
+
+  /** Creates the tasks. So a wrong setting of a task stops the deployment. */
+  @PostConstruct
+  void createTasks() {
+    produced.forEach(
+        task -> tasks.put(task.name(), new WatchedTask(task, () -> runUnlessPaused(task))));
+  }
+
+  /** Starts the timers and their watchdog. */
+  public void start() {
+    Map<WatchedTask, Timer> started = new HashMap<>();
+    tasks.forEach(
+        (name, watched) ->
+            started.put(
+                watched,
+                timers.createCalendarTimer(
+                    watched.task().schedule(), new TimerConfig(name, false))));
+    watchdog.watch(started);
+  }
+
+  @Timeout
+  void run(Timer timer) {
+    tasks.get((String) timer.getInfo()).runByTimer();
+  }
+
+  /**
+   * Runs a task. If the database fails, the next run tries again, and the log has one line. The
+   * container would try again at once and log two stack traces, with the text of the database,
+   * which may contain data. All other failures are left to the container.
+   */
+  private void runUnlessPaused(MaintenanceTask task) {
+    if (!task.runsInAPause() && !gate.isRunning()) {
+      return;
+    }
+    try {
+      task.run().run();
+    } catch (RuntimeException failure) {
+      if (!DatabaseErrors.isOfDatabase(failure)) {
+        throw failure;
+      }
+      FailureLog.failed("The task \"" + task.name() + "\"", failure);
+    }
+  }
+}

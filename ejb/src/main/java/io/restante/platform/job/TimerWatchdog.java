@@ -1,0 +1,104 @@
+package io.restante.platform.job;
+
+import io.restante.platform.config.ProcessState;
+import io.restante.platform.database.FailureLog;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.ejb.Timer;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/**
+ * Notices late EJB timers, and then runs the urgent tasks on its own threads. WildFly has one pool
+ * for the timers and the asynchronous calls of all applications (ADR 69).
+ */
+@ApplicationScoped
+public class TimerWatchdog {
+  private static final Logger LOG = Logger.getLogger("io.restante.job.TimerWatchdog");
+  private static final Duration MAX_TIMER_DELAY = Duration.ofSeconds(30);
+
+  /** As many as WildFly's pool has. They exist only while timers are late. */
+  private static final int THREADS = 10;
+
+  @Resource private ManagedThreadFactory threads;
+
+  private ScheduledThreadPoolExecutor ticks;
+
+  /** Its queue needs no limit, because it has each task at most once. */
+  private ThreadPoolExecutor fallback;
+
+  private volatile Duration lateness;
+
+  @PostConstruct
+  void createThreads() {
+    ticks = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+    fallback =
+        new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            30,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            threads,
+            new ThreadPoolExecutor.DiscardPolicy());
+    fallback.allowCoreThreadTimeOut(true);
+  }
+
+  void watch(Map<WatchedTask, Timer> timers) {
+    long millis = WatchedTask.TICK_INTERVAL.toMillis();
+    var unused =
+        ticks.scheduleWithFixedDelay(() -> tick(timers), millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  @PreDestroy
+  void stop() {
+    ticks.shutdownNow();
+    fallback.shutdownNow();
+  }
+
+  /** Returns how late the latest timer is, if that is more than 30 seconds. */
+  public Optional<Duration> lateness() {
+    return Optional.ofNullable(lateness);
+  }
+
+  private void tick(Map<WatchedTask, Timer> timers) {
+    try {
+      boolean serverRuns = !ProcessState.isSuspended();
+      Duration latest = Duration.ZERO;
+      for (Map.Entry<WatchedTask, Timer> each : timers.entrySet()) {
+        Duration late = each.getKey().tick(serverRuns && isActive(each.getValue()), fallback);
+        latest = late.compareTo(latest) > 0 ? late : latest;
+      }
+      report(latest);
+    } catch (ReflectiveOperationException | RuntimeException | Error failure) {
+      FailureLog.failed("The check of the timers", failure);
+    }
+  }
+
+  /** The API of timers does not show that an administrator has suspended one. */
+  private static boolean isActive(Timer timer) throws ReflectiveOperationException {
+    return (Boolean) timer.getClass().getMethod("isActive").invoke(timer);
+  }
+
+  private void report(Duration latest) {
+    boolean isLate = latest.compareTo(MAX_TIMER_DELAY) > 0;
+    if (isLate && lateness == null) {
+      LOG.warnf(
+          "The EJB timers are late by %d s, so expiry and pruning wait. Deliveries continue. Check"
+              + " whether applications occupy the thread pool of /subsystem=ejb3/service=timer-service.",
+          latest.toSeconds());
+    } else if (!isLate && lateness != null) {
+      LOG.info("The EJB timers are no longer late.");
+    }
+    lateness = isLate ? latest : null;
+  }
+}

@@ -1,0 +1,2 @@
+/** Engine layer. Periodic tasks of each node. */
+package io.restante.platform.job;

@@ -1,0 +1,37 @@
+package io.restante.platform.keys;
+
+import com.google.crypto.tink.Parameters;
+import com.google.crypto.tink.aead.PredefinedAeadParameters;
+import com.google.crypto.tink.prf.PredefinedPrfParameters;
+import io.restante.platform.config.FormerNames;
+import java.util.List;
+
+/** The purpose of a keyset. */
+enum KeyPurpose {
+  /** Encrypts bodies, cursors, confirmations and stored answers, with AES-256-GCM. */
+  ENCRYPTION("encryption", PredefinedAeadParameters.AES256_GCM),
+  /** Hashes idempotency keys, requests and bodies, with HMAC-SHA-256. */
+  HASHING("hashing", PredefinedPrfParameters.HMAC_SHA256_PRF);
+
+  private final String field;
+  private final Parameters parameters;
+
+  KeyPurpose(String field, Parameters parameters) {
+    this.field = field;
+    this.parameters = parameters;
+  }
+
+  /** Returns the name in the key file and in {@link KeyFileEditor}. */
+  String field() {
+    return field;
+  }
+
+  /** Returns the name of {@link #field}, and then the one that format 1 had for it. */
+  List<String> names() {
+    return FormerNames.all(field);
+  }
+
+  Parameters parameters() {
+    return parameters;
+  }
+}

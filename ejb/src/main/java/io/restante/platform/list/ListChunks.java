@@ -1,0 +1,42 @@
+package io.restante.platform.list;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Cuts a list into parts, for commands and statements that take a limited number of items. */
+public final class ListChunks {
+  private static final int FETCH_SIZE = 500;
+
+  /** A table whose rows have positive ids. */
+  public interface Table<T> {
+    /** Returns the rows after an id, in the order of their ids. */
+    List<T> after(long id, int limit);
+  }
+
+  private ListChunks() {}
+
+  /** Returns views of the list in its order. Each but the last has {@code size} items. */
+  public static <T> List<List<T>> of(List<T> all, int size) {
+    List<List<T>> parts = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += size) {
+      parts.add(all.subList(from, Math.min(all.size(), from + size)));
+    }
+    return parts;
+  }
+
+  /**
+   * Returns all rows of a table. Reads the first part at once, and each other when it is needed.
+   */
+  public static <T> Stream<T> read(Table<T> table, ToLongFunction<T> id) {
+    return Stream.iterate(
+            table.after(0, FETCH_SIZE),
+            part -> !part.isEmpty(),
+            part ->
+                part.size() < FETCH_SIZE
+                    ? List.of()
+                    : table.after(id.applyAsLong(part.get(part.size() - 1)), FETCH_SIZE))
+        .flatMap(List::stream);
+  }
+}

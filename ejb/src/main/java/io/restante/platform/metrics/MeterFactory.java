@@ -1,0 +1,116 @@
+package io.restante.platform.metrics;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.restante.platform.config.FormerNames;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Registers the meters of Restante with the server. Removes them when the application is
+ * undeployed, because WildFly keeps them. After the next deployment they would still have the old
+ * values.
+ *
+ * <p>Register each meter at the start, with all values of its labels. Prometheus sees no increase
+ * in a counter that appears with its first count. A later call with the same name and labels
+ * returns the same meter. The parameters {@code labels} are names and values in turn.
+ */
+@ApplicationScoped
+public class MeterFactory {
+
+  private MeterRegistry ofApplication;
+  private PublishedRegistry published;
+
+  /** For the container. */
+  protected MeterFactory() {}
+
+  @Inject
+  MeterFactory(Instance<MeterRegistry> server) {
+    // Without a Micrometer subsystem, the server publishes no meters.
+    this(server.isResolvable() ? server.get() : new SimpleMeterRegistry());
+  }
+
+  public MeterFactory(MeterRegistry registry) {
+    ofApplication = registry;
+    published = PublishedRegistry.behind(registry);
+  }
+
+  /** Returns a counter. Its former name has the same value. */
+  public Counter counter(MetricDefinition metric, String... labels) {
+    Counter counter =
+        Counter.builder(metric.name())
+            .description(metric.help())
+            .tags(tags(labels))
+            .register(published.registry());
+    FormerNames.of(metric.name())
+        .ifPresent(
+            former ->
+                FunctionCounter.builder(former, counter, Counter::count)
+                    .description(metric.help())
+                    .tags(tags(labels))
+                    .register(published.registry()));
+    return counter;
+  }
+
+  /**
+   * Registers a gauge, also under its former name. A scrape asks for the value: it must not wait.
+   */
+  public void gauge(MetricDefinition metric, Supplier<Number> value, String... labels) {
+    for (String name : FormerNames.all(metric.name())) {
+      Gauge.builder(name, value)
+          .description(metric.help())
+          .tags(tags(labels))
+          .register(published.registry());
+    }
+  }
+
+  /** Returns a gauge whose labels change while the node runs. */
+  public MultiGauge gauges(MetricDefinition metric) {
+    return MultiGauge.builder(metric.name())
+        .description(metric.help())
+        .tags(tags())
+        .register(published.registry());
+  }
+
+  public DistributionSummary summary(MetricDefinition metric, String... labels) {
+    return DistributionSummary.builder(metric.name())
+        .description(metric.help())
+        .tags(tags(labels))
+        .register(published.registry());
+  }
+
+  /** Returns a timer with a count, a sum and a maximum. */
+  public Timer timer(MetricDefinition metric, String... labels) {
+    return histogram(metric, List.of(), labels);
+  }
+
+  /** Returns a timer that also counts the times up to each of some limits. */
+  public Timer histogram(MetricDefinition metric, List<Duration> limits, String... labels) {
+    return Timer.builder(metric.name())
+        .description(metric.help())
+        .serviceLevelObjectives(limits.toArray(Duration[]::new))
+        .tags(tags(labels))
+        .register(published.registry());
+  }
+
+  private Tags tags(String... labels) {
+    return published.tags().and(labels);
+  }
+
+  @PreDestroy
+  void removeAll() {
+    ofApplication.clear();
+  }
+}

@@ -1,0 +1,2 @@
+/** Platform layer. The metrics of this node. */
+package io.restante.platform.metrics;

@@ -1,0 +1,2 @@
+/** Platform layer. The clock of the application, and a timer for durations. */
+package io.restante.platform.time;

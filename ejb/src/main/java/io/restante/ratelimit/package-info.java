@@ -1,5 +1,0 @@
-/**
- * Engine layer. Rate limits: token buckets for principals and client addresses. Also finds the
- * address of a client behind a proxy.
- */
-package io.restante.ratelimit;

@@ -1,6 +1,0 @@
-package io.restante.resource;
-
-import java.time.Instant;
-
-/** A domain as administrators see it. */
-public record DomainState(String name, Instant createdAt) {}

@@ -1,6 +1,0 @@
-/**
- * Engine layer. The common parts of all kinds of resources: domains, cursors, and the lists for
- * operators. {@link io.restante.resource.ResourceLists} filters, sorts and pages. A {@link
- * io.restante.resource.ListedKind} has the tables and columns of a kind.
- */
-package io.restante.resource;

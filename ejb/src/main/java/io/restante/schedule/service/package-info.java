@@ -1,9 +1,0 @@
-/**
- * Edges layer. Schedules. {@code Schedule} has the settings, {@code Occurrences} decides which
- * instants are sent or skipped, and {@code DueSchedulesCommand} sends them.
- *
- * <p>A transaction locks a mailbox before its schedules, and a topic or queue after them. The
- * message, the history and the next instant are one commit. So a crash leaves an occurrence either
- * sent or still due.
- */
-package io.restante.schedule.service;

@@ -1,0 +1,74 @@
+package io.restante.scheduling.schedule;
+
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.job.MaintenanceTask;
+import io.restante.scheduling.schedule.plan.Timetable;
+import jakarta.ejb.Stateless;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The periodic work on schedules. Each batch is one transaction, and locks only the rows that it
+ * changes.
+ */
+@Stateless
+public class ScheduleMaintenance {
+  /** Allows 8,000 occurrences in each second. */
+  private static final int MAX_BATCHES = 1_000;
+
+  @Inject private ScheduleStore store;
+  @Inject private HistoryStore history;
+  @Inject private Clock clock;
+
+  public int pruneHistory(Duration maxAge, int limit) {
+    return history.prune(clock.instant().minus(maxAge), limit);
+  }
+
+  public int pruneEnded(Duration maxAge, int limit) {
+    return store.prune(clock.instant().minus(maxAge), limit);
+  }
+
+  /** Calculates next instants again if this node has newer time zone data. */
+  public int replan(int limit) {
+    List<Schedule> schedules = store.lockWithOldZoneData(limit);
+    for (Schedule schedule : schedules) {
+      schedule.progress().replan(Timetable.of(schedule.plan()), clock.instant());
+      schedule.updateDueAt();
+    }
+    store.saveProgress(schedules);
+    return schedules.size();
+  }
+
+  @ApplicationScoped
+  static class Tasks {
+    @Produces
+    MaintenanceTask prune(ScheduleMaintenance maintenance, SettingsReader settings) {
+      Duration maxAge =
+          settings.duration(
+              "restante.schedule.history.max-age",
+              Duration.ofDays(30),
+              Duration.ofMinutes(1),
+              Duration.ofDays(3650));
+      return MaintenanceTask.at(
+          "43",
+          "delete old occurrences and ended schedules",
+          () -> {
+            BoundedSweep.run(limit -> maintenance.pruneHistory(maxAge, limit), MAX_BATCHES);
+            BoundedSweep.run(limit -> maintenance.pruneEnded(maxAge, limit), MAX_BATCHES);
+          });
+    }
+
+    @Produces
+    MaintenanceTask replan(ScheduleMaintenance maintenance) {
+      return MaintenanceTask.at(
+          "47",
+          "apply new time zone data",
+          () -> BoundedSweep.run(maintenance::replan, MAX_BATCHES));
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.restante.scheduling.schedule.plan;
+
+/**
+ * An endless, ascending series of times, in seconds since 1970. A series of local times counts as
+ * if its zone were UTC. All bounds are inclusive.
+ */
+interface TimeSequence {
+  /** Returns the first time that is not before this one. */
+  long ceiling(long time);
+
+  /** Returns the last time that is not after this one. */
+  long floor(long time);
+
+  /**
+   * Counts the times between the bounds. The range is empty if {@code last} is {@code first - 1}.
+   */
+  long count(long first, long last);
+
+  /** Returns true if this time is in the series only because a clock change has moved it. */
+  default boolean isMoved(long time) {
+    return false;
+  }
+}

@@ -1,2 +1,0 @@
-/** Platform layer. The clock of the application, and a timer for durations. */
-package io.restante.time;

@@ -1,0 +1,32 @@
+package io.restante.transaction.lastresource;
+
+import io.restante.engine.command.prepared.EndCommitCommand;
+import io.restante.engine.command.prepared.PreparedParts;
+import io.restante.engine.prepared.CommitId;
+import io.restante.engine.prepared.PreparedCommit;
+import io.restante.engine.resource.ResourceId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Restante's side of the protocol. A failed stage may have had its effect. */
+interface CommitBatches {
+  CompletableFuture<EndCommitCommand.Result> end(EndCommitCommand command);
+
+  /** Runs a task with the next command of a resource, or after a time. */
+  void withNextCommand(ResourceId resource, Duration latest, Runnable task);
+
+  /** Runs a task after a time. */
+  void later(Duration delay, Runnable task);
+
+  /** Returns true if a consumer on this node waits for a resource. */
+  boolean isAwaited(ResourceId resource);
+
+  /** Returns the commits from a time on, the oldest first. */
+  List<PreparedCommit> commits(Instant from);
+
+  /** Returns the parts of a commit, or nothing if it has ended. */
+  Optional<PreparedParts> parts(CommitId id);
+}

@@ -1,0 +1,109 @@
+package io.restante.transaction.lastresource;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.restante.identifier.Address;
+import io.restante.platform.config.SettingsReader;
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.transaction.lastresource.table.ApplicationDatabases;
+import io.restante.transaction.lastresource.table.DecisionFailure;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Tells an outage of a database, which costs no attempt, from a message that makes its own
+ * connection fail. Such a message would otherwise come again without end.
+ *
+ * <p>A new connection also works right after a failover. So the first lost connection of a message
+ * is free, and a further one on this node counts if the database answers.
+ */
+@ApplicationScoped
+public class DatabaseOutages {
+  private static final int REMEMBERED_MESSAGES = 10_000;
+
+  /**
+   * The SQL states of a connection that is refused, closed or killed, and of a cancelled commit.
+   */
+  private static final Pattern CONNECTION_LOST_STATES =
+      Pattern.compile("0800[1346]|08S01|57P0.|57014|70100");
+
+  @Inject private ApplicationDatabases databases;
+  @Inject private SettingsReader settings;
+
+  private final Cache<ReceivedMessageId, Boolean> losses =
+      Caffeine.newBuilder()
+          .maximumSize(REMEMBERED_MESSAGES)
+          .expireAfterWrite(Duration.ofHours(1))
+          .executor(Runnable::run)
+          .build();
+  private boolean pausesBeans;
+
+  /** Identifies a received message in all its deliveries. */
+  public record ReceivedMessageId(Address source, String id) {}
+
+  @PostConstruct
+  void start() {
+    pausesBeans = settings.flag("restante.jms.pause-on-outage", false);
+  }
+
+  public boolean pausesBeans() {
+    return pausesBeans;
+  }
+
+  /**
+   * Returns false for a database that is full or read-only, because a new connection works there.
+   */
+  public static boolean isLostConnection(Throwable failure) {
+    return !DatabaseErrors.isReadOnly(failure)
+        && DatabaseErrors.causes(failure)
+            .anyMatch(
+                cause ->
+                    cause instanceof SQLException error
+                        && (error.getCause() instanceof IOException
+                            || error instanceof SQLRecoverableException
+                            || error instanceof SQLNonTransientConnectionException
+                            || CONNECTION_LOST_STATES
+                                .matcher(String.valueOf(error.getSQLState()))
+                                .matches()));
+  }
+
+  /**
+   * Notes that a transaction has lost its connection. Returns true if each of its messages has lost
+   * one before.
+   */
+  public boolean noteLoss(List<ReceivedMessageId> received) {
+    boolean isRepeated = !received.isEmpty();
+    for (ReceivedMessageId message : received) {
+      isRepeated &= losses.asMap().put(message, true) != null;
+    }
+    return isRepeated;
+  }
+
+  /**
+   * Returns true if an error that looks like an outage counts as an attempt. May wait for the
+   * database.
+   *
+   * @param deciding the JNDI name of the datasource that has the decision, or null
+   */
+  public boolean costsAttempt(ReceivedMessageId message, Throwable failure, String deciding) {
+    boolean isOfDeciding =
+        DatabaseErrors.causes(failure).anyMatch(DecisionFailure.class::isInstance);
+    String datasource = isOfDeciding ? deciding : ApplicationDatabases.RESTANTE_DS;
+    if (datasource == null || !isLostConnection(failure) || !noteLoss(List.of(message))) {
+      return false;
+    }
+    if (databases.outageOf(datasource, true).isPresent()) {
+      losses.invalidate(message);
+      return false;
+    }
+    return true;
+  }
+}

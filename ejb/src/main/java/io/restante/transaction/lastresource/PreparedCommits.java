@@ -1,0 +1,216 @@
+package io.restante.transaction.lastresource;
+
+import io.restante.engine.command.CommandBus;
+import io.restante.engine.command.prepared.PrepareCommand;
+import io.restante.engine.command.prepared.PreparedParts;
+import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.prepared.CommitId;
+import io.restante.engine.prepared.PreparedCommit;
+import io.restante.engine.prepared.ReservedIdException;
+import io.restante.engine.resource.ResourceId;
+import io.restante.installation.InstallationService;
+import io.restante.node.ThisNode;
+import io.restante.platform.config.HeapShare;
+import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.time.Deadline;
+import io.restante.transaction.lastresource.table.ApplicationDatabases;
+import io.restante.transaction.lastresource.table.DecidingTransaction;
+import io.restante.transaction.lastresource.table.DecisionLookup;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The prepared commits of this node: their beginning, their order, and their timers. */
+@ApplicationScoped
+public class PreparedCommits {
+  /** A decision is kept for this time, so that a failover which loses a finish does no harm. */
+  private static final Duration DECISION_RETENTION = Duration.ofHours(1);
+
+  /** How long a preparation waits for another commit with the id of one of its messages. */
+  private static final Duration RESERVED_ID_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Executor RETRY_EXECUTOR =
+      CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
+
+  @Inject private SharedCommitBatches batches;
+  @Inject private CommandBus bus;
+  @Inject private PreparedReader reader;
+  @Inject private ApplicationDatabases databases;
+  @Inject private InstallationService installation;
+  @Inject private DispatchGate gate;
+  @Inject private ThisNode node;
+  @Inject private Clock clock;
+
+  private final AtomicLong numbers = new AtomicLong();
+  private final UnfinishedCommits unfinished = new UnfinishedCommits();
+  private PreparedCommit.ServerProcess process;
+  private CommitFinisher finisher;
+  private CommitRecovery recovery;
+  private volatile Boolean isOn;
+
+  /**
+   * The thread or the slot whose commits keep their order.
+   *
+   * @param awaitsEnd whether it waits until its messages are stored
+   */
+  public record Writer(String name, boolean awaitsEnd) {}
+
+  @PostConstruct
+  void start() {
+    batches.register();
+    databases.tidy();
+    process = node.process();
+    finisher = new CommitFinisher(batches, HeapShare.waitingWrites());
+    recovery = new CommitRecovery(batches, name -> databases.named(name, recovery::has), process);
+  }
+
+  /** It also runs in a pause, because a paused installation accepts sends and acknowledgements. */
+  @Produces
+  MaintenanceTask recoveryTask() {
+    return MaintenanceTask.at("*", "recover prepared commits", this::recover).alsoInAPause();
+  }
+
+  @Produces
+  MaintenanceTask pruningTask() {
+    return MaintenanceTask.at("8/10", "delete old decisions", this::prune);
+  }
+
+  /** Learns whether the feature is on, unless that is known. A call must precede each commit. */
+  public void load() {
+    if (isOn == null) {
+      readFeature();
+    }
+  }
+
+  public boolean isOn() {
+    return Boolean.TRUE.equals(isOn);
+  }
+
+  /** Returns a new commit for a transaction. */
+  public PreparedCommit newCommit(DecidingTransaction transaction) {
+    return transaction.describe(CommitId.at(clock.instant()), node.name(), process);
+  }
+
+  /**
+   * Begins the preparation of a commit. Its transaction must have inserted the decision, and be
+   * active.
+   */
+  public InFlightCommit prepare(
+      PreparedCommit commit,
+      DecisionLookup decisions,
+      Writer writer,
+      List<? extends PrepareCommand.Write> writes) {
+    // A commit in doubt must not delay those that the same thread makes in another database.
+    String order = commit.node() + ' ' + commit.database() + ' ' + writer.name();
+    InFlightCommit open =
+        new InFlightCommit(
+            commit,
+            run(
+                new PrepareCommand(commit, order, writes, numbers::incrementAndGet),
+                Deadline.in(RESERVED_ID_TIMEOUT)),
+            decisions,
+            finisher,
+            writer.awaitsEnd());
+    unfinished.add(open, writer.name());
+    return open;
+  }
+
+  /**
+   * Returns a stage that completes when a writer may send to some resources without overtaking its
+   * earlier commits.
+   *
+   * @param database null, or the one that decides the send. The reservations order its commits
+   */
+  public CompletionStage<Void> earlierCommits(
+      String writer, String database, Collection<ResourceId> targets) {
+    return unfinished.endOf(
+        writer,
+        database,
+        targets,
+        resource -> finisher.hurry(resource, CommitFinisher.Urgency.AT_ONCE));
+  }
+
+  /**
+   * Lets the finishes of a source join its next receive, which may need their keys or their room.
+   */
+  public void beforeReceive(ResourceId source) {
+    finisher.hurry(source, CommitFinisher.Urgency.NEXT_COMMAND);
+  }
+
+  /** Returns a stage that completes when the present commits of this node have ended. */
+  public CompletionStage<Void> allEnded() {
+    return unfinished.endOfAll();
+  }
+
+  CommitRecovery recovery() {
+    return recovery;
+  }
+
+  private CompletableFuture<PreparedParts> run(PrepareCommand command, Deadline patience) {
+    return bus.run(command)
+        .thenApply(WriteAnswer::outcome)
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof ReservedIdException && !patience.isOver()
+                    ? CompletableFuture.completedStage(command)
+                        .thenComposeAsync(same -> run(command, patience), RETRY_EXECUTOR)
+                    : CompletableFuture.failedStage(failure))
+        .toCompletableFuture();
+  }
+
+  private void readFeature() {
+    installation.read().ifPresent(row -> databases.belongTo(row.id()));
+    isOn = reader.isFeatureOn();
+  }
+
+  /** An operator can start a run beside that of the timer. */
+  private synchronized void recover() {
+    databases.tidy();
+    if (gate.isRestored()) {
+      // The restored database may be of another installation, or lack the feature.
+      isOn = null;
+      return;
+    }
+    if (!isOn()) {
+      readFeature();
+    }
+    finisher.resume();
+    recovery.run(clock.instant(), unfinished::isOpen);
+    unfinished.forgetRecovered(reader::existing);
+  }
+
+  /** A commit that is prepared after this read is at most five minutes old. */
+  private synchronized void prune() {
+    readFeature();
+    databases.compareIds();
+    Instant now = clock.instant();
+    List<PreparedCommit> prepared = batches.commits(Instant.EPOCH);
+    if (prepared.size() < SharedCommitBatches.MAX_COMMITS) {
+      databases.prune(database -> unneededBefore(database, prepared, now));
+    }
+  }
+
+  /** Returns the time before which the decisions of a database may be deleted. */
+  static Instant unneededBefore(String database, List<PreparedCommit> prepared, Instant now) {
+    return prepared.stream()
+        .filter(commit -> commit.database().equals(database))
+        .map(commit -> commit.id().time())
+        .filter(now::isAfter)
+        .min(Comparator.naturalOrder())
+        .orElse(now)
+        .minus(DECISION_RETENTION);
+  }
+}

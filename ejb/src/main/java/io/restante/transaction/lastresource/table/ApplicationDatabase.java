@@ -1,0 +1,253 @@
+package io.restante.transaction.lastresource.table;
+
+import io.restante.engine.prepared.CommitId;
+import io.restante.engine.prepared.PreparedCommit;
+import io.restante.error.ErrorCode;
+import io.restante.platform.config.WarningOnce;
+import io.restante.platform.database.DatabaseErrors;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The table of decisions behind one datasource. Each database has its own two {@link
+ * DecisionConnection}s, so it delays no other. Applications wait for the first line. The recovery
+ * has the second one, because its probes may wait for open transactions.
+ */
+public final class ApplicationDatabase implements DecisionLookup {
+  private static final int READ_BATCH_SIZE = 200;
+  private static final int DELETE_BATCH_SIZE = 2_000;
+
+  private final DecisionDatasource datasource;
+  private final Supplier<String> installation;
+  private final DecisionConnection foreground;
+  private final DecisionConnection background;
+  private final DecisionTableCheck check;
+  private final DatabaseMarkers markers;
+  private final Queue<PendingRead> unread = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean isReading = new AtomicBoolean();
+  private CompletableFuture<?> pruning = CompletableFuture.completedFuture(null);
+  private volatile String lastId;
+
+  private record PendingRead(CommitId id, CompletableFuture<Boolean> isSeen) {}
+
+  /** What all databases of a node share. */
+  record NodeContext(
+      Supplier<String> installation, ThreadFactory threads, Clock clock, boolean createsTable) {}
+
+  ApplicationDatabase(DecisionDatasource datasource, NodeContext shared) {
+    this.datasource = datasource;
+    this.installation = shared.installation();
+    this.foreground = new DecisionConnection(datasource, shared.threads());
+    this.background = new DecisionConnection(datasource, shared.threads());
+    this.check =
+        new DecisionTableCheck(datasource, foreground, shared.clock(), shared.createsTable());
+    this.markers =
+        new DatabaseMarkers(id -> foreground.run(table -> table.probe(id, installation.get())));
+  }
+
+  DecisionDatasource datasource() {
+    return datasource;
+  }
+
+  DecisionTableCheck check() {
+    return check;
+  }
+
+  String installation() {
+    return installation.get();
+  }
+
+  /** Returns the id that the database had at its last use, or null. */
+  String lastId() {
+    return lastId;
+  }
+
+  /**
+   * Returns the marker for a new commit. Waits only after a time without commits.
+   *
+   * @throws DecisionFailure if no marker can be stored
+   */
+  CommitId marker(String databaseId, Instant now) {
+    lastId = databaseId;
+    DatabaseMarkers.Marker marker = markers.forCommit(databaseId, now);
+    try {
+      foreground.await(marker.stored());
+      return marker.id();
+    } catch (DecisionFailure failure) {
+      // The next check tells a lasting fault of the table from an outage.
+      check.forget();
+      throw failure;
+    }
+  }
+
+  /**
+   * Returns why the database does not answer now. A missing table or a refused user is an answer.
+   */
+  Optional<String> outage() {
+    try {
+      foreground.await(foreground.run(DecisionTable::databaseId));
+      return Optional.empty();
+    } catch (DecisionFailure late) {
+      DecisionFailure failure = late.getCause() instanceof DecisionFailure known ? known : late;
+      boolean isUserRefused =
+          DatabaseErrors.rootCause(failure)
+              .map(SQLException::getSQLState)
+              .filter(state -> state.startsWith("28"))
+              .isPresent();
+      return failure.code() == ErrorCode.UNAVAILABLE && !isUserRefused
+          ? Optional.of(failure.getMessage())
+          : Optional.empty();
+    }
+  }
+
+  Optional<DatabaseMarkers.Marker> lastMarker() {
+    return markers.lastStored();
+  }
+
+  /** Returns whether the database has a marker, or nothing if it has another id. */
+  CompletableFuture<Optional<Boolean>> has(DatabaseMarkers.Marker marker) {
+    return background.run(
+        table ->
+            marker.databaseId().equals(check.databaseId(table))
+                ? Optional.of(table.confirm(marker.id()).isPresent())
+                : Optional.empty());
+  }
+
+  /** Needs no marker, because the transaction has just used this datasource. */
+  @Override
+  public CompletableFuture<Boolean> probe(PreparedCommit commit) {
+    return foreground.run(table -> decide(commit.withMarker(null), table));
+  }
+
+  /**
+   * Probes a commit whose transaction may still be open.
+   *
+   * @param exists false if the commit has ended while its probe waited behind others
+   */
+  CompletableFuture<Boolean> recover(PreparedCommit commit, Predicate<CommitId> exists) {
+    return background.run(
+        table -> {
+          if (!exists.test(commit.id())) {
+            throw DecisionFailure.outage("The commit has ended.");
+          }
+          return decide(commit, table);
+        });
+  }
+
+  private boolean decide(PreparedCommit commit, DecisionTable table) throws SQLException {
+    String id = check.databaseId(table);
+    lastId = id;
+    if (!commit.database().equals(id)) {
+      throw new MissingDecision(
+          "On this node, %s leads to another database than the one that decides the commit."
+              .formatted(datasource.name()));
+    }
+    // Release 5 has also marked the commits on RestanteDS, whose decisions are restored with them.
+    if (commit.isRestored() && !(datasource instanceof DecisionDatasource.OfRestante)) {
+      return table
+          .confirm(commit.id())
+          .orElseThrow(
+              () ->
+                  new MissingDecision(
+                      "The commit is from before a restore, and has no decision. That may have been deleted."));
+    }
+    if (commit.marker() != null && table.confirm(commit.marker()).isEmpty()) {
+      return table
+          .confirm(commit.id())
+          .filter(isCommitted -> isCommitted)
+          .orElseThrow(
+              () ->
+                  new MissingDecision(
+                      "On this node, %s leads to a copy or an earlier state of the database that decides the commit."
+                          .formatted(datasource.name())));
+    }
+    return table.probe(commit.id(), installation.get());
+  }
+
+  @Override
+  public CompletableFuture<Boolean> read(PreparedCommit commit) {
+    PendingRead read = new PendingRead(commit.id(), new CompletableFuture<>());
+    unread.add(read);
+    readNext();
+    return read.isSeen().thenCompose(isSeen -> isSeen ? read.isSeen() : probe(commit));
+  }
+
+  /**
+   * Begins to delete old decisions, unless that still runs. Only one thread may call this.
+   *
+   * @param before returns the time before which no decision of a database is needed
+   */
+  void prune(Function<String, Instant> before) {
+    if (pruning.isDone() && check.wasUsable()) {
+      pruning =
+          pruneBatches(before)
+              .exceptionally(
+                  failure -> {
+                    WarningOnce.log(
+                        "Old decisions are not deleted. " + failure.getCause().getMessage());
+                    return null;
+                  });
+    }
+  }
+
+  void closeIfIdle() {
+    foreground.closeIfIdle();
+    background.closeIfIdle();
+  }
+
+  void close() {
+    foreground.close();
+    background.close();
+  }
+
+  private CompletableFuture<Void> pruneBatches(Function<String, Instant> before) {
+    return background
+        .run(
+            table ->
+                table.deleteBefore(
+                    before.apply(check.databaseId(table)), installation.get(), DELETE_BATCH_SIZE))
+        .thenCompose(
+            deleted ->
+                deleted < DELETE_BATCH_SIZE
+                    ? CompletableFuture.completedFuture(null)
+                    : pruneBatches(before));
+  }
+
+  private void readNext() {
+    if (unread.isEmpty() || !isReading.compareAndSet(false, true)) {
+      return;
+    }
+    List<PendingRead> batch =
+        Stream.generate(unread::poll).limit(READ_BATCH_SIZE).takeWhile(Objects::nonNull).toList();
+    var unused =
+        foreground
+            .run(
+                table ->
+                    batch.isEmpty()
+                        ? Set.<String>of()
+                        : table.committed(batch.stream().map(PendingRead::id).toList()))
+            .whenComplete(
+                (seen, failure) -> {
+                  isReading.set(false);
+                  batch.forEach(
+                      read ->
+                          read.isSeen()
+                              .complete(failure == null && seen.contains(read.id().text())));
+                  readNext();
+                });
+  }
+}

@@ -1,0 +1,18 @@
+package io.restante.transaction.lastresource.table;
+
+import io.restante.engine.prepared.PreparedCommit;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The decisions in one database. A stage has true for a commit, and fails if the commit stays in
+ * doubt.
+ */
+public interface DecisionLookup {
+  /** Returns the decision about a commit. If it has none yet, aborts it, unless it is restored. */
+  CompletableFuture<Boolean> probe(PreparedCommit commit);
+
+  /** Does the same for a commit that has probably succeeded, with one statement for many. */
+  default CompletableFuture<Boolean> read(PreparedCommit commit) {
+    return probe(commit);
+  }
+}

@@ -1,0 +1,27 @@
+package io.restante.transaction.lastresource.table;
+
+import io.restante.engine.prepared.CommitId;
+
+/** The resources of the thread's transaction, just before its commit. */
+public sealed interface EnlistedResources {
+
+  /**
+   * Resources whose commit cannot decide.
+   *
+   * @param obstacle the reason and its cure
+   * @param isXa whether all are XA, so that the transaction can still commit, in two phases
+   */
+  record Unfit(String obstacle, boolean isXa) implements EnlistedResources {}
+
+  /** Only {@code RestanteDS}, or nothing. */
+  record OfRestante(DecidingTransaction transaction) implements EnlistedResources {}
+
+  /**
+   * A datasource of the application that has the table. Beside other resources, it is XA.
+   *
+   * @param marker see {@link DatabaseMarkers}
+   * @param check null without XA
+   */
+  record OfApplication(DecidingTransaction transaction, CommitId marker, OnePhaseCheck check)
+      implements EnlistedResources {}
+}
