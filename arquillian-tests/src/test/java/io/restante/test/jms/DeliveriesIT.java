@@ -48,7 +48,7 @@ class DeliveriesIT {
   @Test
   void rowAndReplyAndAcknowledgementAreOneLocalCommit(@TempDir Path directory) throws Exception {
     application.bean().deploy().awaitState(application.send("first"), "ACKED");
-    // The first delivery gives both queues their gates. A look without them is valid for a second.
+    // The first delivery gives both queues their gates. A snapshot without them lasts a second.
     patiently().during(Duration.ofSeconds(1)).until(() -> gates() == 2);
     Path log = directory.resolve("general.log");
     own.administerDatabase("SET GLOBAL general_log_file = '" + log + "'");

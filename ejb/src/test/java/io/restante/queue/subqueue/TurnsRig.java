@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 /**
  * A queue without ordering keys and without a database. It calls the classes of this package as
- * {@code LockedQueue} and {@code QueueReceives} do. Each commit checks the stored rows.
+ * {@code TransitionRecorder} and {@code QueueReceiveBatch} do. Each commit checks the rows.
  */
 final class TurnsRig {
   static final Instant START = Instant.parse("2026-12-01T12:00:00Z");
