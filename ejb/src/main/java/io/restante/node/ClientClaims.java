@@ -12,7 +12,7 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * Table {@code amqp_client}: the node and the connection that have a client id. A row counts while
+ * Keeps AMQP client ids unique across nodes. The table {@code amqp_client} has the node and the connection that hold each id. A row counts while
  * its node runs, so the ids of a dead node are free after 30 seconds.
  *
  * <p>Each transaction locks only rows of this table. If two nodes insert the same id, the second

@@ -32,7 +32,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jboss.logging.Logger;
 
 /**
- * The leases of applications on this server, across a kill. Their consumers die with the process.
+ * Expires the leases that applications on this server held when it was killed. Their consumers die with the process.
  * So the next start ends their leases before it takes new ones, and the messages keep their order.
  *
  * <p>A lease ends as a failed attempt, in an ordinary batch. If the node dies during this, its next

@@ -3,7 +3,7 @@ package io.restante.node;
 import java.time.Instant;
 
 /**
- * A row of the nodes.
+ * A snapshot of one row of the table {@code node}.
  *
  * @param startedAt null if the node runs an earlier build
  */

@@ -1,2 +1,4 @@
-/** Edges layer. This node: how it starts, and which other nodes run on the same database. */
+/**
+ * Starts this node, and tracks the other nodes that run on the same database.
+ */
 package io.restante.node;

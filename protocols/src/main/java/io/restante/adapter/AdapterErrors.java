@@ -7,7 +7,9 @@ import io.restante.error.ValidationFailedException;
 import io.restante.jms.spi.Refusal;
 import java.util.function.Supplier;
 
-/** The errors of the engine, as the adapter takes them. */
+/**
+ * Translates the exceptions of the engine into the {@link Refusal} of the adapter's SPI.
+ */
 final class AdapterErrors {
 
   private AdapterErrors() {}

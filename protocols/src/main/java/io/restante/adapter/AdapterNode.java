@@ -21,7 +21,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** The engine of this node, if the server has the module of the adapter. */
+/**
+ * Starts and stops the {@link LocalEngine} if the server has the module of the resource adapter, and lists the active MDBs.
+ */
 @ApplicationScoped
 public class AdapterNode {
 

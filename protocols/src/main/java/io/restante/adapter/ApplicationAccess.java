@@ -27,7 +27,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
-/** The principals of applications on the server, and the rules for each of their calls. */
+/**
+ * Maps the JMS user of an application on the server to a principal, and checks its grants. Refuses calls before the start of the node, and while the dispatch state is {@code RESTORED}.
+ */
 @ApplicationScoped
 class ApplicationAccess {
 

@@ -10,7 +10,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The waits of the threads of applications. Each has a limit. */
+/**
+ * Blocks the thread of an application until a command completes, but not beyond a deadline.
+ */
 final class BoundedWait {
 
   private BoundedWait() {}

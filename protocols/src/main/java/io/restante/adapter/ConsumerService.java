@@ -36,7 +36,9 @@ import jakarta.inject.Inject;
 import java.util.Set;
 import java.util.UUID;
 
-/** The queues and groups from which applications receive. */
+/**
+ * Serves JMS consumers and MDBs: opens their queues and subscriptions, and builds their acknowledgements.
+ */
 @ApplicationScoped
 class ConsumerService {
 

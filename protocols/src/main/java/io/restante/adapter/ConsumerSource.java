@@ -36,14 +36,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The source of one consumer or bean. Its feed and its leases are used only on its strand. */
+/**
+ * Receives messages for one JMS consumer or MDB, and holds their leases. Its feed and its leases are used only on its serial executor.
+ */
 final class ConsumerSource implements Source, LeaseOwner {
 
   /** How much longer than its wait a receive may take. */
   private static final Duration COMMAND_TIMEOUT =
       Duration.ofSeconds(30).plus(LargeMessageMemory.ACQUIRE_TIMEOUT);
 
-  /** How often a receive looks at a queue or group that is paused. */
+  /** How often a receive polls a queue or group that is paused. */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private static final Duration LEASE_CLEANUP_DELAY = Duration.ofMillis(50);

@@ -3,8 +3,9 @@ package io.restante.adapter;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Names the writer of a thread's sends, whose commits keep their order. Beans share their threads.
- * So during a delivery it is the bean if that has one slot, and otherwise the delivery.
+ * Identifies the writer of the current thread's sends. The commits of one writer keep their order.
+ *
+ * <p>Usually the writer is the thread. But MDBs share their threads. So during a delivery, the writer is the MDB if it has one slot, and otherwise the delivery.
  */
 final class CurrentWriter {
   private static final ThreadLocal<String> OF_DELIVERY = new ThreadLocal<>();

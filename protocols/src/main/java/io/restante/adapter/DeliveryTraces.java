@@ -5,7 +5,9 @@ import io.restante.identifier.Address;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The spans of deliveries. There are none unless the server has its OpenTelemetry subsystem. */
+/**
+ * Creates the spans of deliveries, and adds the trace context to sent messages. Does nothing unless the server has its OpenTelemetry subsystem.
+ */
 interface DeliveryTraces {
 
   DeliveryTraces NONE = new DeliveryTraces() {};

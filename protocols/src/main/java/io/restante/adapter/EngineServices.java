@@ -5,7 +5,9 @@ import io.restante.node.LeaseHolders;
 import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.TemporaryResources;
 
-/** What the engine uses. */
+/**
+ * The dependencies of the {@link LocalEngine} and of its sources.
+ */
 record EngineServices(
     ApplicationAccess applications,
     ProducerService sends,

@@ -24,7 +24,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A message that a source has leased, until it is settled. */
+/**
+ * Settles one leased message of a JMS consumer or an MDB, at once or by the outcome of the application's transaction.
+ */
 final class LeasedDelivery implements Delivery {
 
   private static final Duration ACKNOWLEDGE_TIMEOUT = Duration.ofSeconds(30);

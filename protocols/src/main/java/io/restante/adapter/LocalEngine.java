@@ -37,7 +37,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** The engine that the adapter calls, on the threads of applications. */
+/**
+ * Implements the SPI through which the resource adapter sends and receives. Its methods run on the threads of applications.
+ */
 final class LocalEngine implements Engine, AdapterNode.RunningEngine {
 
   // The category is released, so it differs from the name of the class.
@@ -57,7 +59,7 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   /** The size of the pool of {@code RestanteDS}, or 0 until the server shows it. */
   private volatile int connections;
 
-  /** The queues of Artemis that had messages at the last look. */
+  /** The queues of Artemis that had messages at the last check. */
   private volatile Set<String> filled = Set.of();
 
   private LocalEngine(EngineServices services, ThreadFactory factory) {

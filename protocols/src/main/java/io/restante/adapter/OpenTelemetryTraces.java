@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Only this class uses the types of OpenTelemetry, because they may be absent. */
+/**
+ * Traces deliveries with the server's OpenTelemetry. Only this class uses the types of OpenTelemetry, because they may be absent.
+ */
 final class OpenTelemetryTraces implements DeliveryTraces {
 
   private final Tracer tracer;

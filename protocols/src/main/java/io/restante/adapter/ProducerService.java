@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Checks and encrypts the messages of applications, and stores those that have no transaction. */
+/**
+ * Serves the JMS producers of applications: validates and encrypts their messages, and stores those that are sent without a transaction.
+ */
 @ApplicationScoped
 class ProducerService {
 

@@ -17,10 +17,9 @@ import java.time.Instant;
 import java.util.function.Function;
 
 /**
- * A command for one send or acknowledgement of an application. It throws the refusal of its item,
- * unless the item no longer matters.
+ * One send or acknowledgement of an application, in the forms that the commit paths need. As a command, it throws the refusal of its resource, unless the operation no longer matters.
  *
- * @param expiresAt null if the item does not expire
+ * @param expiresAt null if the operation does not expire
  * @param atCommit the same for a queue, which may need no lock; or null for other resources
  * @param pending the same for a prepared commit
  * @param hasKey whether it is a send whose key or mailbox gives it an order

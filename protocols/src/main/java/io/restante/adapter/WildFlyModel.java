@@ -6,7 +6,9 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.jboss.logging.Logger;
 
-/** What the engine reads from the management model of WildFly. */
+/**
+ * Reads the size of the pool and the depth of Artemis queues from the management model of WildFly.
+ */
 final class WildFlyModel {
 
   private static final Logger LOG = Logger.getLogger("io.restante.adapter.ServerModel");

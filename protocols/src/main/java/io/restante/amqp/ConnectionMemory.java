@@ -8,8 +8,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The bytes that one connection holds. They decide whether it is read, and whether messages are
- * leased for it. Any thread may use this.
+ * Counts the bytes that one connection holds, for backpressure. The counts decide whether its socket is read, and whether messages are leased for it. Any thread may use this.
  */
 public final class ConnectionMemory {
   /** The usual limit of a connection, in each direction. One message may exceed it. */
@@ -29,7 +28,7 @@ public final class ConnectionMemory {
     /** Frames that the socket has not accepted. */
     OUTPUT,
     /**
-     * The first parts of large messages. {@link LargeMessages} limits this use and the next two.
+     * The first parts of large messages. {@link io.restante.engine.body.LargeMessageMemory} limits this use and the next two.
      */
     LARGE_PARTIAL,
     /** Large messages that are received, and not yet stored or refused. */

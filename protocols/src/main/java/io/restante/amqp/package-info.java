@@ -1,5 +1,5 @@
 /**
- * The AMQP 1.0 endpoint. This package has what its parts share. Each part uses only those after it:
+ * Serves AMQP 1.0. This package has what its parts share. Each part uses only those after it:
  * {@code socket} moves bytes, {@code connection} turns them into frames, and {@code link} follows
  * the rules of links and transactions. Links reach their resources by {@code io.restante.protocol}.
  *

@@ -13,7 +13,9 @@ import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.amqp.transport.LinkError;
 import org.jboss.logging.Logger;
 
-/** The errors of Restante as the conditions of AMQP. */
+/**
+ * Translates the errors of Restante into the error conditions of AMQP.
+ */
 public final class ErrorConditions {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.Conditions");

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * group of tasks, it runs a last step, so that their commands and frames go out together.
  */
 public final class SerialExecutor implements Executor {
-  /** After this many tasks, other strands get the thread. */
+  /** After this many tasks, other serial executors get the thread. */
   private static final int MAX_TASKS_PER_RUN = 64;
 
   private final Executor threads;

@@ -13,7 +13,9 @@ import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.function.BiPredicate;
 
-/** The consumers of all nodes, and the findings of beans that fail. */
+/**
+ * Lists the consumers of a queue or group across all nodes, and reports failing MDBs in the overview.
+ */
 @ApplicationScoped
 public class ClusterConsumers implements OverviewPart {
 

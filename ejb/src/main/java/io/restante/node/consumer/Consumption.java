@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The use of one queue or group.
+ * The consumers and the receive activity of one queue or group.
  *
  * @param lastReceiveAt the last request for messages, also one that got none; or null
  * @param waitingReceives the receives that wait for a message, also those of links, beans and

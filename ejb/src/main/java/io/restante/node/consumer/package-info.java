@@ -1,5 +1,5 @@
 /**
- * Edges layer. Shows who receives from queues and groups. Each node knows its own consumers, and
+ * Lists the consumers of queues and groups. Each node knows its own consumers, and
  * stores them for the others.
  */
 package io.restante.node.consumer;

@@ -21,7 +21,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The readiness of all nodes. Each node stores its own every ten seconds, in its row. */
+/**
+ * Reports the readiness of all nodes to administrators. Each node stores its own readiness in its row every ten seconds.
+ */
 @ApplicationScoped
 public class ClusterHealth implements OverviewPart {
   @Inject private NodeRegistry registry;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The metric {@code restante_health_status}: the last result of each check of this node. A check
+ * Publishes the last result of each readiness check of this node as the metric {@code restante_health_status}. A check
  * that cannot run without the database keeps its result.
  */
 @ApplicationScoped

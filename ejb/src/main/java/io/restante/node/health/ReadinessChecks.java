@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Checks the database, whether it takes writes, the schema, the clock, the other nodes, the timers
+ * Decides whether this node is ready for requests. Checks the database, whether it takes writes, the schema, the clock, the other nodes, the timers
  * and the broker. Without the broker the node serves all requests, and events wait in the outbox.
  */
 @ApplicationScoped

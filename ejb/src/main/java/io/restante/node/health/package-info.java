@@ -1,2 +1,4 @@
-/** Edges layer. The readiness of this node. */
+/**
+ * Checks the readiness of this node, and reports that of all nodes.
+ */
 package io.restante.node.health;

@@ -27,7 +27,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What operators see of the commits of applications: their paths, and those that are in doubt. */
+/**
+ * Publishes metrics and findings of the overview about the commits of applications: which {@link CommitPath} they take, and which are in doubt.
+ */
 @ApplicationScoped
 public class CommitFindings implements OverviewPart {
   static final Duration IN_DOUBT_AGE = Duration.ofMinutes(1);

@@ -19,8 +19,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Tells an outage of a database, which costs no attempt, from a message that makes its own
- * connection fail. Such a message would otherwise come again without end.
+ * Distinguishes a database outage, which costs no delivery attempt, from a poison message that breaks its own connection. Such a message would otherwise be redelivered without end.
  *
  * <p>A new connection also works right after a failover. So the first lost connection of a message
  * is free, and a further one on this node counts if the database answers.

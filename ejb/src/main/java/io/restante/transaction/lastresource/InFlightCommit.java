@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import org.jboss.logging.Logger;
 
 /**
- * A commit on the node of its transaction, from its preparation to its end.
+ * Drives one commit through the logging last resource protocol, on the node of its transaction.
  *
  * <ol>
  *   <li>The transaction inserts its decision. A crash from here on rolls it back.

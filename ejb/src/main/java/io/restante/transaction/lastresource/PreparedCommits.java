@@ -33,7 +33,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The prepared commits of this node: their beginning, their order, and their timers. */
+/**
+ * Starts the prepared commits of this node, and keeps those of each writer in order. Also provides the tasks that recover commits and prune old decisions.
+ */
 @ApplicationScoped
 public class PreparedCommits {
   /** A decision is kept for this time, so that a failover which loses a finish does no harm. */
@@ -150,7 +152,7 @@ public class PreparedCommits {
     finisher.hurry(source, CommitFinisher.Urgency.NEXT_COMMAND);
   }
 
-  /** Returns a stage that completes when the present commits of this node have ended. */
+  /** Returns a stage that completes when the current commits of this node have ended. */
   public CompletionStage<Void> allEnded() {
     return unfinished.endOfAll();
   }

@@ -16,7 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** The commits of this node until any node has ended them. It keeps none of their bodies. */
+/**
+ * Tracks the commits of this node until any node has ended them, so that later sends and the stop can wait for them. It keeps none of their bodies.
+ */
 final class UnfinishedCommits {
   private final Map<CommitId, Entry> entries = new ConcurrentHashMap<>();
 

@@ -1,6 +1,5 @@
 /**
- * Edges layer. The protocol by which the commit of an application's datasource decides about its
- * messages (ADR 64). Begin to read at {@link io.restante.transaction.lastresource.InFlightCommit}.
+ * Commits the messages of an application atomically with its own datasource, which is the logging last resource: its commit decides about the prepared messages (ADR 64). Begin to read at {@link io.restante.transaction.lastresource.InFlightCommit}.
  * {@link io.restante.transaction.lastresource.CommitRecovery} ends the commits that their node has
  * left.
  */

@@ -90,7 +90,7 @@ public final class AmqpConnection implements PeerConnection {
   private volatile boolean paused;
   private volatile boolean disconnected;
 
-  /** Whether the strand must run when bytes are written. */
+  /** Whether the serial executor must run when bytes are written. */
   private volatile boolean needsRoom;
 
   AmqpConnection(ConnectionServices nodeServices, AmqpTransport transport, String address) {

@@ -4,7 +4,9 @@ import io.restante.amqp.AmqpConfig;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The limits for the number of connections. */
+/**
+ * Limits the number of AMQP connections of a node: in total, per client address before the login, and per principal after it.
+ */
 final class ConnectionLimits {
   private final AmqpConfig config;
   private final Map<String, Integer> withoutLogin = new HashMap<>();

@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 /**
- * What a node gives each of its connections.
+ * The dependencies that a node passes to each {@link AmqpConnection}.
  *
  * @param container the name of the node
  * @param onClosed gets each connection after its socket is closed

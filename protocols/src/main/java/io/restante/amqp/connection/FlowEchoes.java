@@ -10,7 +10,7 @@ import org.apache.qpid.proton.amqp.UnsignedInteger;
 import org.apache.qpid.proton.engine.impl.TransportImpl;
 
 /**
- * The answers to flow frames with the flag {@code echo}. proton-j ignores the flag, and has no
+ * Answers the flow frames that have the flag {@code echo}. proton-j ignores the flag, and has no
  * public method that writes a flow frame. So this class uses reflection.
  */
 final class FlowEchoes {

@@ -27,7 +27,7 @@ final class FrameInput {
     this.memory = memory;
   }
 
-  /** Adds bytes. Only this method may be called outside the strand. */
+  /** Adds bytes. Only this method may be called outside the serial executor. */
   void add(ByteBuffer chunk) {
     memory.add(ConnectionMemory.Use.INPUT, chunk.remaining());
     chunks.add(chunk.slice());

@@ -19,7 +19,9 @@ import org.apache.qpid.proton.engine.Sasl;
 import org.apache.qpid.proton.engine.Session;
 import org.apache.qpid.proton.engine.impl.TransportImpl;
 
-/** The engine of proton-j for one connection: bytes in, events and bytes out. */
+/**
+ * Wraps the protocol engine of proton-j for one connection. Turns received bytes into events, and produces the bytes to send.
+ */
 final class ProtonEngine {
   private static final Symbol[] CAPABILITIES = {
     Symbol.valueOf("ANONYMOUS-RELAY"),

@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * Decides when a client that does not read loses its connection. A closed session window is a
- * client's right, as long as the node can afford it. The times are those of {@link Peer#now}.
+ * client's right, as long as the node can afford it. The times are those of {@link io.restante.amqp.link.PeerConnection#now}.
  */
 final class StallDetector {
   /** The limit for a client that does not read, while the node has no memory for others. */
@@ -15,7 +15,7 @@ final class StallDetector {
   private final ConnectionMemory memory;
   private final LinkServices shared;
 
-  /** When the connection last had no large message to write. Only its strand uses this. */
+  /** When the connection last had no large message to write. Only its serial executor uses this. */
   private long withoutLarge;
 
   private volatile long lastProgress;

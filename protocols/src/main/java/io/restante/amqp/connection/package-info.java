@@ -1,5 +1,5 @@
 /**
- * The connections of a node: login, frames and time limits. Begin to read at {@code
+ * Runs the AMQP connections of a node: login, frames and timeouts. Begin to read at {@code
  * AmqpConnection}.
  */
 package io.restante.amqp.connection;

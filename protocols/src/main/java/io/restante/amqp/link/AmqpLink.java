@@ -31,7 +31,7 @@ abstract class AmqpLink {
 
   void onFlow() {}
 
-  /** Starts the commands that are due. Runs after each group of tasks of the strand. */
+  /** Starts the commands that are due. Runs after each group of tasks of the serial executor. */
   abstract void work();
 
   /** Runs after the frames were written. Returns true if there are more frames. */
@@ -67,7 +67,7 @@ abstract class AmqpLink {
     return ended;
   }
 
-  /** Ends the link. The stage completes on the strand, when its commands are done. */
+  /** Ends the link. The stage completes on the serial executor, when its commands are done. */
   final CompletableFuture<Void> end(LinkEndCause cause) {
     if (!ended) {
       ended = true;
@@ -87,7 +87,7 @@ abstract class AmqpLink {
     return true;
   }
 
-  /** Ends the link with an error, after the answers that are under way. */
+  /** Ends the link with an error, after the answers that are in flight. */
   final void detach(ErrorCondition error) {
     if (!ended) {
       link.setCondition(error);

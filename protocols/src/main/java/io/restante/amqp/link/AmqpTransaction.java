@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.apache.qpid.proton.amqp.Binary;
 
 /**
- * The messages and acknowledgements of a transaction. They are only in memory, until the commit
+ * Buffers the messages and acknowledgements of one local AMQP transaction. They are only in memory, until the commit
  * runs them as one atomic command. So a crash is a rollback, and the leases expire.
  */
 final class AmqpTransaction {

@@ -12,7 +12,9 @@ import org.apache.qpid.proton.amqp.transaction.TransactionErrors;
 import org.apache.qpid.proton.amqp.transaction.TransactionalState;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 
-/** The open transactions of a connection. Each session can use each of them. */
+/**
+ * Tracks the transactions of one connection from their declare to their discharge. Each session can use each of them.
+ */
 final class ConnectionTransactions {
   private final PeerConnection peer;
   private final Map<Binary, AmqpTransaction> open = new HashMap<>();

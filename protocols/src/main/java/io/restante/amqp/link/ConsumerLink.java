@@ -28,7 +28,7 @@ import org.apache.qpid.proton.engine.Sender;
  * A link on which the client receives. While it has credit and room, it has one receive, which
  * waits for messages. A message is transferred after the commit of its lease.
  *
- * <p>The strand of the connection owns all fields. Only a {@link PendingReceive} is also used by
+ * <p>The serial executor of the connection owns all fields. Only a {@link PendingReceive} is also used by
  * other threads. The sections that comments name are those of AMQP 1.0.
  */
 final class ConsumerLink extends AmqpLink {
@@ -61,7 +61,7 @@ final class ConsumerLink extends AmqpLink {
   /** Whether the last receive was refused, and the next one waits for {@link #RETRY_DELAY}. */
   private boolean pausing;
 
-  /** Whether the receiver has had credit for several messages. Only then it gets a reserve. */
+  /** Whether the receiver has had credit for several messages. Only then it gets a prefetch buffer. */
   private boolean prefetches;
 
   /** Whether a receive since the last flow frame has found no more messages. */
@@ -87,7 +87,7 @@ final class ConsumerLink extends AmqpLink {
   }
 
   /**
-   * One request for messages. The worker that runs it uses the volatile fields, and the strand owns
+   * One request for messages. The worker that runs it uses the volatile fields, and the serial executor owns
    * the others.
    */
   private final class PendingReceive implements WaitingClient {
@@ -97,7 +97,7 @@ final class ConsumerLink extends AmqpLink {
     /** Null unless the page has a large message. */
     private volatile Runnable freeLarge;
 
-    /** Whether messages beyond the credit go to the reserve. */
+    /** Whether messages beyond the credit go to the prefetch buffer. */
     private boolean reserves;
 
     /** Whether earlier messages were released. Its own messages must not overtake them. */
@@ -190,7 +190,7 @@ final class ConsumerLink extends AmqpLink {
     return receive == null && !hasEnded() && credit() + prefetch() > 0 && !isDrained();
   }
 
-  /** Returns the size of the next receive. The messages of the reserve count as received. */
+  /** Returns the size of the next receive. The messages of the prefetch buffer count as received. */
   private int wanted() {
     int asked = Math.min(credit(), UnsettledLimit.MIN_MESSAGES) + prefetch();
     int allowed = Math.min(asked, unsettled.room());
@@ -211,7 +211,7 @@ final class ConsumerLink extends AmqpLink {
     MessageFeed.Demand demand = new MessageFeed.Demand(wanted, patience, next);
     Optional<Duration> lease = feed.lease();
     receive = next;
-    // The page is counted before it waits for the strand, so that other receives see its bytes.
+    // The page is counted before it waits for the executor, so that other receives see its bytes.
     peer.call(
         () -> feed.next(peer.caller(), demand).thenApply(page -> next.count(page, 1)),
         page -> onPage(demand, lease, page));

@@ -133,7 +133,7 @@ abstract class IncomingLink extends AmqpLink {
     return rejected;
   }
 
-  /** Drops a transfer that was under way when its link ended. */
+  /** Drops a transfer that was in flight when its link ended. */
   static void drop(Receiver receiver, Delivery delivery) {
     if (delivery.equals(receiver.current())) {
       receiver.recv();

@@ -1,6 +1,8 @@
 package io.restante.amqp.link;
 
-/** The way in which a link ends. */
+/**
+ * The reason why a link ends. It decides whether an unsettled message counts as a failed attempt.
+ */
 public enum LinkEndCause {
   /** The client or the node has closed it. */
   CLOSED,

@@ -15,7 +15,7 @@ import io.restante.protocol.resource.TemporaryResources;
 import java.time.Clock;
 
 /**
- * What all links of a node share.
+ * The dependencies that all links of a node share.
  *
  * @param transactionMemory the bytes of messages in open transactions
  */

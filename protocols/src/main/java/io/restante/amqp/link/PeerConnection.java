@@ -10,7 +10,9 @@ import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.TemporaryResources;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 
-/** The connection of a link. */
+/**
+ * Gives a link access to its connection: the caller, the memory and the services of the node.
+ */
 public interface PeerConnection extends LeaseOwner {
   LinkServices shared();
 
@@ -19,7 +21,7 @@ public interface PeerConnection extends LeaseOwner {
   /**
    * Returns the caller after a check of its token. If the token has ended, closes the connection.
    *
-   * @throws RestanteException if the token has ended, or cannot be checked
+   * @throws io.restante.error.RestanteException if the token has ended, or cannot be checked
    */
   Caller caller();
 

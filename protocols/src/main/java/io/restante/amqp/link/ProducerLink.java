@@ -58,7 +58,7 @@ final class ProducerLink extends IncomingLink {
   /** A command waits for more transfers as long as the last one took, but at most this time. */
   private static final Duration MAX_LINGER_DELAY = Duration.ofMillis(4);
 
-  /** The most items that the services take in one command. */
+  /** The most messages that the services take in one command. */
   private static final int MAX_BATCH_SIZE = 100;
 
   /** With so much in a command, a larger one saves little. */

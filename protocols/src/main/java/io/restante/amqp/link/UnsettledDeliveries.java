@@ -27,7 +27,7 @@ import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.engine.Delivery;
 
 /**
- * The messages that a receiver has got and not yet finished. Turns its outcomes into settlements.
+ * Tracks the deliveries of a link that the receiver has not yet settled. Turns their AMQP outcomes into acknowledgements, nacks and releases.
  */
 final class UnsettledDeliveries {
   /** The limit with those that wait for a commit: of their transaction, or of their settlement. */

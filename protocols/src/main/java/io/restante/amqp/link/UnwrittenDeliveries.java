@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.qpid.proton.engine.Delivery;
 
-/** The deliveries of a link that are not in frames yet, and their memory. */
+/**
+ * Counts the memory of a link's deliveries until proton-j has written them into frames.
+ */
 final class UnwrittenDeliveries {
   private final ConnectionMemory memory;
   private final Deque<Delivery> deliveries = new ArrayDeque<>();

@@ -12,7 +12,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jboss.logging.Logger;
 
-/** The certificate for TLS. A new connection gets the one that is in the file now. */
+/**
+ * Loads the TLS certificate from a key store, and reloads it when the file changes. A new connection gets the current certificate.
+ */
 final class ReloadingCertificate {
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.socket.Certificate");
 

@@ -8,7 +8,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jboss.logging.Logger;
 
-/** What both kinds of sockets do alike. */
+/**
+ * Reads from a socket, and runs tasks on its I/O thread, for {@link TcpTransport} and {@link WebSocketTransport}.
+ */
 final class SocketIo {
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.socket.Chunks");
   private static final int BUFFER_BYTES = 16 << 10;

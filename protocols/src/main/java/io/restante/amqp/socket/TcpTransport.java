@@ -11,7 +11,9 @@ import org.xnio.StreamConnection;
 import org.xnio.conduits.ConduitStreamSinkChannel;
 import org.xnio.conduits.ConduitStreamSourceChannel;
 
-/** A connection over TCP or TLS. */
+/**
+ * Carries an AMQP connection over TCP or TLS.
+ */
 final class TcpTransport implements AmqpTransport {
   private final StreamConnection socket;
   private final boolean tls;

@@ -11,7 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The messages that a consumer holds, until their settlement begins. Renews their leases. */
+/**
+ * Renews the leases of the messages that one consumer holds, until their settlement begins.
+ */
 public final class ConsumerLeases {
   /** If a remote consumer settles nothing for this time, it is taken for stuck. */
   public static final Duration STUCK_CONSUMER_TIMEOUT = Duration.ofMinutes(30);

@@ -11,7 +11,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A connection or a consumer that holds leases. All its work runs on its strand. */
+/**
+ * An AMQP connection or a consumer of the resource adapter that holds leases. All its work runs on its serial executor.
+ */
 public interface LeaseOwner {
 
   /** The pause before a failed command is repeated. */
@@ -20,10 +22,10 @@ public interface LeaseOwner {
   /** Returns the caller without a check, to give back what it holds. */
   Caller owner();
 
-  /** Returns the executor that runs the work of this holder, one task at a time. */
+  /** Returns the executor that runs the work of this owner, one task at a time. */
   Executor executor();
 
-  /** Runs a task on the strand after a time, also if the holder has ended. */
+  /** Runs a task on the serial executor after a time, also if the owner has ended. */
   void later(Duration delay, Runnable task);
 
   /** Returns the time of the {@link Ticker}. */
@@ -39,7 +41,7 @@ public interface LeaseOwner {
     return isOver(ConsumerLeases.STUCK_CONSUMER_TIMEOUT, lastProgress);
   }
 
-  /** Calls a service. Its result or its refusal arrives on the strand, as another task. */
+  /** Calls a service. Its result or its refusal arrives on the serial executor, as another task. */
   default <T> void call(Supplier<CompletionStage<T>> service, Consumer<RequestDecision<T>> then) {
     CompletionStage<T> stage;
     try {

@@ -14,8 +14,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The settlements of one consumer on their way to the database. Those of one kind share a command.
- * A failed one is repeated until its lease ends.
+ * Submits the settlements of one consumer in batches. Settlements of one kind share a command. A failed settlement is retried until its lease ends.
  */
 final class SettlementBatcher {
   private static final int BATCH_SIZE = 100;
@@ -90,7 +89,7 @@ final class SettlementBatcher {
   }
 
   /**
-   * Does not wait for the next step of the strand: a rollback can come after the consumer's last
+   * Does not wait for the next step of the serial executor: a rollback can come after the consumer's last
    * one.
    */
   private void repeat(List<PendingSettlement> failed) {

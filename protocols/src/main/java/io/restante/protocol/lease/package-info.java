@@ -1,5 +1,4 @@
 /**
- * The leases of a consumer, for AMQP links and for the resource adapter: their renewals, and their
- * settlements, which are repeated after a failure.
+ * Renews and settles the leases of AMQP links and of the consumers of the resource adapter. A failed settlement is retried.
  */
 package io.restante.protocol.lease;

@@ -26,7 +26,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 
-/** Opens the sources of links. */
+/**
+ * Opens the {@link MessageFeed} for a queue, group, topic or mailbox, and checks the grant of its consumer.
+ */
 @ApplicationScoped
 public class FeedFactory {
   @Inject private AccessControl access;

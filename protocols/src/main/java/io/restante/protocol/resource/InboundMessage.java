@@ -32,7 +32,7 @@ import java.util.function.Function;
 import org.apache.qpid.proton.amqp.Symbol;
 
 /**
- * A transfer as its service takes it. Exactly one of message, event and envelope is present.
+ * An AMQP message from a producer, converted for the queue, topic or mailbox that stores it. Exactly one of message, event and envelope is present.
  *
  * @param to the address that the message names itself, or null
  * @param hasDuplicateId whether the sender has chosen the id, by {@code _AMQ_DUPL_ID}
@@ -59,7 +59,7 @@ public record InboundMessage(
    * Converts a message. A delayed event becomes a message for the queue in which it waits.
    *
    * @param now the time of its arrival
-   * @throws RestanteException if its target cannot take it
+   * @throws io.restante.error.RestanteException if its target cannot take it
    */
   public static InboundMessage of(Address target, AmqpMessage sent, Instant now, Sender sender) {
     ArtemisProperties artemis =
@@ -117,13 +117,13 @@ public record InboundMessage(
     return message != null && message.expiresAt() != null && !message.expiresAt().isAfter(now);
   }
 
-  /** Returns true if one command can have both items. A submit refuses a repeated id. */
+  /** Returns true if one command can have both messages. A submit refuses a repeated id. */
   public boolean fitsWith(InboundMessage other) {
     return target().getClass().equals(other.target().getClass())
         && (envelope == null || !envelope.messageId().equals(other.envelope.messageId()));
   }
 
-  /** Returns the items of one kind. */
+  /** Returns the messages of one kind. */
   static <T> List<RequestDecision<T>> all(
       List<InboundMessage> items, Function<InboundMessage, T> kind) {
     return items.stream().map(kind).filter(Objects::nonNull).map(RequestDecision::of).toList();

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The source of the messages of one link. A link asks for one page at a time. */
+/**
+ * Fetches and settles the messages of one consumer, for any kind of source. The consumer asks for one page at a time.
+ */
 public interface MessageFeed {
   /** The most bytes of a page. A larger message comes alone. */
   int PAGE_BYTES = LargeMessageMemory.THRESHOLD_BYTES;
@@ -59,6 +61,6 @@ public interface MessageFeed {
   /** Lets an event come again after a rollback. Leases are nacked or released instead. */
   default void repeat(long position, int attempt) {}
 
-  /** Lets no command wait for companions, because the consumer waits for each answer. */
+  /** Lets no command linger for a fuller batch, because the consumer waits for each answer. */
   default void neverLinger() {}
 }

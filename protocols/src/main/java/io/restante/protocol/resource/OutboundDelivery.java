@@ -18,7 +18,7 @@ import org.apache.qpid.proton.amqp.messaging.Header;
 import org.apache.qpid.proton.amqp.messaging.Properties;
 
 /**
- * A message for a receiver.
+ * A message that is encoded in AMQP for its delivery to a consumer.
  *
  * @param id identifies it in its source
  * @param token settles it

@@ -43,7 +43,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The services that store what senders transfer. */
+/**
+ * Stores the messages of producers in queues, topics and mailboxes, and commits AMQP transactions.
+ */
 @ApplicationScoped
 public class SendTargets {
   /** The largest envelope, and room for its properties. */
@@ -104,7 +106,7 @@ public class SendTargets {
   }
 
   /**
-   * Stores items that {@linkplain InboundMessage#fitsWith fit together}. Each has its own result.
+   * Stores messages that {@linkplain InboundMessage#fitsWith fit together}. Each has its own result.
    */
   public CompletionStage<List<? extends RequestDecision<?>>> send(
       Caller caller, List<InboundMessage> items) {
@@ -137,7 +139,7 @@ public class SendTargets {
   }
 
   /**
-   * Runs a transaction as one atomic command. Fails with its refusal. It can be repeated: items are
+   * Runs a transaction as one atomic command. Fails with its refusal. It can be repeated: messages are
    * recognized by their ids, and an acknowledged message keeps the id of the transaction. Only
    * events of groups need a stored answer.
    *

@@ -31,8 +31,7 @@ import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
- * Finds and creates the groups of durable subscriptions, and knows the consumers of all
- * subscriptions with a name on this node. The database has the consumers of durable subscriptions
+ * Tracks the consumers of named subscriptions on this node, and finds or creates the groups of durable subscriptions. The database has the consumers of durable subscriptions
  * too, so that no other node deletes their groups.
  */
 @ApplicationScoped

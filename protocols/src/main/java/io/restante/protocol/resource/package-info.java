@@ -1,2 +1,4 @@
-/** Queues, topics, groups and mailboxes as the targets and sources of links. */
+/**
+ * Adapts queues, topics, groups and mailboxes as the targets of producers and the sources of consumers.
+ */
 package io.restante.protocol.resource;

@@ -16,13 +16,13 @@ import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
 
 /**
- * Watches the connections to one host, and asks the server about them over a connection of its own.
+ * Detects dead connections to one host. It probes the server's process list over a connection of its own.
  *
  * <ul>
  *   <li>If a read or write has waited for {@link #SILENCE_TIMEOUT}, the socket is closed, unless
  *       the server confirms that it runs the statement. So a long statement goes on, and a lost one
  *       fails.
- *   <li>If the server refuses the question, it is at work, and no socket is closed.
+ *   <li>If the server refuses the probe, it is at work, and no socket is closed.
  *   <li>If the server still has the session of a closed socket, that session is ended. Otherwise it
  *       would keep its row locks for hours.
  * </ul>
@@ -31,7 +31,7 @@ import org.mariadb.jdbc.Driver;
  */
 final class ConnectionWatchdog {
 
-  /** Longer than a wait for a row lock, so that such waits cause no questions. */
+  /** Longer than a wait for a row lock, so that such waits cause no probes. */
   private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(8);
 
   private static final Logger LOG = System.getLogger("io.restante.driver.Watchdog");
@@ -100,7 +100,7 @@ final class ConnectionWatchdog {
     }
   }
 
-  /** Handles a question that has failed. Returns the time until the next one. */
+  /** Handles a probe that has failed. Returns the time until the next one. */
   private Duration afterFailure(Exception failure) {
     SQLException refusal = refusal(failure);
     boolean ofLogin = refusal != null && String.valueOf(refusal.getSQLState()).startsWith("28");

@@ -11,7 +11,9 @@ import java.util.Objects;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.HostAddress;
 
-/** One address of a URL. It may lead to another server at any time. */
+/**
+ * Opens connections to one host of a JDBC URL, and remembers its last failure. The address may lead to another server at any time.
+ */
 final class DatabaseHost {
 
   /** A host that does not answer would otherwise delay each new connection. */

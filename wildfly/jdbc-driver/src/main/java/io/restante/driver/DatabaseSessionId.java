@@ -1,7 +1,7 @@
 package io.restante.driver;
 
 /**
- * A connection as the server knows it. Another server, or the same one after a restart, uses the
+ * Identifies a connection in the process list of the database server. Another server, or the same one after a restart, uses the
  * same ids. So the id alone is no identity.
  *
  * @param client the address and port from which the server sees the connection. During a routine of

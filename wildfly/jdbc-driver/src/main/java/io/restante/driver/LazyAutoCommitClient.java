@@ -6,7 +6,7 @@ import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.message.ClientMessage;
 
 /**
- * The protocol of a {@link PooledConnection}, through which each statement passes. One thread at a
+ * Saves round trips by switching auto-commit on only when a statement needs it. Each statement of a {@link PooledConnection} passes through this client. One thread at a
  * time uses it.
  */
 final class LazyAutoCommitClient extends SharedSessionClient {

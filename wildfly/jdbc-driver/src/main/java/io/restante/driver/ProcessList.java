@@ -60,7 +60,7 @@ final class ProcessList {
 
   /**
    * With {@code wsrep_sync_wait}, a query waits until the server has applied all earlier commits.
-   * The question would then fail just when a statement takes long. A server that was built without
+   * The probe would then fail just when a statement takes long. A server that was built without
    * Galera does not know the variable.
    */
   private void doNotWaitForGalera() throws SQLException {

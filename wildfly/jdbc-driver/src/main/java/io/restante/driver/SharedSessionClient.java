@@ -19,7 +19,7 @@ import org.mariadb.jdbc.message.client.ResetPacket;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
- * A session that applications share with Restante, and with each other. The statements of Restante
+ * Isolates Restante and the applications from each other in a database session that they share. The statements of Restante
  * run in the schema and with the variables of the login, whatever the application has set, and
  * without the server's restrictions of queries. The application's statements see no difference. An
  * unchanged session costs nothing.

@@ -17,7 +17,7 @@ final class WaitTrackingSocket extends Socket {
   /** A large write goes in parts, so that a slow network is not taken for a silent one. */
   private static final int WRITE_BYTES = 64 * 1024;
 
-  /** The time when the present wait began, or when the socket was closed. */
+  /** The time when the current wait began, or when the socket was closed. */
   private volatile long since;
 
   private volatile boolean waiting;
@@ -28,7 +28,7 @@ final class WaitTrackingSocket extends Socket {
     return waiting && !isClosed() && age().compareTo(limit) > 0;
   }
 
-  /** Returns the time since the present wait began, or since the socket was closed. */
+  /** Returns the time since the current wait began, or since the socket was closed. */
   Duration age() {
     return Duration.ofNanos(System.nanoTime() - since);
   }

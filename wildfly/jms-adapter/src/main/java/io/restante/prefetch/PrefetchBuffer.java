@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The messages that are leased for a fast consumer before it has a slot or credit for them.
+ * Holds the messages that are leased for a fast consumer before it has a slot or credit for them.
  * Otherwise each delivery, or each small part of credit, would wait for a transaction of its own.
  * Not thread-safe.
  */

@@ -3,7 +3,9 @@ package io.restante.prefetch;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** How often something has happened in its last whole periods. */
+/**
+ * Measures a rate by counting events in fixed periods. Only completed periods are reported.
+ */
 public final class RateCounter {
   private final LongSupplier nanos;
   private final Duration period;

@@ -1,5 +1,5 @@
 /**
- * The prefetch of beans and of AMQP links. The EAR has this package as a small jar, because it also
+ * Prefetches messages for MDBs and AMQP links. The EAR has this package as a small jar, because it also
  * runs without the adapter, and beside that of another release. So the package uses only the JDK.
  */
 package io.restante.prefetch;

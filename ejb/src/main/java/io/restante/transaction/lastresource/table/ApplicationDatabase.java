@@ -23,9 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The table of decisions behind one datasource. Each database has its own two {@link
- * DecisionConnection}s, so it delays no other. Applications wait for the first line. The recovery
- * has the second one, because its probes may wait for open transactions.
+ * Reads, probes and prunes the decision table behind one datasource. Each database has its own two {@link DecisionConnection}s, so it delays no other database. Applications wait for the foreground connection. The recovery uses the background connection, because its probes may wait for open transactions.
  */
 public final class ApplicationDatabase implements DecisionLookup {
   private static final int READ_BATCH_SIZE = 200;

@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The transaction of an application whose commit is the decision. */
+/**
+ * Makes the transaction of an application decide a prepared commit. Inserts the decision row in this transaction, and afterwards judges whether the outcome that the server reports is certain.
+ */
 public final class DecidingTransaction {
   /** Explains a transaction that the database has aborted before its commit. */
   public static final String CONTINUED_AFTER_ROLLBACK =

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 
 /**
- * One thread with one connection to the database of an application. The connection is outside the
+ * Runs statements on the decision table of one database, in order, on a dedicated thread and JDBC connection. The connection is outside the
  * application's pool, because the transactions that wait for this thread may hold the whole pool.
  * Thread and connection end when they are idle.
  */

@@ -4,7 +4,9 @@ import io.restante.platform.database.pool.ConnectionPools;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** A datasource of the server, as the protocol needs it. */
+/**
+ * Provides the connections to a database with a decision table, inside and outside the thread's transaction.
+ */
 interface DecisionDatasource {
   /** Returns the JNDI name. */
   String name();

@@ -4,7 +4,7 @@ import io.restante.engine.prepared.PreparedCommit;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The decisions in one database. A stage has true for a commit, and fails if the commit stays in
+ * Looks up in the deciding database whether a prepared commit was committed. A stage has true for a commit, and fails if the commit stays in
  * doubt.
  */
 public interface DecisionLookup {

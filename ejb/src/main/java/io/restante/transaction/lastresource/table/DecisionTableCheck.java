@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
 /**
- * Learns whether a datasource has the table of decisions, and may write it. This happens outside
+ * Checks whether a datasource has the decision table and may write it, and caches the result. This happens outside
  * the transactions of the application, because on PostgreSQL a failed statement would end them.
  */
 final class DecisionTableCheck {

@@ -2,7 +2,9 @@ package io.restante.transaction.lastresource.table;
 
 import io.restante.engine.prepared.CommitId;
 
-/** The resources of the thread's transaction, just before its commit. */
+/**
+ * Classifies the resources of the thread's transaction just before its commit, by the datasource that can decide.
+ */
 public sealed interface EnlistedResources {
 
   /**

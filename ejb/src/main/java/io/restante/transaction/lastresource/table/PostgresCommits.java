@@ -5,7 +5,9 @@ import java.sql.SQLWarning;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Makes a commit of PostgreSQL fit to decide. Each setting ends with its transaction. */
+/**
+ * Makes a commit of PostgreSQL reliable enough to serve as a decision. Each setting ends with its transaction.
+ */
 final class PostgresCommits {
   /**
    * Expressions for each transaction that writes a decision. They keep stronger settings.

@@ -24,7 +24,7 @@ import javax.sql.DataSource;
 import javax.transaction.xa.XAResource;
 
 /**
- * All that the protocol needs of the internals of WildFly, Narayana and IronJacamar. The EAR does
+ * Reaches the enlisted resources and the pools inside WildFly, Narayana and IronJacamar. The EAR does
  * not see their classes, so each call is by reflection, and throws {@link Missing} if it fails.
  */
 final class ServerInternals {

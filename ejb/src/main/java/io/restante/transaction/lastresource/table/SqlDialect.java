@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The database products that have a table of decisions. */
+/**
+ * Adapts the SQL of the decision table to each database product.
+ */
 enum SqlDialect {
   MARIADB("MariaDB"),
   MYSQL("MySQL"),

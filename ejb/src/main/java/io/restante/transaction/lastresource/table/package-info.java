@@ -1,5 +1,4 @@
 /**
- * Edges layer. The table {@code restante_decision} in the databases of applications, and how a node
- * finds and reaches them.
+ * Finds the databases of applications, and reads and writes their table {@code restante_decision}.
  */
 package io.restante.transaction.lastresource.table;

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The free slots of one bean, its {@link PrefetchBuffer} and its back-off. The receiver waits here.
- * The reserve has messages only while no slot is free.
+ * Limits the concurrent deliveries of one MDB to its {@code maxSession}: each delivery takes a slot. Also holds the MDB's {@link PrefetchBuffer} and its back-off. The {@link MdbReceiver} waits here.
+ * The prefetch buffer has messages only while no slot is free.
  */
 final class DeliverySlots {
   static final Duration PREFETCH_RATE_INTERVAL = Duration.ofMillis(80);
   static final Duration PREFETCH_HOLD_TIMEOUT = Duration.ofMillis(200);
 
-  /** With this many bytes, the reserve asks for no more messages. */
+  /** With this many bytes, the prefetch buffer asks for no more messages. */
   static final int MAX_PREFETCH_BYTES = 4 << 20;
 
   private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
@@ -36,7 +36,7 @@ final class DeliverySlots {
   /**
    * What the next receive should ask for.
    *
-   * @param patience how long the receive may wait, if the reserve limits that
+   * @param patience how long the receive may wait, if the prefetch buffer limits that
    * @param failures the failed deliveries so far that its messages must not overtake
    */
   record Demand(int messages, Optional<Duration> patience, long failures) {}
@@ -70,7 +70,7 @@ final class DeliverySlots {
   }
 
   /**
-   * Takes a slot for a message, and returns true. Otherwise adds it to the reserve, or releases it:
+   * Takes a slot for a message, and returns true. Otherwise adds it to the prefetch buffer, or releases it:
    * after the stop, during a back-off, and if it would overtake a failed message.
    */
   synchronized boolean take(Delivery delivery, Demand demand) {

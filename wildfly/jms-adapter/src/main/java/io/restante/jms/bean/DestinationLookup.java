@@ -15,7 +15,7 @@ import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;
 
 /**
- * Finds the source of a bean. It is made during the activation, because only that thread has the
+ * Resolves the destination of an MDB, from JNDI or from its name. It is made during the activation, because only that thread has the
  * names of the application, such as {@code java:app}.
  */
 @SuppressWarnings("BanJNDI") // The names come from the deployment, and never from a message.

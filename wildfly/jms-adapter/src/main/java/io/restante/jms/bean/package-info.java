@@ -1,2 +1,4 @@
-/** Message-driven beans. Begin to read at {@code Receiver}. */
+/**
+ * Delivers messages to message-driven beans. Begin to read at {@code MdbReceiver}.
+ */
 package io.restante.jms.bean;

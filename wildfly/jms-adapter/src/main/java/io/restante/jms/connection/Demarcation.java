@@ -1,6 +1,8 @@
 package io.restante.jms.connection;
 
-/** What ends the transactions of a factory's sessions. */
+/**
+ * The transaction demarcation of the sessions of a connection factory.
+ */
 public enum Demarcation {
   /** The transaction of the calling thread, if it has one. */
   CONTAINER,

@@ -14,7 +14,9 @@ import org.apache.qpid.jms.JmsTemporaryQueue;
 import org.apache.qpid.jms.JmsTemporaryTopic;
 import org.apache.qpid.jms.JmsTopic;
 
-/** The destinations of any provider, by their names. */
+/**
+ * Converts between the JMS destinations of any provider and the {@link Place} of the SPI, by their names.
+ */
 public final class DestinationMapper {
 
   private DestinationMapper() {}

@@ -11,7 +11,9 @@ import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.TransactionRolledBackException;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 
-/** The errors of Restante and the rules of the container, as the exceptions of JMS. */
+/**
+ * Creates the JMS exceptions for the errors of Restante, and for calls that the container forbids.
+ */
 final class JmsExceptions {
 
   private static final String UNSUPPORTED = "UNSUPPORTED_CAPABILITY";

@@ -14,13 +14,15 @@ import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 
-/** What is behind a consumer of Qpid JMS. It leases one message for each receive. */
+/**
+ * Fetches and settles the messages for a {@code MessageConsumer} of Qpid JMS. It leases one message for each receive.
+ */
 final class ServerConsumer {
 
   /** After this time, a receive checks its transaction and its grant again. */
   private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** How often a receive looks whether its stopped connection was started. */
+  /** How often a receive checks whether its stopped connection was started. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final JmsConsumerInfo info;

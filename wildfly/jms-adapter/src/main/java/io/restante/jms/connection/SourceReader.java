@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The source of one consumer or bean. It opens the source again after a refusal, and with each new
+ * Receives from the source of one consumer or MDB, across redeployments of the EAR. It opens the source again after a refusal, and with each new
  * engine. One thread receives, and any thread may close it.
  */
 public final class SourceReader {

@@ -1,2 +1,4 @@
-/** What the adapter asks WildFly: its state, and the transaction of a thread. */
+/**
+ * Reads the state of WildFly and the JTA transaction of a thread, for the resource adapter.
+ */
 package io.restante.jms.server;
