@@ -1,7 +1,8 @@
 package io.restante.installation;
 
 /**
- * A beat that this node has committed.
+ * The last beat that this node has committed. The beat is a heartbeat counter in the database that
+ * only rises. So a lower beat in the database shows that commits were lost, as after a restore.
  *
  * @param startedRestored whether the node was started with {@code restante.start-restored}
  */

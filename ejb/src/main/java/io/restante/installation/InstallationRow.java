@@ -4,7 +4,7 @@ import io.restante.platform.dispatch.DispatchState;
 import java.time.Instant;
 
 /**
- * The row of table {@code installation}.
+ * The state that all nodes share: the only row of table {@code installation}.
  *
  * @param beat only rises, unless the database loses commits
  * @param since the time of the last change of the dispatch state

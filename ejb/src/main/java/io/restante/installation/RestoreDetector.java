@@ -15,7 +15,8 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Notices that the database was restored, and keeps the {@link DispatchGate} up to date.
+ * Detects that the database was restored, by comparing its beat with the node's {@link
+ * CommittedBeat}. Also keeps the {@link DispatchGate} up to date.
  *
  * <p>The node keeps a beat only after its commit has returned, and takes it from its memory before
  * it reads the row. So the row cannot be lower because of a kill, an unknown outcome or a

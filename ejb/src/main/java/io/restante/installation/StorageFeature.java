@@ -1,8 +1,8 @@
 package io.restante.installation;
 
 /**
- * A way to store data that earlier builds cannot read, and that no request asks for. So an operator
- * switches it on after an upgrade. New installations have all features.
+ * A feature flag for a storage format that earlier builds cannot read, and that no request asks
+ * for. So an operator switches it on after an upgrade. New installations have all features.
  */
 public enum StorageFeature {
   /** A group has one row for the events of a receive. */

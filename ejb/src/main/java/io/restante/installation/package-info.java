@@ -1,5 +1,5 @@
 /**
- * Engine layer. The row of the installation: its dispatch state, and how nodes notice a restore.
+ * The row of the installation: its dispatch state, and how nodes notice a restore.
  * Begin to read at {@link io.restante.installation.RestoreDetector}. ADR 39 has the reasons.
  *
  * <pre>{@code

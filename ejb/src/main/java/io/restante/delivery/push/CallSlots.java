@@ -10,8 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The calls that may run on this node. A push takes slots before it leases messages, so no lease
- * waits for a thread. One host gets at most half, so that a silent one delays no other.
+ * Limits the concurrent HTTP calls of pushes on this node, as a semaphore does. A push takes slots
+ * before it leases messages, so no lease waits for a thread. One host gets at most half, so that a
+ * silent one delays no other.
  */
 final class CallSlots {
   private final int ofNode;

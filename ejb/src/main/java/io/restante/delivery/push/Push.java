@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The push of a queue or of a group. Each of its sends is one call. */
+/**
+ * A push subscription, which delivers the messages of a queue or a group to an HTTP endpoint. Each
+ * of its sends is one call.
+ */
 @Entity
 @Table(name = "push")
 public class Push {

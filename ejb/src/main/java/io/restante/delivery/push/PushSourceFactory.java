@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The factory of {@link PushSource}s. */
+/**
+ * Adapts a queue or a consumer group to a {@link PushSource}.
+ */
 @ApplicationScoped
 class PushSourceFactory {
   @Inject private AccessControl access;

@@ -25,8 +25,7 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Table {@code push}. A call locks the row alone, in a short transaction. If a node dies during a
- * trial, the next trial begins after twice the time limit of a call.
+ * Table {@code push}. A call locks the row alone, in a short transaction. If a node dies during a probe, the next probe begins after twice the time limit of a call.
  */
 @Stateless
 public class PushStore {
@@ -121,7 +120,7 @@ public class PushStore {
   }
 
   /**
-   * Begins a trial. Returns nothing if the push has changed since it was read: another node may
+   * Begins a probe. Returns nothing if the push has changed since it was read: another node may
    * have been first.
    */
   public Optional<StoredPush> beginTrial(StoredPush read) {

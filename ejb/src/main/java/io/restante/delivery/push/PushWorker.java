@@ -21,9 +21,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Runs one push on this node. It has at most one receive, and up to {@code concurrency} calls. The
- * receive, the back-off and each settlement are commits of their own, and no lock is held during a
- * call. If the node dies, the leases expire, and the messages are pushed again.
+ * Runs one push on this node: receives messages, posts each to the endpoint, and settles it by the
+ * answer. It has at most one receive, and up to {@code concurrency} calls. The receive, the
+ * back-off and each settlement are commits of their own, and no lock is held during a call. If the
+ * node dies, the leases expire, and the messages are pushed again.
  *
  * <p>After a failure or during a back-off there is no receive, until {@link PushSupervisor} passes
  * the row again.
@@ -37,7 +38,7 @@ import java.util.concurrent.ExecutorService;
  *       back-off only if no other call has changed it since.
  * </ul>
  *
- * <p>The lock of the pusher guards the fields that are not final. No statement or call runs under
+ * <p>The lock of the worker guards the fields that are not final. No statement or call runs under
  * it.
  */
 final class PushWorker {
@@ -97,7 +98,7 @@ final class PushWorker {
   }
 
   /**
-   * Returns false if a new pusher must run the row. After a restore, its id may be that of another
+   * Returns false if a new worker must run the row. After a restore, its id may be that of another
    * push.
    */
   synchronized boolean runs(StoredPush read) {

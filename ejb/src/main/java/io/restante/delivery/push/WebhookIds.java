@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * The header {@code webhook-id}. It is the same for each attempt, on each node, and with each
- * secret.
+ * Computes the header {@code webhook-id}, by which an endpoint deduplicates pushed messages. The id
+ * is the same for each attempt, on each node, and with each secret.
  *
  * <p>The release {@code 448516b9} hashes only the source and the id of the message, which a later
  * message can have again. Messages keep that id if they were stored while such a node ran. The

@@ -4,8 +4,8 @@ import io.restante.queue.ReceiveRequest;
 import java.util.List;
 
 /**
- * The greatest number of messages in the batches of one forward on this node. It is not stored, so
- * each node finds its own.
+ * Adapts the maximum number of messages in a batch to what the target of a forward accepts. The
+ * size is not stored, so each node finds its own.
  */
 final class AdaptiveBatchSize {
   /** Behind a fixed limit, one request in nine is refused. */

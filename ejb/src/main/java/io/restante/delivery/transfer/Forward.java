@@ -9,7 +9,10 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** The forward of a queue. Each of its sends is one batch. */
+/**
+ * A forward, which moves the messages of a queue to a queue of this or another installation. Each
+ * of its sends is one batch.
+ */
 @Entity
 @Table(name = "queue_forward")
 public class Forward {

@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Table {@code queue_forward}, by the id of the queue. A batch locks the row alone, in a short
- * transaction. If a node dies during a trial, the next trial begins after 60 seconds.
+ * transaction. If a node dies during a probe, the next probe begins after 60 seconds.
  */
 @Stateless
 public class ForwardStore {
@@ -77,7 +77,7 @@ public class ForwardStore {
   }
 
   /**
-   * Begins a trial. Returns nothing if the forward has changed since it was read: another node may
+   * Begins a probe. Returns nothing if the forward has changed since it was read: another node may
    * have been first.
    */
   public Optional<Forward> beginTrial(Forward read) {

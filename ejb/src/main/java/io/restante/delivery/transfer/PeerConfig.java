@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 import org.apache.hc.core5.ssl.SSLContextBuilder;
 
 /**
- * The settings of another installation.
+ * The connection settings of a peer: another installation to which forwards send.
  *
  * @param url the base of its API, without a slash at the end
  * @param trust the certificate authorities, or null for those of the JDK

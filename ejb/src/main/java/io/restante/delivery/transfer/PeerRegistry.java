@@ -20,8 +20,9 @@ import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
- * The other installations. Only the server's settings name their addresses, so no caller can make
- * Restante call one.
+ * Keeps a {@link PeerClient} for each configured peer installation, and replaces it when its
+ * settings change. Only the server's settings name the addresses of peers, so no caller can make
+ * Restante call another address.
  */
 @ApplicationScoped
 class PeerRegistry {

@@ -15,8 +15,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 
 /**
- * The callers that watch mailboxes by event streams. A watch has no thread and no connection to the
- * database while it waits.
+ * Opens a {@link MailWatch} for each event stream that waits for new mail. A watch has no thread
+ * and no connection to the database while it waits.
  */
 @ApplicationScoped
 public class MailWatchService {

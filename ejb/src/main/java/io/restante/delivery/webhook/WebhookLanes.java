@@ -14,7 +14,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
 /**
- * The webhook calls that wait for their hosts. A slow host delays only its own calls:
+ * Schedules webhook calls, with a queue and a circuit breaker for each host. A slow host delays
+ * only its own calls:
  *
  * <ul>
  *   <li>Each host and port has a lane, with up to {@value #HOST_CONCURRENCY} calls at the same

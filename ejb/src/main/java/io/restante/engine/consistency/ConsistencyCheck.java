@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares many resources, each by its own statement, and marks the inconsistent ones. */
+/**
+ * Compares the counters of resources with their rows, and marks the inconsistent resources. Each
+ * resource takes its own statement.
+ */
 @ApplicationScoped
 public class ConsistencyCheck {
   private static final int MAX_RESOURCES = 100;

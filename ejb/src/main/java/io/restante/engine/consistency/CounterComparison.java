@@ -3,7 +3,8 @@ package io.restante.engine.consistency;
 import java.time.Instant;
 
 /**
- * The counters of a resource and the numbers of its rows, at one moment.
+ * The result of a consistency check: the counters of a resource and the totals of its rows, at one
+ * moment.
  *
  * @param inconsistentSince when the resource was marked as inconsistent, or null if it accepts
  *     writes

@@ -18,7 +18,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The encryption keys that the tables need. */
+/**
+ * Tracks which encryption keys the tables still need, and checks that this node has them.
+ */
 @Stateless
 public class EncryptionKeys {
   @Inject @Any private Instance<EncryptedTable> tables;

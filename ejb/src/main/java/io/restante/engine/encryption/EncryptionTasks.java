@@ -9,6 +9,9 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 
+/**
+ * The periodic tasks of key rotation: they confirm the current key, and encrypt old rows with it.
+ */
 @ApplicationScoped
 class EncryptionTasks {
   @Inject @Any private Instance<EncryptedTable> tables;

@@ -1,5 +1,5 @@
 /**
- * Engine layer. Changes of encryption keys: which keys the tables still need, and the encryption of
+ * Key rotation: which keys the tables still need, and the encryption of
  * old rows with the current key.
  */
 package io.restante.engine.encryption;

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The details that a transaction has to store and to delete, in one table. */
+/**
+ * Collects the changes of one transaction to a {@link FailureDetailStore}, and writes them
+ * together.
+ */
 public final class FailureChanges {
   private final FailureDetailStore table;
   private final Map<FailureKey, String> stored = new LinkedHashMap<>();

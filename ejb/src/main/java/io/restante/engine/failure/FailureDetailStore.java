@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tables {@code queue_failure} and {@code topic_failure}, clustered by resource and position. A
- * transaction writes them after it has locked the queue or group, and commits them with the dead
- * letter. Reads take no locks.
+ * Stores the encrypted texts with which consumers explain dead letters. The tables {@code
+ * queue_failure} and {@code topic_failure} are clustered by resource and position. A transaction
+ * writes them after it has locked the queue or group, and commits them with the dead letter. Reads
+ * take no locks.
  */
 public abstract class FailureDetailStore implements EncryptedTable {
   @PersistenceContext private EntityManager entities;

@@ -1,7 +1,7 @@
 package io.restante.engine.failure;
 
 /**
- * The failure that made a dead letter.
+ * Identifies the failure that made a dead letter, as the key of its detail text.
  *
  * @param resourceId the id of the queue or group
  * @param position the sequence of the message, or the position of the event

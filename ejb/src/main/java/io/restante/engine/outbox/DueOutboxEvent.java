@@ -1,7 +1,7 @@
 package io.restante.engine.outbox;
 
 /**
- * An outbox event that is to be carried out.
+ * An immutable copy of an unfinished outbox event, for its publisher and its consumer.
  *
  * @param subjectId the id of the subject, such as a mailbox
  * @param detail the JSON of the intent

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Failed attempts that could not be recorded because the database accepted no writes. They are
- * recorded when it does. If the node dies before this, the events are taken back after two minutes.
+ * Buffers the failed attempts of outbox events while the database accepts no writes, and records
+ * them later. If the node dies before this, the events are published again after two minutes.
  */
 @ApplicationScoped
 class FailedAttemptBuffer {

@@ -15,10 +15,10 @@ import jakarta.jms.MessageListener;
 import java.util.concurrent.CompletionException;
 
 /**
- * The common part of the message-driven beans that carry out outbox events. A message has only the
- * id of an event. The row of the event decides whether it is still to be carried out. So a message
- * that is delivered twice or late has no effect. If a message is lost, the event is published again
- * after two minutes.
+ * The base class of the MDBs that process outbox events. A message has only the id of an event. The
+ * row of the event decides whether it is still to be carried out. So a message that is delivered
+ * twice or late has no effect. If a message is lost, the event is published again after two
+ * minutes.
  *
  * <p>A failed attempt is recorded in the row, which decides when the event is tried again. The
  * message is acknowledged. If that fails too, the attempt is recorded later: see {@link

@@ -7,7 +7,10 @@ import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Converts events and references to messages, which have properties but no content. */
+/**
+ * Converts outbox events and dead letter references to JMS messages, and back. The messages have
+ * properties but no body.
+ */
 public final class OutboxMessages {
   private static final String EVENT_ID = "eventId";
 

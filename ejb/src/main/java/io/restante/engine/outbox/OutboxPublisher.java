@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Publishes events in one session of the broker. Has no lock and no connection to the database. */
+/**
+ * Publishes outbox events in one transacted JMS session. Holds no lock and no database connection.
+ */
 final class OutboxPublisher implements AutoCloseable {
   /** After this number of failures in a row, the cause is the broker and not the events. */
   private static final int MAX_CONSECUTIVE_FAILURES = 3;

@@ -1,6 +1,9 @@
 package io.restante.engine.outbox;
 
-/** Finds the names of the subjects of events. Each feature has a bean for its own subjects. */
+/**
+ * Finds the name of the resource that an outbox event is about, for its dead letter reference. Each
+ * feature has a bean for its own subjects.
+ */
 public interface OutboxSubjectNames {
   /** Returns the type of subject that this bean knows: see {@link OutboxIntent#subjectType}. */
   String subjectType();

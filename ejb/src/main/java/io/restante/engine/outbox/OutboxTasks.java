@@ -5,6 +5,9 @@ import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
+/**
+ * The periodic tasks that publish, reconcile, prune and count outbox events.
+ */
 @ApplicationScoped
 class OutboxTasks {
   private static final int RECONCILED_BATCHES = 20;

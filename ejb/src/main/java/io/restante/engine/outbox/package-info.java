@@ -1,5 +1,5 @@
 /**
- * Engine layer. The outbox: work that follows a commit. The transaction of a change stores an
+ * The outbox: work that follows a commit. The transaction of a change stores an
  * event, which is carried out after the commit, at least once.
  *
  * <p>{@link io.restante.engine.outbox.OutboxDispatch} publishes events to Artemis. For each type, a

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Creates and reads cursors. A cursor is a position in a list, encrypted together with its time. It
- * is valid for one day, and only for its list.
+ * Encrypts and decrypts pagination cursors. A cursor is a position in a list, encrypted together
+ * with its time. It is valid for one day, and only for its list.
  *
  * <p>Every caller that may read the list can use its cursors, so a link to a page works for others,
  * too. Cursors of pulls are valid only for one reader, because the name of their list contains the

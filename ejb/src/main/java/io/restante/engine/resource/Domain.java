@@ -8,7 +8,9 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** A domain. Domains are never deleted. */
+/**
+ * A namespace of resources and grants. Only an empty domain can be deleted.
+ */
 @Entity
 @Table(name = "domain")
 class Domain {

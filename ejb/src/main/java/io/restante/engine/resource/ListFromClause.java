@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The rows of a list, as the second half of a statement.
+ * The {@code FROM} and {@code WHERE} clauses that select the resources of a list. The statements
+ * for the page and for the total share them.
  *
  * @param sql from {@code FROM} on, with a question mark for each parameter
  */

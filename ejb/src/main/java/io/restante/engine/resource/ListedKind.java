@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The part of a list that differs between kinds of resources. The texts are parts of SQL
- * statements, and never contain values of a request.
+ * Describes one kind of resource for {@link ResourceLists}: its tables, columns and sort keys. The
+ * texts are parts of SQL statements, and never contain values of a request.
  *
  * @param <T> an item of the list
  */

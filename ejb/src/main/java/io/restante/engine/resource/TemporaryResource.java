@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** What temporary queues, topics and groups have in common. */
+/**
+ * Manages the expiry of temporary queues, topics and groups. A task deletes each such resource that
+ * was not renewed within {@link #TIME_TO_LIVE}.
+ */
 public enum TemporaryResource {
   QUEUE("queue"),
   TOPIC("topic"),
@@ -19,13 +22,13 @@ public enum TemporaryResource {
   /** The beginning of their names. */
   public static final String PREFIX = "tmp.";
 
-  /** How long one exists after its last extension. */
+  /** How long a temporary resource exists after its last renewal. */
   public static final Duration TIME_TO_LIVE = Duration.ofMinutes(10);
 
-  /** How often a node extends those of its consumers. */
+  /** How often a node renews the temporary resources of its consumers. */
   public static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
-  /** The most that one run of a task deletes. */
+  /** The maximum number of resources that one run of a task deletes. */
   private static final int MAX_DELETIONS = 100;
 
   private final String table;
@@ -59,7 +62,7 @@ public enum TemporaryResource {
   }
 
   /**
-   * Returns the task that deletes those whose time is over.
+   * Returns the task that deletes expired resources.
    *
    * @param deleteOne returns false if none is left
    */

@@ -1,6 +1,9 @@
 package io.restante.engine.resource;
 
-/** The state of something after a request, and whether the request has created it. */
+/**
+ * The result of a request that creates or updates: the state afterwards, and whether the request
+ * has created it.
+ */
 public record UpsertResult<T>(T state, boolean created) {
   public static <T> UpsertResult<T> created(T state) {
     return new UpsertResult<>(state, true);

@@ -12,7 +12,10 @@ import jakarta.persistence.PersistenceContext;
 import java.util.Comparator;
 import java.util.List;
 
-/** The dead messages of the inbox, for their count by the class of their exception. */
+/**
+ * Supplies the dead messages of the inbox for the count of dead letters by reason. The reason is
+ * the class of the exception.
+ */
 @ApplicationScoped
 class InboxDeadLetterSource implements DeadLetterSource {
   /** Reads one entry of the index for each scope. */

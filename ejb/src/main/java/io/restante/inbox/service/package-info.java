@@ -1,5 +1,5 @@
 /**
- * Edges layer. The transactional inbox: the session beans for applications on the server, their
+ * The transactional inbox: the session beans for applications on the server, their
  * table, and the timer that deletes old records.
  */
 package io.restante.inbox.service;

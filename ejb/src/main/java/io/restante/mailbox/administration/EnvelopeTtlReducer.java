@@ -18,9 +18,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The operation that gives existing envelopes a shorter life, in the caller's transaction. It locks
- * the row of the mailbox, then the envelopes, and updates the counters. Envelopes that have expired
- * or were finalized stay as they are. No envelope gets a longer life.
+ * Applies a {@link TtlReduction} to the envelopes of a mailbox, in the caller's transaction. It
+ * locks the row of the mailbox, then the envelopes, and updates the counters. Envelopes that have
+ * expired or were finalized stay as they are. No envelope gets a longer life.
  */
 @ApplicationScoped
 public class EnvelopeTtlReducer {
@@ -49,7 +49,7 @@ public class EnvelopeTtlReducer {
   }
 
   /**
-   * Returns a cut for all envelopes that are accepted up to now.
+   * Returns a reduction for all envelopes that are accepted up to now.
    *
    * @throws ValidationFailedException if the settings do not allow the time to live
    */
@@ -63,7 +63,7 @@ public class EnvelopeTtlReducer {
   }
 
   /**
-   * Applies a cut to at most {@code limit} envelopes in a range of sequences.
+   * Applies a reduction to at most {@code limit} envelopes in a range of sequences.
    *
    * @throws RestanteException RECOVERY_REQUIRED if the counters of the mailbox are inconsistent
    */

@@ -8,6 +8,10 @@ import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
+/**
+ * The periodic tasks of mailboxes: they expire envelopes, prune tombstones, and store receiver
+ * activity.
+ */
 @ApplicationScoped
 class MailboxTasks {
   private static final int RECEIVER_BATCHES = 100;

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A shorter life for envelopes that already exist.
+ * A shorter time to live for envelopes that already exist.
  *
- * @param fixedAt the cut applies to envelopes that were accepted up to this time
+ * @param fixedAt the reduction applies to envelopes that were accepted up to this time
  * @param ttl the longest life of these envelopes, from when they were accepted
  */
 public record TtlReduction(Instant fixedAt, Duration ttl) {

@@ -1,5 +1,5 @@
 /**
- * Kinds layer. Quarantine, expiry, lists, checks and other work of administrators and timers on
+ * Quarantine, expiry, lists, checks and other work of administrators and timers on
  * mailboxes.
  */
 package io.restante.mailbox.administration;

@@ -7,8 +7,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * The tokens that confirm a preview. A token is encrypted for one change and one principal, so it
- * is not valid for others. The change itself has the time until which it can be confirmed.
+ * Issues and checks the tokens that confirm the preview of a retention change. A token is encrypted
+ * for one change and one principal, so it is not valid for others. The change itself has the time
+ * until which it can be confirmed.
  */
 @ApplicationScoped
 class ConfirmationTokens {

@@ -30,8 +30,8 @@ import java.util.Optional;
 import org.jboss.logging.MDC;
 
 /**
- * The session bean for applications on the server. Its commands run in the caller's transaction,
- * not in shared batches.
+ * Implements {@link Mailboxes} for applications on the server. Its commands run in the caller's
+ * transaction, not in shared batches.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)

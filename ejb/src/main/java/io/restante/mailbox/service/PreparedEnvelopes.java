@@ -18,7 +18,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
 
-/** The envelopes in prepared commits. */
+/**
+ * Lets envelopes take part in prepared commits. Checks a submit when it is prepared, converts the
+ * envelope to a row and back, and stores it in the mailbox at the commit.
+ */
 @ApplicationScoped
 public class PreparedEnvelopes implements CommitPart.Reader {
   /**

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * When the receivers of mailboxes last pulled or finalized. A request changes only the memory of
- * its node, so a pull stays a read. A timer stores at most one time a minute for each mailbox. A
- * crash loses the times of the last seconds.
+ * Tracks when the receiver of each mailbox last pulled or finalized envelopes. A request changes
+ * only the memory of its node, so a pull stays a read. A timer stores at most one time a minute for
+ * each mailbox. A crash loses the times of the last seconds.
  */
 @ApplicationScoped
 public class ReceiverActivity {

@@ -1,5 +1,5 @@
 /**
- * Kinds layer. Mailboxes: settings, submit, pull, finalize, drain, expiry and pruning.
+ * Mailboxes: settings, submit, pull, finalize, drain, expiry and pruning.
  *
  * <p>Commands change {@link io.restante.mailbox.service.LockedMailboxes}: the mailboxes that a
  * transaction has locked, and the envelopes that its commands need.

@@ -1,6 +1,8 @@
 package io.restante.mailbox.store;
 
-/** The room that envelopes take in a mailbox, or a change of it. */
+/**
+ * An amount of mailbox quota, in envelopes and bytes. A change of the amount may be negative.
+ */
 public record MailboxSpace(long envelopes, long bytes) {
   public static final MailboxSpace NONE = new MailboxSpace(0, 0);
 

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * Table {@code envelope}, read in the order of sequences and by the index of expiry. All reads are
- * without locks. If the transaction has locked the mailbox, no other transaction changes these
- * rows.
+ * Reads pending envelopes from table {@code envelope}, by sequence or by the index of expiry. All
+ * reads are without locks. If the transaction has locked the mailbox, no other transaction changes
+ * these rows.
  */
 @ApplicationScoped
 public class PendingEnvelopeStore {

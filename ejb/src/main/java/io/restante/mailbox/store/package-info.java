@@ -1,2 +1,2 @@
-/** Kinds layer. The tables of mailboxes, envelopes and tombstones, and the encryption of bodies. */
+/** The tables of mailboxes, envelopes and tombstones, and the encryption of bodies. */
 package io.restante.mailbox.store;

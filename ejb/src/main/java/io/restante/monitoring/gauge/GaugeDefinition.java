@@ -1,7 +1,7 @@
 package io.restante.monitoring.gauge;
 
 /**
- * A number that each resource of a kind has.
+ * Defines a gauge for the resources of one kind: its name, its help text and the SQL of its value.
  *
  * @param name the end of the names of its metrics
  * @param sql returns NULL for a resource that does not have this number

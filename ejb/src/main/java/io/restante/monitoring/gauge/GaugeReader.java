@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the numbers of resources. Each call is one statement, which locks nothing. */
+/**
+ * Reads the gauge values of resources from the database. Each call is one statement, which locks
+ * nothing.
+ */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class GaugeReader {
@@ -31,7 +34,7 @@ public class GaugeReader {
    * The numbers of one resource.
    *
    * @param labels names and values in turn
-   * @param values in the order of the measures. NaN if the resource does not have a number
+   * @param values in the order of the gauge definitions. NaN if the resource does not have a number
    */
   public record ResourceValues(long id, String[] labels, double[] values) {}
 
@@ -54,7 +57,7 @@ public class GaugeReader {
             limit);
   }
 
-  /** Returns the total of each measure over all rows. */
+  /** Returns the total of each gauge over all rows. */
   public double[] totals(String tables, List<GaugeDefinition> measures) {
     String columns =
         measures.stream()

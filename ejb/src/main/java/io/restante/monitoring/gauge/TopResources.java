@@ -8,8 +8,9 @@ import java.util.PriorityQueue;
 import java.util.stream.Collectors;
 
 /**
- * The resources with the largest values of one measure. Among equal values, the larger resource and
- * then the older one leads. So a small queue whose forward fails is not hidden by large ones.
+ * Keeps the {@value #MAX_RESOURCES} resources with the largest values of one gauge, to limit its
+ * time series. Each gauge has its own ranking, so large queues do not hide a small queue whose
+ * forward fails. Among equal values, the larger resource and then the older one comes first.
  */
 final class TopResources {
   static final int MAX_RESOURCES = 100;

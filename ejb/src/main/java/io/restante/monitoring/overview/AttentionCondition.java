@@ -1,8 +1,8 @@
 package io.restante.monitoring.overview;
 
 /**
- * When a resource needs attention. The texts are SQL, and never contain values of a request. {@code
- * clock.now} is the present time.
+ * A condition under which the overview reports that a resource needs attention. The texts are SQL,
+ * and never contain values of a request. {@code clock.now} is the present time.
  */
 public record AttentionCondition(
     AttentionReason reason, String holds, String count, String since, String code) {

@@ -18,7 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An overview while its parts are collected. It reads committed rows, and locks nothing. */
+/**
+ * Builds a {@link DomainOverview}: each {@link OverviewPart} adds its totals and findings. It reads
+ * committed rows, and locks nothing.
+ */
 public final class OverviewBuilder {
   private static final int MAX_ENTRIES = 100;
 

@@ -1,6 +1,9 @@
 package io.restante.monitoring.sample;
 
-/** A line of a chart. The first five count what happened in a step. */
+/**
+ * A time series in the charts of a resource. {@code SENT} to {@code EXPIRED} count what happened in
+ * a step. The others are the values at the end of the step.
+ */
 public enum ChartSeries {
   SENT,
   LEASED,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The samples of a resource.
+ * The time series of a resource, for its charts.
  *
  * @param ends the end of each step, oldest first. The last step may not have ended yet
  * @param values one value for each step

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The length of a step, and for how long its samples are kept. */
+/**
+ * A resolution of charts: the length of a time step, and how long its samples are kept.
+ */
 enum SampleResolution {
   MINUTE(1, Duration.ofHours(3)),
   QUARTER(15, Duration.ofDays(3)),
@@ -23,7 +25,7 @@ enum SampleResolution {
     this.kept = kept;
   }
 
-  /** Returns the shortest span whose samples reach back to a time. */
+  /** Returns the finest resolution whose samples reach back to a time. */
   static Optional<SampleResolution> reaching(Instant from, Instant now) {
     return Stream.of(values()).filter(span -> !from.isBefore(span.keptSince(now))).findFirst();
   }

@@ -120,7 +120,7 @@ class SampleStore {
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /** Deletes up to {@code limit} rows of a span that no chart shows. Returns how many. */
+  /** Deletes up to {@code limit} rows of a resolution that no chart shows. Returns how many. */
   int deleteOld(SampleResolution span, Instant now, int limit) {
     return oldestEntries.delete(
         TimeIndex.of("sample", "PRIMARY", "at", "span = " + span.minutes() + " AND "),

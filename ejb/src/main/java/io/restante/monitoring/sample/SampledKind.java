@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The part of samples that differs between kinds of resources.
+ * Describes one kind of resource for sampling: where its counters are, and who may read them.
  *
  * @param <A> the address of a resource
  */

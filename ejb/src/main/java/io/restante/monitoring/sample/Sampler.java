@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Stores and deletes samples.
+ * Samples the counters of all resources in one round each minute, and deletes old samples.
  *
  * <p>A round locks the row of {@code sample_round}, and then the rows that it writes. It locks no
  * counters, so it delays no request. If a node dies during a round, nothing of it is stored, and

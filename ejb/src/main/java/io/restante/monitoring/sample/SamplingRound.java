@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The row of table {@code sample_round}.
+ * Records when samples were first and last taken: the row of table {@code sample_round}. In a
+ * round, one node samples all resources for one minute.
  *
  * @param firstAt null before the first round, as is {@code lastAt}
  * @param comparable whether the growth of counters since the last round is real

@@ -10,6 +10,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
+/**
+ * Caches the id and the protection of each collection by its address.
+ */
 @ApplicationScoped
 class CollectionDirectory
     extends ResourceDirectory<CollectionAddress, CollectionDirectory.CachedCollection> {

@@ -21,8 +21,8 @@ import jakarta.interceptor.Interceptors;
 import java.util.Optional;
 
 /**
- * The session bean for applications on the server. Its commands run in the caller's transaction,
- * not in shared batches.
+ * Implements {@link Records} for applications on the server. Its commands run in the caller's
+ * transaction, not in shared batches.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)

@@ -1,5 +1,4 @@
 /**
- * Kinds layer. The tables of collections and records, and the encryption of values. Uses only the
- * engine and the platform.
+ * The tables of collections and records, and the encryption of values.
  */
 package io.restante.record.store;

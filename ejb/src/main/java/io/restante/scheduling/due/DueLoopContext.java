@@ -15,7 +15,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 
-/** The services of this node that a {@link DueLoop} needs. */
+/**
+ * Gives a {@link DueLoop} the services of this node: the due rows, the clock, the dispatch state
+ * and the command bus.
+ */
 @ApplicationScoped
 class DueLoopContext {
   // The category is released, so it differs from the name of the class.

@@ -12,7 +12,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Finds due rows by the index of {@code due_at}, without locks. Rows that are not due are not read.
+ * Finds due schedules and saga deadlines by the index of {@code due_at}, without locks. Rows that
+ * are not due are not read.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

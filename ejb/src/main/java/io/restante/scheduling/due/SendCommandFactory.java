@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** The factory of commands that send stored items. Rate limits do not apply to them. */
+/**
+ * Creates the commands that send the stored items of schedules and sagas to a queue, topic or
+ * mailbox. Rate limits do not apply to these commands.
+ */
 @ApplicationScoped
 public class SendCommandFactory {
   @Inject private AccessControl access;

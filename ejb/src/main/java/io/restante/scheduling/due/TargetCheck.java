@@ -13,8 +13,8 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 
 /**
- * Checks an item before it is stored. It reads the committed settings of the target, and locks
- * nothing.
+ * Checks the item of a schedule or saga against its target, before the item is stored. It reads the
+ * committed settings of the target, and locks nothing.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

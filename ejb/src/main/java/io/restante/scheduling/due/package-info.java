@@ -1,5 +1,5 @@
 /**
- * Edges layer. The work that schedules and sagas share: it finds the rows that are due, and sends
+ * The work that schedules and sagas share: it finds the rows that are due, and sends
  * stored items by the commands of mailboxes, topics and queues. It does not know schedules or
  * sagas.
  */

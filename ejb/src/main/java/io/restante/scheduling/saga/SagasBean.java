@@ -26,8 +26,8 @@ import jakarta.interceptor.Interceptors;
 import java.util.Optional;
 
 /**
- * The session bean for applications on the server. Its commands run in the caller's transaction,
- * not in shared batches.
+ * Implements {@link Sagas} for applications on the server. Its commands run in the caller's
+ * transaction, not in shared batches.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)

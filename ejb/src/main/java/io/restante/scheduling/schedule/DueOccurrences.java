@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Decides the due occurrences of a schedule at one time, from the oldest on. Each decision moves
- * the schedule on, and adds to its history.
+ * Decides which due occurrences of a schedule are sent or skipped, from the oldest on. All
+ * decisions use the same current time. Each decision moves the schedule on, and adds to its
+ * history.
  */
 final class DueOccurrences {
   private final Schedule schedule;

@@ -36,8 +36,9 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * A schedule. Instances are read by SQL, and belong to one thread. A request merges its changes;
- * due work stores only the {@link ScheduleProgress} (ADR 22).
+ * A schedule, which sends a stored item at the times of a cron expression or a period, or once.
+ * Instances are read by SQL, and belong to one thread. A request merges its changes; due work
+ * stores only the {@link ScheduleProgress} (ADR 22).
  */
 @Entity
 @Table(name = "schedule")

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The part of a schedule that changes when it sends. The migration of table {@code schedule}
- * describes the columns.
+ * Tracks how far a schedule has run: its next occurrence, its last sends, and a current refusal.
+ * The migration of table {@code schedule} describes the columns.
  */
 @Embeddable
 class ScheduleProgress {

@@ -25,7 +25,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The session bean for applications on the server. */
+/**
+ * Implements {@link Schedules} for applications on the server.
+ */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({

@@ -30,9 +30,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The transactions of runs and backfills. Each reads the schedule without a lock, because a mailbox
- * must be locked before it. If the schedule has changed by then, the transaction reads it again,
- * now under its lock.
+ * Sends the item of a schedule outside its plan: for a manual run, or for a backfill. Each
+ * transaction reads the schedule without a lock, because a mailbox must be locked before it. If the
+ * schedule has changed by then, the transaction reads it again, now under its lock.
  */
 @Stateless
 public class UnplannedSends {

@@ -1,5 +1,5 @@
 /**
- * Edges layer. Schedules. {@code Schedule} has the settings, {@code Occurrences} decides which
+ * Sends stored items at planned times. {@code Schedule} has the settings, {@code DueOccurrences} decides which
  * instants are sent or skipped, and {@code DueSchedulesCommand} sends them.
  *
  * <p>A transaction locks a mailbox before its schedules, and a topic or queue after them. The

@@ -1,2 +1,2 @@
-/** Edges layer. What the answer to a call of a push means for its message, and for the back-off. */
+/** What the answer to a call of a push means for its message, and for the back-off. */
 package io.restante.delivery.push.outcome;

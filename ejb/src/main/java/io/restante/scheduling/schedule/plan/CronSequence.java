@@ -16,7 +16,7 @@ final class CronSequence implements TimeSequence {
   private final Predicate<LocalDate> days;
   private final boolean hasAllHours;
 
-  /** Creates a series. At least one day must match, or a search does not end. */
+  /** Creates a sequence. At least one day must match, or a search does not end. */
   CronSequence(BitSet minutes, BitSet hours, Predicate<LocalDate> days) {
     hours.stream()
         .flatMap(hour -> minutes.stream().map(minute -> hour * 60 + minute))

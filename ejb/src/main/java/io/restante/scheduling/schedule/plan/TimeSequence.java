@@ -1,8 +1,8 @@
 package io.restante.scheduling.schedule.plan;
 
 /**
- * An endless, ascending series of times, in seconds since 1970. A series of local times counts as
- * if its zone were UTC. All bounds are inclusive.
+ * An endless, ascending sequence of times, in seconds since 1970. A sequence of local times counts
+ * as if its zone were UTC. All bounds are inclusive.
  */
 interface TimeSequence {
   /** Returns the first time that is not before this one. */
@@ -16,7 +16,7 @@ interface TimeSequence {
    */
   long count(long first, long last);
 
-  /** Returns true if this time is in the series only because a clock change has moved it. */
+  /** Returns true if this time is in the sequence only because a clock change has moved it. */
   default boolean isMoved(long time) {
     return false;
   }
