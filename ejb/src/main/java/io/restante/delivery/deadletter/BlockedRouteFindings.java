@@ -7,7 +7,9 @@ import io.restante.monitoring.overview.OverviewPart;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** The findings of the routes whose dead letters stay in their source. */
+/**
+ * Reports to the overview the routes that cannot move dead letters to their target.
+ */
 @ApplicationScoped
 class BlockedRouteFindings implements OverviewPart {
   private static final String GROUP = "CONCAT(r.name, '/groups/', g.name)";

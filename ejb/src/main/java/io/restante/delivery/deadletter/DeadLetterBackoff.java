@@ -6,8 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What this node remembers of a route: the dead letters that its target has refused for good, and
- * when the next pass is due. It keeps dead letters that stay from costing work in each second.
+ * Backs off a dead-letter route on this node, so that dead letters which cannot move do not cost work every second. Remembers the dead letters that the target has refused for good, and when the next pass is due.
  * Times are those of a {@link io.restante.platform.time.Ticker}.
  */
 final class DeadLetterBackoff {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A dead letter with its content.
+ * A dead letter with its decrypted content. Builds the copy for the target of its route.
  *
  * @param id the id before its first move
  * @param key its ordering key, or null

@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The dead letters of groups. The events stay in their topic. */
+/**
+ * Opens a {@link DeadLetterCursor} over the dead letters of a consumer group. The events stay in their topic.
+ */
 @ApplicationScoped
 class GroupDeadLetterReader {
   @Inject private GroupStore groups;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The transactions of moves.
+ * Runs the transactions of the {@link DeadLetterMover}.
  *
  * <p>Order of locks: the progress of a group, and then the counters of queues by ascending id. The
  * copy and the end of the dead letter are committed together, so a crash leaves each in one place.

@@ -27,7 +27,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The dead letters of queues, and after them the messages that wait for room to be parked. */
+/**
+ * Opens a {@link DeadLetterCursor} over the dead letters of a queue, followed by the messages that wait for room to be parked.
+ */
 @ApplicationScoped
 class QueueDeadLetterReader {
   @Inject private QueueStore queues;

@@ -19,7 +19,9 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Instant;
 
-/** Turns a delayed event into the message that waits for its time. */
+/**
+ * Wraps an event with a delivery delay in a message, which waits in a queue until the event is due.
+ */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class Delays {
@@ -41,7 +43,7 @@ public class Delays {
    *
    * @param event one that an AMQP client or JMS has sent
    * @param expiresAt may be null
-   * @throws RestanteException if the grants or the settings of the topic do not allow the event
+   * @throws io.restante.error.RestanteException if the grants or the settings of the topic do not allow the event
    */
   public OutgoingMessage messageFor(
       Caller caller, OutgoingEvent event, Instant due, Instant expiresAt) {

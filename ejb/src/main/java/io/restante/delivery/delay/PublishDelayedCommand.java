@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A command that publishes leased events, and settles their messages. It locks the topics and the
+ * Publishes delayed events that are due, and settles the leased messages in which they have waited. It locks the topics and the
  * queue in the order of all commands. Both changes are one commit, so a crash leaves each event in
  * one place.
  */

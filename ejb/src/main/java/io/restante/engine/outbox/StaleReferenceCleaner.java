@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Removes references from the broker of this node after their dead letters have gone.
+ * Removes dead-letter references from the broker of this node after their dead letters have gone.
  *
  * <p>A run browses each queue from the place where the last run ended. It continues while it finds
  * stale references, so a large redrive is followed quickly, and many current references cost one

@@ -4,7 +4,7 @@ import io.restante.access.Caller;
 import io.restante.engine.resource.ResourceId;
 
 /**
- * A {@code deadLetterQueue} or an {@code expiryQueue}.
+ * The route by which the dead letters of a queue or a group move to another queue: its {@code deadLetterQueue} or {@code expiryQueue}.
  *
  * @param id it changes with the target and with the principal
  * @param source a queue or a group

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * A page of the reasons of dead letters that a caller asks for.
+ * A request for a page of dead-letter counts by reason.
  *
  * @param of a pattern of resources, as in a grant
  * @param reason null for all

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The search for a page of resources with dead letters.
+ * A query for a page of the resources that have dead letters.
  *
  * @param names the resources that the caller wants and may read
  * @param rank the rank of the first resource of the page
@@ -16,7 +16,7 @@ import java.util.List;
 public record DeadLetterResourceQuery(
     String domain, long domainId, NameRanges names, long rank, String name, int limit) {
   /**
-   * Returns the holders of a kind that has a counter of dead letters, the most first. The texts are
+   * Returns the resources of a kind that has a counter of dead letters, the most first. The texts are
    * SQL.
    *
    * @param tables one of them has the alias {@code r}, and the column {@code domain_id}

@@ -3,7 +3,9 @@ package io.restante.monitoring.deadletter;
 import io.restante.access.Capability;
 import java.util.List;
 
-/** The part of the count of dead letters that differs between kinds of resources. */
+/**
+ * Supplies the queries by which {@link DeadLetterReasons} counts the dead letters of one kind of resource.
+ */
 public interface DeadLetterSource {
   /** Returns the first part of paths and grants, such as {@code queues}. */
   String collection();
@@ -15,7 +17,7 @@ public interface DeadLetterSource {
 
   /**
    * Returns a statement that selects {@code reason} and {@code sent_at} of the dead letters of a
-   * holder, newest first. Its parameters are the key of the holder.
+   * resource, newest first. Its parameters are the key of the resource.
    */
   String newest();
 

@@ -1,5 +1,5 @@
 /**
- * Engine layer. The dead letters of a domain, counted by reason. Each kind of resource with dead
+ * Counts the dead letters of a domain by reason. Each kind of resource with dead
  * letters contributes a {@link io.restante.monitoring.deadletter.DeadLetterSource}.
  */
 package io.restante.monitoring.deadletter;

@@ -7,7 +7,9 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
 
-/** The numbers of ready and scheduled messages in table {@code queue_counter}. */
+/**
+ * Recounts the ready and scheduled messages of a queue, and stores the numbers in table {@code queue_counter}.
+ */
 @ApplicationScoped
 class BacklogStore {
   /** A range of the primary key, because the index of inconsistent queues costs a look-up each. */

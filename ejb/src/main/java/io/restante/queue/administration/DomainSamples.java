@@ -14,7 +14,9 @@ import jakarta.inject.Inject;
 import java.util.EnumSet;
 import java.util.List;
 
-/** The samples of domains: the sums of their queues. */
+/**
+ * Defines the metric samples of a domain, which are the sums of the samples of its queues.
+ */
 @ApplicationScoped
 public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
   /** It is above that of queues, so their samples of the same round are stored already. */

@@ -14,7 +14,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** The redrive of dead letters whose reference an administrator of the broker has moved. */
+/**
+ * Redrives a dead letter of a queue after an administrator has moved its reference in the broker.
+ */
 @ApplicationScoped
 class MessageRedriver implements DeadLetterRedriver {
   @Inject private QueueStore store;

@@ -259,7 +259,7 @@ public class QueueAdministration {
 
   /**
    * Locks the gate and the counters of a queue. So no application is inserting into the intake, and
-   * the next one must look at the queue again.
+   * the next one must take a new snapshot of the queue.
    */
   private Optional<Queue> lockWithGate(QueueEntry entry) {
     boolean hadGate = gates.renew(entry.id());

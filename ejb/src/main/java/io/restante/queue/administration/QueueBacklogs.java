@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The backlogs of queues. Commands keep the numbers up to date. After an upgrade or a restore, a
+ * Recounts the backlog of a queue (its ready and scheduled messages), and computes its age. Commands keep the numbers up to date. After an upgrade or a restore, a
  * task counts them once.
  */
 @Stateless

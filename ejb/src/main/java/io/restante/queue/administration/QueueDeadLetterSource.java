@@ -8,7 +8,9 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
 
-/** The dead letters of queues, for their count by reason. */
+/**
+ * Supplies the queries by which the dead letters of queues are counted by reason.
+ */
 @ApplicationScoped
 class QueueDeadLetterSource implements DeadLetterSource {
   @PersistenceContext private EntityManager entities;

@@ -30,7 +30,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
-/** The tables of queues, as their list, samples, gauges and overview read them. */
+/**
+ * Supplies the SQL by which the resource list, the samples, the gauges and the overview read queues.
+ */
 @ApplicationScoped
 public class QueueDescription
     implements ListedKind<ListedQueue>, SampledKind<QueueAddress>, OverviewPart {

@@ -7,7 +7,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** The names of queues, for outbox events. */
+/**
+ * Resolves the queue id of an outbox event to the domain and the name of the queue.
+ */
 @ApplicationScoped
 class QueueNames implements OutboxSubjectNames {
   @Inject private QueueStore store;

@@ -10,8 +10,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 
 /**
- * The transactions that delete old rows, one batch in each. They lock only the rows that they
- * delete, which no other transaction changes.
+ * Deletes old stored receives and finished redrive jobs, one batch per transaction. A transaction locks only the rows that it deletes, which no other transaction changes.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)

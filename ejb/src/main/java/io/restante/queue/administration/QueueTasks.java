@@ -8,6 +8,7 @@ import io.restante.queue.redrive.RedriveRunner;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
+/** Registers the maintenance tasks of queues, and the counter that signals new messages. */
 @ApplicationScoped
 class QueueTasks {
   @Produces

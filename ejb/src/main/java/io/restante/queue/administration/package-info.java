@@ -1,5 +1,4 @@
 /**
- * Kinds layer. Dead letters, purges, lists, checks and other work of administrators and timers on
- * queues.
+ * Administers and maintains queues: policies, dead letters, purges, lists, consistency checks and timers.
  */
 package io.restante.queue.administration;

@@ -1,2 +1,4 @@
-/** Kinds layer. The session bean of queues, which uses all their other packages. */
+/**
+ * Offers queues to applications on the server, as a session bean on top of the other queue packages.
+ */
 package io.restante.queue.bean;

@@ -23,8 +23,7 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * The queues that applications use on this node. After each commit, it lets a shared batch finish
- * the marks and take in the rows. No method waits for a batch.
+ * Schedules the follow-ups of commits that have bypassed the lock of a queue: a shared batch finishes the marked messages, and drains the intake. Keeps one {@link IntakeTracker} for each queue that applications use on this node. No method waits for a batch.
  */
 @ApplicationScoped
 class IntakeCoordinator {
@@ -48,7 +47,7 @@ class IntakeCoordinator {
     return used.asMap().values();
   }
 
-  /** Returns a look of the last second, or nothing if the queue is deleted. */
+  /** Returns a snapshot of the last second, or nothing if the queue is deleted. */
   Optional<QueueStateSnapshot> snapshot(IntakeTracker queue) {
     return queue.snapshot(ticker.nanos()).or(() -> refreshSnapshot(queue));
   }

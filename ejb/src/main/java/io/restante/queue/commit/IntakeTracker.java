@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What this node knows of a queue that its applications use: its last look, its messages in the
- * intake, and the marks that no batch has finished. Nothing is lost with it, because timers find
- * rows and marks, too. Times are those of a {@link io.restante.platform.time.Ticker}.
+ * Tracks the writes of this node that bypass the lock of one queue, and limits them for backpressure. It holds the last snapshot, the amount of messages in the intake, and the acknowledgement marks that no batch has finished.
+ *
+ * <p>This state may be lost, because timers also find the rows and the marks. Times are those of a {@link io.restante.platform.time.Ticker}.
  */
 final class IntakeTracker {
   /** The messages of a node that are not taken in, with those of transactions that commit. */
@@ -36,7 +36,7 @@ final class IntakeTracker {
   private QueueStateSnapshot snapshot;
   private long snapshotAt;
 
-  /** The messages that the look may lack. */
+  /** The messages that the snapshot may lack. */
   private MessageVolume sinceSnapshot = MessageVolume.NONE;
 
   private boolean hasAdmitted;
@@ -59,7 +59,7 @@ final class IntakeTracker {
     return entry;
   }
 
-  /** Returns the last look, unless it is older than a second. */
+  /** Returns the last snapshot, unless it is older than a second. */
   synchronized Optional<QueueStateSnapshot> snapshot(long now) {
     return now - snapshotAt < SNAPSHOT_MAX_AGE_NANOS
         ? Optional.ofNullable(snapshot)
@@ -78,7 +78,7 @@ final class IntakeTracker {
     snapshot = null;
   }
 
-  /** Returns true if a new look may find more room, because the last one has been used up. */
+  /** Returns true if a new snapshot may find more room, because the last one has been used up. */
   synchronized boolean hasUsedSnapshot() {
     return hasAdmitted;
   }

@@ -29,8 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /**
- * The sends and acknowledgements of queues that wait for the commit of the caller's transaction.
- * They are only in memory until then.
+ * Buffers sends to queues and acknowledgements in memory, and writes them when the caller's transaction commits.
  *
  * <p>Order of locks, after the flush of JPA: the gates, shared and without a wait; the resources of
  * the commands that need their locks; the rows of acknowledged messages, by ascending key. A crash

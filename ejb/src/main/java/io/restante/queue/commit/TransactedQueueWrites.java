@@ -20,7 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The sends and acknowledgements of one transaction in one queue. Either all of them take the lock
+ * Writes the sends and acknowledgements that one transaction has buffered for one queue, at its commit. Either all of them take the lock
  * of the queue, or none does. So they keep their order.
  */
 final class TransactedQueueWrites {
@@ -104,7 +104,7 @@ final class TransactedQueueWrites {
     return true;
   }
 
-  /** A look does not see what consumers have finished since. So a second one may find room. */
+  /** A snapshot does not see what consumers have finished since. So a second one may find room. */
   private boolean admit(QueueStateSnapshot snapshot, MessageVolume amount) {
     return reserve(snapshot, amount)
         || (queue.hasUsedSnapshot()

@@ -13,7 +13,9 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
-/** The queues in which messages wait behind a dead letter with their ordering key. */
+/**
+ * Reports to the overview the queues in which a dead letter blocks later messages with its ordering key.
+ */
 @ApplicationScoped
 class BlockedKeyFindings implements OverviewPart {
   private static final AttentionCondition MAY_HAVE_BLOCKED_KEYS =

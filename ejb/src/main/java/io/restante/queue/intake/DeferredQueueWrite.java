@@ -8,7 +8,9 @@ import io.restante.queue.message.MessageTerms;
 import io.restante.queue.store.QueueEntry;
 import java.util.function.Function;
 
-/** A send or an acknowledgement that is checked, and waits for the commit of an application. */
+/**
+ * A validated send or acknowledgement that is deferred until the application's transaction commits.
+ */
 public sealed interface DeferredQueueWrite {
   QueueEntry queue();
 

@@ -9,7 +9,9 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 
-/** The encrypted table of the intake. Its rows stay for long only while their queue is full. */
+/**
+ * Re-encrypts the bodies in the intake after a key rotation. Rows stay there for long only while their queue is full.
+ */
 @ApplicationScoped
 class EncryptedIntake implements EncryptedTable {
   @Inject private IntakeStore store;

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Table {@code queue_intake}. Senders insert under the shared lock of the {@linkplain
+ * Stores the intake in table {@code queue_intake}: the messages that applications have sent without the lock of their queue. Senders insert under the shared lock of the {@linkplain
  * IntakeGateStore gate}. A transaction that has locked the counters of the queue deletes the rows
  * that it has read, by their keys. So it never waits for a sender.
  *

@@ -1,6 +1,4 @@
 /**
- * Kinds layer. The intake of queues: the messages that applications have committed without the lock
- * of a queue, and the gates that guard them (ADR 56). {@link
- * io.restante.queue.intake.IntakeDrainer} takes them in.
+ * Stages the messages that applications commit without the lock of their queue. They wait in the intake, which a gate guards (ADR 56). {@link io.restante.queue.intake.IntakeDrainer} moves them into the queue.
  */
 package io.restante.queue.intake;

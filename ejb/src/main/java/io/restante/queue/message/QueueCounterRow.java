@@ -108,7 +108,7 @@ public class QueueCounterRow {
   @Column(name = "expired_messages", updatable = false)
   private long expiredMessages;
 
-  /** See {@link SubqueueTurns}. It changes only after the last mark of a transaction. */
+  /** See {@link SubqueueTurns}. It changes only after the last savepoint of a transaction. */
   @Column(updatable = false)
   private String turns;
 

@@ -9,8 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where receives, timers and retention begin to search the messages of a queue. They find nothing
- * before, so they do not read the rows again that earlier searches have passed.
+ * The offsets at which receives, timers and retention begin to scan the messages of a queue. A scan would find nothing before its offset, so it skips the rows that earlier scans have passed.
  */
 @Embeddable
 public class QueueScanOffsets {

@@ -1,5 +1,5 @@
 /**
- * Kinds layer. Messages and their transitions, and the counters of their queue. Nothing here uses
+ * Models messages, their transitions, and the counters of their queue. Nothing here uses
  * the database.
  */
 package io.restante.queue.message;

@@ -7,7 +7,9 @@ import io.restante.queue.redrive.RedriveJob.Outcome;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The messages that one transaction of a redrive job moves to another queue. */
+/**
+ * Moves the messages of one transaction of a redrive job to another queue, up to a limit of bytes.
+ */
 final class RedriveToQueueBatch implements Function<QueueMessage, Outcome> {
   static final int MAX_BYTES = 4 << 20;
 

@@ -21,7 +21,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A command that returns copies to their sources. It locks the counters of their queue and of all
+ * Redrives messages from a dead-letter queue to their source queues. These messages are the copies that a dead-letter route has made.
+ *
+ * <p>The command locks the counters of their queue and of all
  * sources, by ascending id. The new messages and the ends of the copies are committed together, so
  * a crash leaves each message in one queue.
  *

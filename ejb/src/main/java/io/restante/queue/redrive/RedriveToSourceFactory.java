@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prepares the return of copies to their sources, and checks the grants. Only the content of a copy
+ * Builds the commands that redrive dead-letter copies to their source queues, and checks the grants. Only the content of a copy
  * names its source, so it is decrypted before any queue is locked.
  */
 @ApplicationScoped

@@ -1,5 +1,4 @@
 /**
- * Kinds layer. The jobs that redrive many dead letters in the background, to their own queue or
- * another one.
+ * Redrives many dead letters in background jobs, to their own queue or another one.
  */
 package io.restante.queue.redrive;

@@ -21,9 +21,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The waiting messages with replace keys, in all queues of a transaction. Of two that wait, the
- * newer one never may replace the older one. This class tells the queue which messages to cancel,
- * so that this stays true.
+ * Implements last-value queues and replace keys, for all queues of a transaction. Invariant: no message stays waiting if a newer waiting message can replace it. This class tells the queue which messages to cancel to keep the invariant.
  *
  * <p>The table changes only in {@link #write}, after the last command.
  */
@@ -39,7 +37,7 @@ public final class LastValueIndex {
   private final MessageChangeSet changes;
   private final Map<ReplaceKey, List<QueueMessage>> stored = new HashMap<>();
 
-  /** The messages that need a row. The lists are immutable, so a mark can keep them. */
+  /** The messages that need a row. The lists are immutable, so a savepoint can keep them. */
   private final Map<ReplaceKey, List<QueueMessage>> added = new LinkedHashMap<>();
 
   private final Map<MessageKey, QueueMessage> removed = new LinkedHashMap<>();

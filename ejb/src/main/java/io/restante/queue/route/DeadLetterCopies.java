@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The ids and headers of the copies that routes make. The id counts the moves, as in {@code
+ * Builds and reads the ids and headers of the copies that routes send to dead-letter queues and expiry queues. The id counts the moves, as in {@code
  * 3x-moved-<uuid>}. A forward or a redrive to another queue keeps the id, or its end, and so the
  * count.
  */

@@ -6,7 +6,9 @@ import io.restante.queue.QueuePolicy;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Tells whether a change of a queue's policy may send more messages along its routes. */
+/**
+ * Tells whether a change of a queue's policy may send more messages to its dead-letter queue or its expiry queue.
+ */
 public record QueuePolicyChange(QueuePolicy before, QueuePolicy after) {
   /** Returns the queue that gets the expired messages, or null. */
   static String expiryTarget(QueuePolicy policy) {

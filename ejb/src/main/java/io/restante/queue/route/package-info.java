@@ -1,5 +1,4 @@
 /**
- * Kinds layer. The part of dead-letter routes that needs queues: the targets, the copies of moved
- * messages, and the grants for changes of a queue.
+ * Connects dead-letter routes to queues: finds their targets, builds the copies of moved messages, and checks the grants for changes of a queue. The package {@code engine.route} stores the routes, and {@code delivery.deadletter} moves the messages.
  */
 package io.restante.queue.route;

@@ -18,8 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds messages by their correlation id. The receives that ask for one also write the index, for
- * all consumers of the queue. So sends and acknowledgements do nothing for it (ADR 57).
+ * Finds messages by their correlation id, with an index that is built on demand. A receive that selects a correlation id extends the index, for all consumers of the queue. So sends and acknowledgements do nothing for it (ADR 57).
  */
 @ApplicationScoped
 class CorrelationIdIndex {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tables {@code queue_correlation} and {@code queue_correlation_end}. No command uses them, and
+ * Stores the {@link CorrelationIdIndex} in the tables {@code queue_correlation} and {@code queue_correlation_end}. No command uses them, and
  * they need no lock of the queue.
  *
  * <p>An extension locks the row in {@code queue_correlation_end}, and then inserts its rows. A

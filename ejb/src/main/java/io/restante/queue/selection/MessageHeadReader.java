@@ -14,7 +14,9 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 
-/** Reads and decrypts the heads of messages, without a lock, and within the memory for pages. */
+/**
+ * Reads and decrypts the message heads that selectors evaluate. Takes no lock, and stays within the memory for pages.
+ */
 @ApplicationScoped
 class MessageHeadReader {
   /** The most messages of one step of a search. */

@@ -4,6 +4,7 @@ import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
+/** Registers the maintenance task that prunes the correlation id index. */
 @ApplicationScoped
 class SelectionTasks {
   @Produces

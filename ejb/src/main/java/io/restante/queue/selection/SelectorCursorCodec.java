@@ -10,15 +10,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * The cursors in which clients of REST keep a {@link SelectorSearchState}. Each is encrypted for
- * its caller.
+ * Converts a {@link SelectorSearchState} to and from the cursor that a REST client keeps between receives. Each cursor is encrypted for its caller.
  */
 @ApplicationScoped
 class SelectorCursorCodec {
   @Inject private KeyRing keys;
 
   /**
-   * Returns the selection of a request with a selector.
+   * Returns the search state of a request with a selector.
    *
    * @throws ValidationFailedException if the selector is malformed, or the cursor belongs to
    *     another

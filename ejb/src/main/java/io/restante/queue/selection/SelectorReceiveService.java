@@ -29,8 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The receives with a selector. Each alternates between a step of the search, which takes no lock,
- * and a command that leases the matches. The command has the locks and the crashes of any receive.
+ * Runs receives with a message selector. A receive alternates between a step of the search, which takes no lock, and a command that leases the matches. The command has the locks and the crashes of any receive.
  */
 @ApplicationScoped
 public class SelectorReceiveService {
@@ -70,7 +69,7 @@ public class SelectorReceiveService {
     return receive(asked, wait, client).thenApply(page -> withCursor(asked, page.deliveries()));
   }
 
-  /** Leases messages for a consumer that keeps its selection. */
+  /** Leases messages for a consumer that keeps its search state. */
   public CompletionStage<ReceivedPage> receive(
       SelectorRequest asked, Duration wait, WaitingClient client) {
     return new Poll(asked, wait, client).round();
@@ -86,7 +85,7 @@ public class SelectorReceiveService {
     boolean hasRunCommand = false;
     while (true) {
       ReceiveCommand checked = command(asked, false);
-      // After a command, the selection may lack messages that a rollback brings back.
+      // After a command, the search state may lack messages that a rollback brings back.
       step(checked, selection, !hasRunCommand);
       boolean isLast = selection.isComplete() || deadline.isOver();
       if (isLast || selection.hasMatches()) {

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one consumer knows of the messages that match its selector. So it decides each message once.
- * Nothing is lost with it, because a new one searches again. One receive at a time uses it.
+ * Holds the position and the matches of one consumer's search, so that its selector evaluates each message once. The state may be lost, because a new instance searches again. One receive at a time uses it.
  */
 public final class SelectorSearchState {
   static final int MAX_MATCHES = 1_000;
@@ -65,7 +64,7 @@ public final class SelectorSearchState {
     read(bytes);
   }
 
-  /** Replaces all that this selection knows by the result of {@link #bytes}. */
+  /** Replaces all that this search state knows by the result of {@link #bytes}. */
   void read(byte[] bytes) {
     matches.clear();
     ByteBuffer fields = ByteBuffer.wrap(bytes);

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Keeps searches of more than one step from slowing other requests.
+ * Throttles selector searches of more than one step, so that they do not slow other requests.
  *
  * <ul>
  *   <li>Their steps take turns on a quarter of the processors, however many clients search.

@@ -18,8 +18,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * The reads that the queues of a batch share, before its first command. They cover what a queue
- * with little traffic needs, so the number of statements does not grow with the queues. Each queue
+ * Reads due timers and next messages for all queues of a batch together, before its first command. These reads cover the needs of a queue with little traffic, so the number of statements does not grow with the queues. Each queue
  * reads the rest with statements of its own.
  */
 record MultiQueueReader(QueueStores stores, MessageChangeSet changes, Instant now) {
@@ -47,7 +46,7 @@ record MultiQueueReader(QueueStores stores, MessageChangeSet changes, Instant no
   }
 
   /**
-   * Reads the next messages in the order of arrival into the memories that lack them.
+   * Reads the next messages in the order of arrival into the caches that lack them.
    *
    * @param wanted how many messages the receives of each queue want together
    */

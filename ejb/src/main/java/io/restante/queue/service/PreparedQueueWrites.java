@@ -29,7 +29,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The sends and acknowledgements of queues in prepared commits. */
+/**
+ * Lets sends to queues and acknowledgements take part in prepared commits. Checks them, converts them to and from stored rows, and applies them after the decision.
+ */
 @ApplicationScoped
 public class PreparedQueueWrites implements CommitPart.Reader {
   @Inject private QueueStore store;

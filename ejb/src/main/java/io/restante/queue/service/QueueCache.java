@@ -17,9 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What this node remembers of a queue: the next messages in the order of arrival, with their
- * encrypted bodies, the leased messages, and the subqueues with the bodies of some of their
- * messages. One transaction at a time uses it, while it has locked the queue.
+ * Caches the state of a queue on this node between transactions: the next messages in the order of arrival with their encrypted bodies, the leased messages, and the subqueues with some of their bodies. One transaction at a time uses it, while it has locked the queue.
  */
 final class QueueCache implements ResourceStateCache.State {
   private static final long MAX_BODY_BYTES = 4 << 20;
@@ -171,7 +169,7 @@ final class QueueCache implements ResourceStateCache.State {
     next = rest;
   }
 
-  /** Prepares the memory for the commit of the transaction. */
+  /** Prepares the cache for the commit of the transaction. */
   void stamp(long value) {
     stamp = value;
     subqueues.written();

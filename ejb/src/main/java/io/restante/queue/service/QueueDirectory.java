@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
+/** Finds queues by their address, and caches their entries on this node. */
 @ApplicationScoped
 public class QueueDirectory extends ResourceDirectory<QueueAddress, QueueEntry> {
   @Inject private QueueReader reader;

@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The receives of a transaction from one queue. They share the messages that were read. */
+/**
+ * Leases messages for all receives of one transaction from one queue. The receives share the messages that were read.
+ */
 final class QueueReceiveBatch {
   private final LockedQueue queue;
   private final QueueCounterRow counters;
@@ -319,7 +321,7 @@ final class QueueReceiveBatch {
 
   /**
    * Lets the tables show the changes of earlier commands. Receives that find all messages in the
-   * node's memory write nothing. So a new message that is leased at once is written only once.
+   * node's cache write nothing. So a new message that is leased at once is written only once.
    */
   private void writeBeforeFirstRead() {
     if (!hasWritten) {

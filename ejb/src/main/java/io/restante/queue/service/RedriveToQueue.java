@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The move of parked messages to another queue. A message is sent to the target, and cancelled in
+ * Redrives dead letters to another queue. A message is sent to the target, and cancelled in
  * its own queue. Both queues are locked, so a crash leaves each message in one of them.
  */
 public final class RedriveToQueue {

@@ -1,5 +1,5 @@
 /**
- * Kinds layer. Work queues. {@link io.restante.queue.message.QueueMessage} has every transition of
+ * Sends, leases and settles the messages of work queues. {@link io.restante.queue.message.QueueMessage} has every transition of
  * a message, {@link io.restante.queue.QueuePolicy} (in api) the limits of a queue, and {@link
  * io.restante.queue.message.QueueCounterRow} its counters.
  *

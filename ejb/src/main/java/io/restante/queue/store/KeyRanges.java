@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * Rows that one statement can name by a range of keys, and the other rows. A range costs MariaDB
+ * Splits rows into ranges of consecutive keys, and the remaining rows. One statement handles each range. A range costs MariaDB
  * less for each row than a list of keys.
  *
  * @param ranges each has at least {@link #MIN_RANGE_SIZE} rows
  */
 record KeyRanges<T>(List<List<T>> ranges, List<T> others) {
-  /** A shorter run saves less than its own statement costs. */
+  /** A shorter range saves less than its own statement costs. */
   static final int MIN_RANGE_SIZE = 16;
 
   /**

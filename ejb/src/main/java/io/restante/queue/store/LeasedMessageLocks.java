@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The locks of a transaction on leased messages of queues with a gate. An application may mark such
+ * Locks the rows of leased messages for a transaction, in queues with an intake gate. An application may mark such
  * a message at any time, without the lock of its queue. So the transaction locks and reads the row
  * before it decides.
  */

@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The bodies that one transaction has in memory, for all its queues: those of leased messages, and
- * those that were read but not leased yet. Together they are at most {@link #MAX_BYTES}. If more
+ * Buffers the bodies that one transaction has read, for all its queues: those of leased messages, and those that are prefetched but not leased yet. Together they are at most {@link #MAX_BYTES}. If more
  * memory is needed, the latter are dropped and read again later.
  */
 public final class MessageBodyBuffer {

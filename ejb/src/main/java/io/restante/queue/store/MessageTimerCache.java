@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The timers of a queue, as long as it has few and this node has added all of them. A timer
+ * Caches the timers of a queue, as long as it has few and this node has added all of them. A timer
  * outlives the lease for which it was added. With this list, the transaction that empties the queue
  * can delete its timers, which saves the transaction that would find them void.
  */

@@ -5,7 +5,9 @@ import jakarta.json.stream.JsonGenerator;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** The place of a message among those with the same ordering key that are not finished. */
+/**
+ * A row of table {@code queue_order}: the place of a message among the unfinished messages with its ordering key.
+ */
 public record OrderingKeyPlace(long queueId, String orderingKey, long place, long sequence) {
   public static OrderingKeyPlace of(QueueMessage message) {
     return new OrderingKeyPlace(

@@ -2,7 +2,9 @@ package io.restante.queue.store;
 
 import jakarta.json.stream.JsonGenerator;
 
-/** A queue, and the id that a producer gave to a message. */
+/**
+ * The key by which a message is deduplicated: its queue, and the id that its producer gave it.
+ */
 public record ProducerMessageId(long queueId, String messageId) {
   void writeTo(JsonGenerator json) {
     json.writeStartArray().write(queueId).write(messageId).writeEnd();

@@ -1,2 +1,4 @@
-/** Kinds layer. The tables of messages, and the changes that a transaction writes to them. */
+/**
+ * Reads and writes the tables of queues and messages, and buffers the changes of a transaction.
+ */
 package io.restante.queue.store;

@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The statements that read or change all subqueues of a queue. No send or receive runs them. */
+/**
+ * Lists, checks and rebuilds all subqueues of a queue. No send or receive runs these statements.
+ */
 @ApplicationScoped
 public class SubqueueBulkStore {
   private static final int MAX_LISTED = 100;

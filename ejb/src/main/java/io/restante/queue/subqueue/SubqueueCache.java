@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The subqueues of a queue that a transaction has read or changed. A node remembers them for its
+ * Caches the subqueues of a queue that a transaction has read or changed. A node remembers them for its
  * next transaction, as long as the queue keeps its stamp (ADR 30).
  */
 public final class SubqueueCache {

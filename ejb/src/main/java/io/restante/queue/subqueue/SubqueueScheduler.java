@@ -20,8 +20,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The subqueues of a locked queue, without the plain messages. A subqueue has a turn exactly if it
- * has a ready message and its key is below the limit. This class keeps that true.
+ * Schedules the subqueues of a locked queue round-robin. It does not hold the plain messages. Invariant: a subqueue has a turn exactly if it has a ready message and its fairness key is below the in-flight limit.
  *
  * <p>Sends and settlements only note their changes, so a {@link UnitOfWorkSavepoint} can undo them.
  * {@link #apply} reads the rows of all their keys at once. The tables change only in {@link

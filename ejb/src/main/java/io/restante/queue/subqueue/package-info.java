@@ -1,5 +1,5 @@
 /**
- * Kinds layer. Priorities and fairness keys. The messages of a queue that agree in both form a
+ * Orders deliveries by priority and fairness key. The messages of a queue that agree in both form a
  * subqueue, and the subqueues of a priority take turns. Their rows change under the lock of the
  * queue's counters, in the commit of their messages.
  */

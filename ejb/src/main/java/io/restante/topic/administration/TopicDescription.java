@@ -27,7 +27,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
-/** The tables of topics, as their list, samples, gauges and overview read them. */
+/**
+ * Supplies the SQL by which the resource list, the samples, the gauges and the overview read topics.
+ */
 @ApplicationScoped
 public class TopicDescription
     implements ListedKind<TopicState>, SampledKind<TopicAddress>, OverviewPart {

@@ -9,6 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.util.List;
 
+/** Registers the maintenance tasks of topics, and the counter that signals new events. */
 @ApplicationScoped
 class TopicTasks {
   private static final int TOPIC_PAGE_SIZE = 1_000;

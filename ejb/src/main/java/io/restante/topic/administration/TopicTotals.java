@@ -3,7 +3,7 @@ package io.restante.topic.administration;
 import io.restante.engine.consistency.ResourceTotals;
 
 /**
- * The numbers of a topic, by its counters or by its rows.
+ * The totals of a topic that the consistency check compares: read from the counters, or computed from the rows.
  *
  * @param nextPosition the next position. By the rows, it is one more than the last one
  */

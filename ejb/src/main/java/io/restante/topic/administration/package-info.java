@@ -1,2 +1,4 @@
-/** Kinds layer. The administration of topics, and the tasks that remove old events. */
+/**
+ * Administers topics, and runs the tasks that remove old events.
+ */
 package io.restante.topic.administration;

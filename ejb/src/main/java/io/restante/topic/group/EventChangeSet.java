@@ -6,7 +6,9 @@ import io.restante.topic.group.store.UnfinishedEventRange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The changes of unfinished events and dead letters that a transaction has to store. */
+/**
+ * Collects the changes of unfinished events and dead letters that a transaction has to store.
+ */
 record EventChangeSet(
     List<UnfinishedEventRange> added,
     List<UnfinishedEvent> changed,

@@ -7,7 +7,7 @@ import io.restante.topic.store.StoredEvent;
 import java.util.function.Predicate;
 
 /**
- * Consecutive events that a filter excludes. They were examined without a lock, for many groups at
+ * A range of consecutive events that a group can skip, because its filter excludes them. They were examined without a lock, for many groups at
  * once.
  *
  * <p>Such a read can see events that a crash of the database takes back (ADR 10). Other events then
@@ -28,14 +28,14 @@ public record ExcludedEventRange(EventFilter filter, long after, StoredEvent las
   }
 
   /**
-   * Extends the range up to the next event that the filter may select, if the run overlaps its end.
+   * Extends the range up to the next event that the filter may select, if the segment overlaps its end.
    * Ignores the selector, which needs the contents.
    */
   public ExcludedEventRange extend(TopicSegment run) {
     return extend(run, event -> event.matches(filter));
   }
 
-  /** Extends the range up to the next event that is selected, if the run overlaps its end. */
+  /** Extends the range up to the next event that is selected, if the segment overlaps its end. */
   public ExcludedEventRange extend(TopicSegment run, Predicate<StoredEvent> isSelected) {
     if (run.first() > through() || covers(run)) {
       return this;
@@ -53,7 +53,7 @@ public record ExcludedEventRange(EventFilter filter, long after, StoredEvent las
             .orElse(last));
   }
 
-  /** Returns true if no event of the run comes after this range. */
+  /** Returns true if no event of the segment comes after this range. */
   public boolean covers(TopicSegment run) {
     return run.events().isEmpty()
         || run.events().get(run.events().size() - 1).position() <= through();

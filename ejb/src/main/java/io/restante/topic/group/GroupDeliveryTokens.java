@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tokens of deliveries. A token is encrypted for one group and one principal, so no other
+ * Creates and verifies the delivery tokens of consumer groups. A token is encrypted for one group and one principal, so no other
  * caller can create or use it.
  */
 @ApplicationScoped

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
+/** Finds consumer groups by their address, and caches their entries on this node. */
 @ApplicationScoped
 public class GroupDirectory extends ResourceDirectory<GroupAddress, GroupEntry> {
   @Inject private GroupReader reader;

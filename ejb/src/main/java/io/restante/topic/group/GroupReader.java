@@ -79,7 +79,7 @@ public class GroupReader {
   }
 
   /**
-   * Extends a range over a run, also past the events that a selector excludes. It decrypts a
+   * Extends a range over a segment, also past the events that a selector excludes. It decrypts a
    * limited number of bytes. It ignores a selector that names a protected header, because the
    * checkpoint would show each administrator of the group which event matches.
    */

@@ -17,7 +17,9 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 
-/** The acknowledgements of groups in prepared commits. */
+/**
+ * Lets the acknowledgements of consumer groups take part in prepared commits. Pins their leases, and settles them after the decision.
+ */
 @ApplicationScoped
 public class PreparedGroupWrites implements CommitPart.Reader {
   @Inject private GroupStore store;

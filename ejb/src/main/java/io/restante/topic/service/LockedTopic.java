@@ -32,7 +32,7 @@ final class LockedTopic {
 
   private TopicCounters counters;
 
-  /** The cuts that may make room for a new event, the shortest first. */
+  /** The truncations that may make room for a new event, the shortest first. */
   private List<TruncationPoint> droppable = List.of();
 
   /** The first position as the database has it. */
@@ -74,12 +74,12 @@ final class LockedTopic {
         });
   }
 
-  /** Allows these cuts if a new event needs their room. */
+  /** Allows these truncations if a new event needs their room. */
   void allowToDrop(List<TruncationPoint> cuts) {
     droppable = cuts;
   }
 
-  /** Removes stored events. Changes only the counters in memory, so a mark can undo it. */
+  /** Removes stored events. Changes only the counters in memory, so a savepoint can undo it. */
   Purged purge(TopicPurge purge, TopicTruncation truncation) {
     if (settings.latestPerKey()) {
       throw new RestanteException(

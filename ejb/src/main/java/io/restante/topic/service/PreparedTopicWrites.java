@@ -20,7 +20,9 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 
-/** The events in prepared commits. */
+/**
+ * Lets publishes take part in prepared commits. Checks the events, converts them to and from stored rows, and publishes them after the decision to commit.
+ */
 @ApplicationScoped
 public class PreparedTopicWrites implements CommitPart.Reader {
   @Inject private TopicStore store;

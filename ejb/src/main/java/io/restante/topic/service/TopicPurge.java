@@ -5,7 +5,7 @@ import io.restante.access.service.AuthorizationCheck;
 import io.restante.topic.TopicAddress;
 
 /**
- * The events to remove.
+ * A request to remove the events of a topic up to a position.
  *
  * @param through the position of the last event to remove
  * @param expectedGeneration the generation that the topic must have, or null

@@ -23,10 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The rules for removing events from a topic, for purges, retention and {@link WhenFull}.
+ * Removes the oldest events of a topic, for purges, retention and {@link WhenFull}. Decides how far the consumer groups allow a truncation.
  *
- * <p>A transaction that cuts has locked the topic. It reads the needs of groups without locks. This
- * is safe because each operation that moves a need back locks the topic, too.
+ * <p>A transaction that truncates has locked the topic. It reads the positions that groups still need without locks. This is safe because each operation that moves such a position back locks the topic, too.
  */
 @ApplicationScoped
 public class TopicTruncation {
@@ -46,15 +45,15 @@ public class TopicTruncation {
   @Inject private Clock clock;
 
   /**
-   * The end of a cut, as the groups allow it.
+   * The end of a truncation, as the groups allow it.
    *
    * @param through the last position that may be removed
-   * @param group the group that prevents a longer cut, or null if the whole cut is allowed
+   * @param group the group that prevents a longer truncation, or null if the whole truncation is allowed
    */
   public record Limit(long through, String group) {}
 
   /**
-   * Returns how far the groups allow a cut that should end at a position. An event may be removed
+   * Returns how far the groups allow a truncation that should end at a position. An event may be removed
    * if no group needs it, or if it is older than {@code pinSeconds}.
    */
   public Limit limit(TopicCounters topic, TopicSettings settings, long through) {
@@ -131,14 +130,14 @@ public class TopicTruncation {
     return after;
   }
 
-  /** Copies the latest events of a cut that began at {@code first}, if the topic keeps them. */
+  /** Copies the latest events of a truncation that began at {@code first}, if the topic keeps them. */
   void keepLatest(long first, TopicCounters after, TopicSettings settings) {
     if (settings.latestPerKey() && first < after.firstPosition()) {
       latest.keep(after.topicId(), first, after.firstPosition());
     }
   }
 
-  /** Returns the cuts by which a full topic may make room for new events, the shortest first. */
+  /** Returns the truncations by which a full topic may make room for new events, the shortest first. */
   List<TruncationPoint> forRoom(
       TopicCounters topic, TopicSettings settings, int newEvents, long newBytes) {
     long tooMany = topic.storedEvents() + newEvents - settings.maxEvents();
@@ -165,7 +164,7 @@ public class TopicTruncation {
   }
 
   /**
-   * Returns the cut up to a position. With {@code latestPerKey}, returns all cuts up to it after
+   * Returns the truncation up to a position. With {@code latestPerKey}, returns all truncations up to it after
    * which the latest events fit, the shortest first.
    */
   private List<TruncationPoint> possible(

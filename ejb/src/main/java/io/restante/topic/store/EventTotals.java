@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 
 /**
- * A place in a topic, for searches and cuts.
+ * The running totals of a topic at one event, for searches and truncations.
  *
  * @param position the position of an event
  * @param events the number of all events up to this one, removed ones included

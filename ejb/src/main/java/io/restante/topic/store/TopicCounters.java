@@ -67,7 +67,7 @@ public record TopicCounters(
         row.instant());
   }
 
-  /** Writes the columns that publishes and cuts change. */
+  /** Writes the columns that publishes and truncations change. */
   List<?> counterValues() {
     return Arrays.asList(
         topicId,
@@ -217,7 +217,7 @@ public record TopicCounters(
         inconsistentSince);
   }
 
-  /** Removes all events up to and including the last one of a cut. */
+  /** Removes all events up to and including the last one of a truncation. */
   public TopicCounters truncate(TruncationPoint point) {
     EventTotals last = point.last();
     return new TopicCounters(

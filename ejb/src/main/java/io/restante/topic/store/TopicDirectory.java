@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
+/** Finds topics by their address, and caches their entries on this node. */
 @ApplicationScoped
 public class TopicDirectory extends ResourceDirectory<TopicAddress, TopicEntry> {
   @Inject private TopicEntries reader;

@@ -1,7 +1,7 @@
 package io.restante.topic.store;
 
 /**
- * The removal of all events up to a position from a topic.
+ * A position up to which a topic can be truncated, with the totals that result.
  *
  * @param last the last event that is removed
  * @param latest the totals of the topic's latest events afterwards

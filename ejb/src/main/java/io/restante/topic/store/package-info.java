@@ -1,2 +1,4 @@
-/** Kinds layer. The tables of topics and events, and the encryption of events. */
+/**
+ * Reads and writes the tables of topics and events, and encrypts events.
+ */
 package io.restante.topic.store;

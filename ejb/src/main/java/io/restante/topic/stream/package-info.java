@@ -1,5 +1,5 @@
 /**
- * Kinds layer. Follows topics for event streams. Takes no locks and writes nothing. Uses the reader
+ * Follows topics for event streams. Takes no locks and writes nothing. Uses the reader
  * of topics.
  */
 package io.restante.topic.stream;

@@ -8,7 +8,9 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
 
-/** The dead letters of groups, for their count by reason. Their time is the first delivery. */
+/**
+ * Supplies the queries by which the dead letters of consumer groups are counted by reason. The time of such a dead letter is its first delivery.
+ */
 @ApplicationScoped
 class GroupDeadLetterSource implements DeadLetterSource {
   @PersistenceContext private EntityManager entities;

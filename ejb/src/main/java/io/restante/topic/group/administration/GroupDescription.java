@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The tables of groups, as their samples, gauges and overview read them. {@link GroupList} has the
+ * Supplies the SQL by which the samples, the gauges and the overview read consumer groups. {@link GroupList} has the
  * groups of one topic.
  */
 @ApplicationScoped

@@ -4,7 +4,7 @@ import io.restante.topic.group.store.DeliveryWindow;
 import io.restante.topic.group.store.GroupStore;
 
 /**
- * What {@link GroupDiagnosis} finds for one group, as SQL for all groups of a domain. The aliases
+ * SQL expressions that compute the findings of {@link GroupDiagnosis} for all groups of a domain. The aliases
  * are those of {@link #TABLES}.
  */
 final class GroupDiagnosisSql {

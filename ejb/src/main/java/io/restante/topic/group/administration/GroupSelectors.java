@@ -15,7 +15,9 @@ import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** The rules for the selector of a group. */
+/**
+ * Validates the selector of a consumer group, and checks that the caller may use it.
+ */
 @ApplicationScoped
 class GroupSelectors {
   @Inject private TopicStore topics;

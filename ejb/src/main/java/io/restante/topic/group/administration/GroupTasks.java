@@ -8,6 +8,7 @@ import io.restante.topic.group.GroupReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
+/** Registers the maintenance tasks of groups, and the counter that signals redeliveries. */
 @ApplicationScoped
 class GroupTasks {
 

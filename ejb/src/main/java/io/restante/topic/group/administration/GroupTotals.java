@@ -3,7 +3,7 @@ package io.restante.topic.group.administration;
 import io.restante.engine.consistency.ResourceTotals;
 
 /**
- * The numbers of a group, by its progress or by its rows.
+ * The totals of a consumer group that the consistency check compares: read from its progress, or computed from the rows.
  *
  * @param nextFence the number of the next lease. By the rows, it is one more than the highest one
  */

@@ -1,2 +1,4 @@
-/** Kinds layer. The administration of consumer groups, and their maintenance tasks. */
+/**
+ * Administers consumer groups, and runs their maintenance tasks.
+ */
 package io.restante.topic.group.administration;

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Table {@code topic_delivery}. Transactions read and write it after they have locked the group
+ * Stores the unfinished events of consumer groups, in table {@code topic_delivery}. Transactions read and write it after they have locked the group
  * ({@link GroupStore}). Each write handles all groups of the transaction (ADR 11, 22).
  */
 @ApplicationScoped

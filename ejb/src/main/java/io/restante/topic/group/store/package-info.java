@@ -1,2 +1,4 @@
-/** Kinds layer. The tables of consumer groups. */
+/**
+ * Reads and writes the tables of consumer groups.
+ */
 package io.restante.topic.group.store;
