@@ -6,6 +6,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
 
+/**
+ * Produces the maintenance task that prunes the audit trail.
+ */
 @ApplicationScoped
 class AuditTasks {
   /** Deletes audit records older than {@code restante.audit.retention}. */

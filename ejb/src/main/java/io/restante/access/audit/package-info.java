@@ -1,2 +1,4 @@
-/** Engine layer. The audit trail: what administrators did, and what was refused. */
+/**
+ * Records and reads the audit trail: the actions of administrators, and refused requests.
+ */
 package io.restante.access.audit;

@@ -31,7 +31,7 @@ import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.message.BasicNameValuePair;
 
 /**
- * The calls of the identity provider. Each takes at most five seconds, and reads at most 256 KiB.
+ * Calls the identity provider over HTTP. Each call takes at most five seconds, and reads at most 256 KiB.
  */
 @ApplicationScoped
 class IdentityProviderClient {

@@ -10,9 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jboss.logging.Logger;
 
 /**
- * The endpoints of the identity provider, from its discovery document. They are read again after
- * five minutes, and after a failure at most every ten seconds. While one request reads them, others
- * use the known ones.
+ * Reads and caches the endpoints in the OpenID Connect discovery document of the identity provider. They are read again after five minutes, and after a failure at most every ten seconds. While one request reads them, others use the known ones.
  */
 @ApplicationScoped
 class OidcDiscovery {

@@ -1,5 +1,5 @@
 /**
- * Engine layer. Verifies tokens of the organisation's identity provider. Without settings, none are
+ * Verifies tokens of the organisation's identity provider. Without settings, none are
  * accepted.
  */
 package io.restante.access.jwt;

@@ -11,7 +11,7 @@ import io.restante.identifier.Identifiers;
  */
 public record PrincipalFilter(String prefix, String domain, String resource) {
   /**
-   * @throws ValidationFailedException if a component is malformed
+   * @throws io.restante.error.ValidationFailedException if a component is malformed
    */
   public PrincipalFilter {
     if (!prefix.isEmpty()) {

@@ -1,4 +1,4 @@
 /**
- * Engine layer. Principals with their tokens and grants, and the checks of requests against them.
+ * Manages principals with their tokens and grants, and authenticates and authorizes requests.
  */
 package io.restante.access.service;

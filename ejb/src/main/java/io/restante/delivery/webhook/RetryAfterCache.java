@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The times before which receivers want no call, in the memory of this node.
+ * Remembers on this node until when each receiver wants no call, by its {@code Retry-After}.
  *
  * @param <V> the version of a receiver's settings. A wait holds only for the version that got it.
  */

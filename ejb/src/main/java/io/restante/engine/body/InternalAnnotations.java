@@ -15,7 +15,7 @@ public final class InternalAnnotations {
   public static final Symbol DELAYED_EVENT = Symbol.valueOf(AmqpMessage.OWN_ANNOTATIONS + "event");
 
   /**
-   * All marks together have fewer bytes. A sender that uses their names gains no more than this.
+   * These annotations together have fewer bytes. A sender that uses their names gains no more than this.
    */
   static final int MAX_BYTES = 512;
 
@@ -23,7 +23,7 @@ public final class InternalAnnotations {
 
   private InternalAnnotations() {}
 
-  /** Returns the size of {@link MessageBody#bytes} without the marks. */
+  /** Returns the size of {@link MessageBody#bytes} without these annotations. */
   public static int sizeWithout(byte[] body) {
     if (ByteBuffer.wrap(body).getInt() != MessageBody.AMQP) {
       return body.length;

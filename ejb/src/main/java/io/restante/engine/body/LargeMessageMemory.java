@@ -5,9 +5,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 
 /**
- * The memory of a node for messages and events above 1 MiB. Such a message is in memory up to ten
- * times while it is converted and encrypted. So only a few are on their way in each direction, and
- * the others wait. Smaller messages never wait for them (ADR 58).
+ * Limits the memory that a node uses for messages and events above 1 MiB. Such a message is in memory up to ten times while it is converted and encrypted. So only a few are on their way in each direction, and the others wait. Smaller messages never wait for them (ADR 58).
  */
 @ApplicationScoped
 public class LargeMessageMemory {
@@ -24,7 +22,7 @@ public class LargeMessageMemory {
     return bytes > THRESHOLD_BYTES;
   }
 
-  /** Returns an allowance with the limits of one direction. */
+  /** Returns a semaphore with the limits of one direction. */
   public static ByteSemaphore newSemaphore(HeapShare share) {
     // A sender that waits may hold the first MiB of its message.
     return new ByteSemaphore(

@@ -1,5 +1,4 @@
 /**
- * Engine layer. The bodies of messages and events: their format, their encryption, and the memory
- * for pages of them.
+ * Encodes, encrypts and redacts the bodies of messages and events, and limits their memory.
  */
 package io.restante.engine.body;

@@ -4,7 +4,9 @@ import io.restante.engine.pipeline.RequestSize;
 import io.restante.engine.resource.ResourceId;
 import java.util.Collection;
 
-/** A command that has the resources and the rows of another one, and only judges its outcome. */
+/**
+ * Wraps another command to check or convert its outcome. It locks and reads the same rows as that command.
+ */
 public interface DelegatingCommand<T> extends Command<T> {
   ItemsCommand<?> command();
 

@@ -13,12 +13,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The commands that wait a moment for the next command of their resource, to share its transaction.
- * So the acknowledgement of one message, the send of the next one and its lease need one commit
- * instead of three. A crash loses the waiting commands, as it loses those in a pipeline.
+ * Delays commands briefly, so that they share the transaction of the next command for their resource (group commit). So the acknowledgement of one message, the send of the next one and its lease need one commit instead of three. A crash loses the waiting commands, as it loses those in a pipeline.
  */
 final class LingeringCommands {
-  /** Resources that share a counter only end each other's lulls. */
+  /** Resources that share a counter only end the idle states of each other's consumers. */
   private final AtomicLongArray writes = new AtomicLongArray(4_096);
 
   private final Map<ResourceId, List<Runnable>> waiting = new ConcurrentHashMap<>();
@@ -73,7 +71,7 @@ final class LingeringCommands {
     Optional.ofNullable(attached.remove(resource)).ifPresent(tasks -> tasks.forEach(Runnable::run));
   }
 
-  /** Submits a command of a consumer: now, or during a lull with the next command. */
+  /** Submits a command of a consumer: now, or with the next command if the consumer is idle. */
   void follow(
       ResourceId resource, Command.Phase phase, ConsumerIdleState idleState, Runnable submission) {
     Runnable noted =

@@ -92,7 +92,7 @@ public final class UnitOfWork {
   }
 
   /**
-   * Makes a mark, to which the unit of work can return if a command must not do only a part of its
+   * Sets a savepoint, to which the unit of work can roll back if a command must not do only a part of its
    * changes. It undoes the audit records of changes, but not those of refusals.
    *
    * @param resources the resources of the command
@@ -147,7 +147,7 @@ public final class UnitOfWork {
     intents.add(intent);
   }
 
-  /** Adds the audit record of a refusal. It stays if the unit of work returns to a mark. */
+  /** Adds the audit record of a refusal. It stays if the unit of work rolls back to a savepoint. */
   public void audit(AuditEntry entry) {
     audits.add(entry);
   }

@@ -8,7 +8,9 @@ import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The resources of one kind in a {@link UnitOfWork}. Locks, reads and writes their rows. */
+/**
+ * Locks, reads and writes the rows of one kind of resource for a {@link UnitOfWork}.
+ */
 public interface UnitOfWorkParticipant {
   /**
    * Locks resources, the lowest id first. Resources that do not exist are left out.
@@ -49,7 +51,7 @@ public interface UnitOfWorkParticipant {
     return false;
   }
 
-  /** Adds everything to a mark that a command for these resources may change. */
+  /** Adds everything to a savepoint that a command for these resources may change. */
   void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids);
 
   /**

@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A state of a {@link UnitOfWork}, to which it can return. A command that must do everything or
- * nothing makes a mark before its first change.
+ * Lets a {@link UnitOfWork} roll back to an earlier state. A command that must do everything or nothing sets a savepoint before its first change.
  *
- * <p>A mark covers memory only. So nothing may be written to the database until the command is
- * complete or the unit of work has returned to the mark.
+ * <p>A savepoint covers memory only. So nothing may be written to the database until the command is complete or rolled back.
  */
 public final class UnitOfWorkSavepoint {
   private final List<Runnable> restores = new ArrayList<>();
@@ -41,7 +39,7 @@ public final class UnitOfWorkSavepoint {
     restores.add(action);
   }
 
-  /** Restores the state in which the mark was made. */
+  /** Restores the state in which the savepoint was set. */
   public void rollback() {
     restores.forEach(Runnable::run);
   }

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The stored receives of one kind that a transaction has read or added. */
+/**
+ * Buffers the {@link StoredReceive} rows of one transaction, either of queues or of groups. It reads the announced rows together, and inserts the new rows together.
+ */
 public final class StoredReceiveBuffer {
   private final StoredReceiveStore store;
   private final Set<StoredReceive.Key> expected = new HashSet<>();

@@ -11,7 +11,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Map;
 
-/** When this node was last asked for the messages of each queue and group. */
+/**
+ * Records when this node last got a receive for each queue and group.
+ */
 @ApplicationScoped
 public class LastReceiveTimes {
 

@@ -13,8 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Reads that wait until there is something to read. While a read waits, it holds no thread and no
- * connection.
+ * Runs long polls: repeats a read after each arrival, until it finds something or its time is over. While a read waits, it holds no thread and no connection.
  */
 @ApplicationScoped
 public class LongPollRunner {

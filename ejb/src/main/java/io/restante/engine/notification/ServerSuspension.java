@@ -2,7 +2,9 @@ package io.restante.engine.notification;
 
 import io.restante.platform.config.ProcessState;
 
-/** WildFly tells an application nothing of a suspension, but an MBean has the state. */
+/**
+ * Detects that WildFly is suspending or stopping. It reads an MBean, because WildFly does not notify applications.
+ */
 public final class ServerSuspension {
   private ServerSuspension() {}
 

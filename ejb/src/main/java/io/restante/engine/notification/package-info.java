@@ -1,5 +1,5 @@
 /**
- * Engine layer. Notifies consumers that wait for a mailbox or a queue, after a commit on this node
+ * Notifies consumers that wait for a mailbox or a queue, after a commit on this node
  * or on another.
  */
 package io.restante.engine.notification;

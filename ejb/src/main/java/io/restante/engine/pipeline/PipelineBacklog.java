@@ -11,9 +11,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
 /**
- * The requests of a pipeline that wait for a worker. A batch begins with the first request of each
- * free lane. Then it takes the requests behind them. So a resource with many requests does not
- * delay the others.
+ * Holds the requests of a pipeline that wait for a worker, and forms their batches. A batch begins with the first request of each free lane. Then it takes the requests behind them. So a resource with many requests does not delay the others.
  */
 final class PipelineBacklog<Q, R> {
   private final PipelineConfig config;

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Knows since when each worker of this node has been in its transaction. */
+/**
+ * Detects pipeline workers of this node that are stuck in their transaction.
+ */
 @ApplicationScoped
 public class RunningBatches {
 

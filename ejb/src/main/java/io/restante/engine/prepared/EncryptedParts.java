@@ -11,7 +11,9 @@ import jakarta.persistence.PersistenceContext;
 import java.util.List;
 import java.util.Map;
 
-/** The encrypted table of prepared commits. Its rows stay for long only while they are in doubt. */
+/**
+ * Encrypts the bodies in table {@code prepared_part} again after a key rotation. Its rows stay for long only while they are in doubt.
+ */
 @ApplicationScoped
 class EncryptedParts implements EncryptedTable {
   private static final SqlStatement READ =

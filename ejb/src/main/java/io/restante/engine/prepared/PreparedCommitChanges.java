@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The prepared commits that one transaction adds and ends. Without any, it sends no statement. */
+/**
+ * Collects the prepared commits that one transaction adds and ends, and writes their rows and reservations. Without any, it sends no statement.
+ */
 public final class PreparedCommitChanges {
   /** The SQL state of transactions that are repeated. */
   private static final String SERIALIZATION_FAILURE = "40001";

@@ -1,5 +1,4 @@
 /**
- * Engine layer. The rows of prepared commits, and the room that they reserve (ADR 64). Their
- * commands are in {@code command.prepared}, and the protocol is in {@code decision}.
+ * Stores prepared commits, and the room that they reserve (ADR 64). Their commands are in {@code engine.command.prepared}, and the protocol is in {@code transaction.lastresource}.
  */
 package io.restante.engine.prepared;

@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads one selector. Each method reads one level of precedence, the lowest first. */
+/**
+ * Parses one JMS message selector by recursive descent. Each method reads one level of precedence, the lowest first.
+ */
 final class SelectorParser {
   /** The most parentheses, signs and NOTs around a value. */
   private static final int MAX_DEPTH = 32;

@@ -10,11 +10,10 @@ import java.util.List;
 import org.jboss.logging.Logger;
 
 /**
- * The columns that forwards and pushes share. Each runs until a send fails. Then it backs off: no
- * node sends until {@code nextAt}, when one node sends as a trial. The back-off ends when the
- * target accepts a message, or when no message is left to send.
+ * The exponential back-off of a forward or a push, as columns of its row. After a failed send, no node sends until {@code nextAt}. Then one node sends a probe. The back-off ends when the target accepts a message, or when no message is left to send.
  *
  * @param revision rises with each change of the settings or of the back-off
+ *
  * @param acceptedAt when the target last accepted a message, exact to 10 seconds; or null
  */
 @Embeddable
@@ -61,7 +60,7 @@ public record BackOff(
   }
 
   /**
-   * Moves the next trial, if there is a back-off. A trial moves it behind its own end, so that no
+   * Moves the next probe, if there is a back-off. A probe moves it behind its own end, so that no
    * other one begins.
    */
   public BackOff withTrialAt(Instant time) {
@@ -91,7 +90,7 @@ public record BackOff(
     if (report.passed() && isFailing()) {
       next = next.ended();
     }
-    // If the trial has decided nothing, the next one may begin.
+    // If the probe has decided nothing, the next one may begin.
     return report.failure() == null ? next.withTrialAt(now) : next.afterFailure(report, now);
   }
 

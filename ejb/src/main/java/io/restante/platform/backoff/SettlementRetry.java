@@ -11,8 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * The settlement after a send. It must not fail lightly, because a lease that expires costs an
- * attempt.
+ * Retries the settlement of leases after a forward or a push has sent their messages. Without the retry, a transient failure would let the leases expire, which costs each message an attempt.
  */
 public final class SettlementRetry {
   private static final Set<ErrorCode> TRANSIENT =

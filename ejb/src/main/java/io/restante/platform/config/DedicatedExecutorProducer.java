@@ -8,7 +8,9 @@ import jakarta.enterprise.inject.Typed;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
-/** Finds the executors of {@code 35-threads.cli}, or the server's if it has earlier scripts. */
+/**
+ * Produces the {@link DedicatedExecutor} executors, which {@code 35-threads.cli} defines. On a server with earlier scripts, produces the default executors.
+ */
 @ApplicationScoped
 class DedicatedExecutorProducer {
 

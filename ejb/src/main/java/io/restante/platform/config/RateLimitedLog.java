@@ -9,8 +9,7 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Warnings that can come in floods. In each minute, the log has ten lines for a subject or, after
- * 200 lines, one. It has at most 1,000. The next line says how many were left out.
+ * Logs at most 10 warnings per subject and minute. After 200 in total, each subject gets one, up to 1,000 in that minute. The next logged warning says how many were left out.
  */
 public final class RateLimitedLog {
 

@@ -4,7 +4,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
-/** Warnings that each message would repeat. The log has each text once, and at most 1,000 texts. */
+/**
+ * Logs each text once, for warnings that every message would repeat. After 1,000 different texts, it logs no more.
+ */
 public final class WarningOnce {
 
   private static final Logger LOG = Logger.getLogger("io.restante.config.WarningOnce");

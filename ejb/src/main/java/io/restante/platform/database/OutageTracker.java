@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** The time in which the database takes no writes, and the lines for its beginning and its end. */
+/**
+ * Tracks a period in which the database accepts no writes. It provides one log line for the beginning and one for the end, and only counts the failures between them.
+ */
 final class OutageTracker {
   /** A full database still commits some writes, so one commit between failures ends nothing. */
   static final Duration RECOVERY_DELAY = Duration.ofSeconds(5);

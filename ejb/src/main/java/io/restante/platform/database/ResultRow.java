@@ -6,7 +6,9 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/** A row of a result. Each method reads the next column. */
+/**
+ * Reads the current row of a JDBC result set from left to right. Each method reads the next column.
+ */
 public final class ResultRow {
   private final ResultSet row;
   private int column;

@@ -8,8 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * The dispatch state in the memory of this node. A question costs no statement. A change on another
- * node arrives within two seconds. Until the first read at the start, the state is PAUSED.
+ * Tells commands and background work whether the installation is running, paused or restored. The state is cached, so a check costs no statement. A change on another node arrives within two seconds. Until the first read at the start, the state is PAUSED.
  */
 @ApplicationScoped
 public class DispatchGate {

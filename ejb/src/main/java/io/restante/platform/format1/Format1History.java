@@ -3,7 +3,9 @@ package io.restante.platform.format1;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Flyway's history of a database of format 1. */
+/**
+ * Recognizes a database of format 1 by its Flyway history. During the upgrade, it adds a failed migration there, so that no node of format 1 starts.
+ */
 record Format1History(UpgradeConnection database) {
 
   /** The checksums of the released migrations 001 to 017. */

@@ -5,7 +5,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
-/** The conversion of envelopes, tombstones and webhooks. Encrypted bodies stay as they are. */
+/**
+ * Converts envelopes, tombstones and webhooks to format 2. Encrypted bodies stay as they are.
+ */
 record MailboxConverter(UpgradeConnection database, BatchConverter batches, KeyRing keys) {
 
   void convert() throws SQLException {

@@ -3,7 +3,9 @@ package io.restante.platform.format1;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The conversion of the messages, counters and receipts of queues. Bodies stay as they are. */
+/**
+ * Converts the messages, counters and receipts of queues to format 2. Bodies stay as they are.
+ */
 record QueueConverter(BatchConverter batches) {
 
   /**

@@ -7,7 +7,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The connection of the upgrade. Outside of {@link #inTransaction}, each statement commits. */
+/**
+ * Runs the SQL of the upgrade on one JDBC connection. Outside of {@link #inTransaction}, each statement commits.
+ */
 record UpgradeConnection(Connection connection) {
 
   interface Reader<T> {

@@ -1,5 +1,4 @@
 /**
- * Platform layer. The HTTP client with which Restante calls webhooks and peers, and the settings
- * for browsers and MCP clients.
+ * Calls webhooks and peers over HTTP, and reads the settings for browsers and MCP clients.
  */
 package io.restante.platform.http;

@@ -1,2 +1,4 @@
-/** Engine layer. Periodic tasks of each node. */
+/**
+ * Runs the periodic maintenance tasks of each node.
+ */
 package io.restante.platform.job;

@@ -1,2 +1,4 @@
-/** Platform layer. Encryption and hashing, with keys in a file outside the database. */
+/**
+ * Encrypts and hashes, with keys in a file outside the database.
+ */
 package io.restante.platform.keys;

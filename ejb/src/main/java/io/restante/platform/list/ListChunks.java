@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Cuts a list into parts, for commands and statements that take a limited number of items. */
+/**
+ * Splits a list into chunks, for commands and statements that take a limited number of items. Also reads a table in chunks.
+ */
 public final class ListChunks {
   private static final int FETCH_SIZE = 500;
 

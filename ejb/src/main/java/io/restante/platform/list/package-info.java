@@ -1,2 +1,4 @@
-/** Platform layer. Operations on lists that the JDK lacks. */
+/**
+ * Provides operations on lists that the JDK lacks.
+ */
 package io.restante.platform.list;

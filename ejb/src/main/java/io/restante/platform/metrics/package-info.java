@@ -1,2 +1,4 @@
-/** Platform layer. The metrics of this node. */
+/**
+ * Registers the metrics of this node with the server.
+ */
 package io.restante.platform.metrics;

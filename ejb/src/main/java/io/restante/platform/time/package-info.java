@@ -1,2 +1,4 @@
-/** Platform layer. The clock of the application, and a timer for durations. */
+/**
+ * Provides the clock of the application, a ticker for durations, and deadlines.
+ */
 package io.restante.platform.time;

@@ -1,7 +1,7 @@
 package io.restante.engine.command.prepared;
 
 /**
- * How a prepared commit ends.
+ * The outcome of a prepared commit: it is finished, or it is aborted with a release or a nack of its received messages.
  *
  * @param detail why the attempt has failed, for a dead letter; or null
  */

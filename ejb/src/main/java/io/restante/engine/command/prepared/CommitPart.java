@@ -8,7 +8,9 @@ import io.restante.engine.resource.ResourceKind;
 import io.restante.platform.keys.KeyedDigest;
 import java.util.List;
 
-/** A send or an acknowledgement that has passed its checks. From now on, nothing may refuse it. */
+/**
+ * One send or acknowledgement of a prepared commit. It has passed its checks, so nothing may refuse it any more.
+ */
 public interface CommitPart {
   ResourceId resource();
 
@@ -27,7 +29,7 @@ public interface CommitPart {
     /**
      * Returns false if the pin is gone, as after a new generation of its group.
      *
-     * @throws RestanteException NOT_FOUND if the source is deleted, or RECOVERY_REQUIRED
+     * @throws io.restante.error.RestanteException NOT_FOUND if the source is deleted, or RECOVERY_REQUIRED
      */
     boolean isPinned(UnitOfWork work);
 
@@ -50,7 +52,7 @@ public interface CommitPart {
     /**
      * Returns the reservations of the target.
      *
-     * @throws RestanteException NOT_FOUND if it is deleted, or RECOVERY_REQUIRED
+     * @throws io.restante.error.RestanteException NOT_FOUND if it is deleted, or RECOVERY_REQUIRED
      */
     SendReservations reservations(UnitOfWork work);
 

@@ -13,7 +13,7 @@ public interface PendingWrite {
    * Makes all checks of the usual command, and changes nothing. Returns nothing for a duplicate.
    *
    * @param before the parts of the same commit that have passed
-   * @throws RestanteException the refusal of that command
+   * @throws io.restante.error.RestanteException the refusal of that command
    */
   Optional<CommitPart> check(UnitOfWork work, List<CommitPart> before);
 }

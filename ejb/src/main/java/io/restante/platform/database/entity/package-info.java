@@ -1,2 +1,2 @@
-/** Platform layer. Reads entities by their id, and inserts those of hot tables in bulk. */
+/** Reads entities by their id, and inserts those of hot tables in bulk. */
 package io.restante.platform.database.entity;

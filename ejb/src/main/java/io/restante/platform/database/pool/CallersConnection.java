@@ -7,7 +7,9 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** The connection of an application's transaction, as Restante uses it. */
+/**
+ * Lets Restante share the JDBC connection of an application's transaction. It marks Restante's statements for the driver, and tracks whether the transaction may hold Restante's locks.
+ */
 public final class CallersConnection {
   /**
    * The driver runs a statement with this comment in the schema and with the variables of the

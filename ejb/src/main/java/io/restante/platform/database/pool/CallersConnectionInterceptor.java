@@ -3,7 +3,9 @@ package io.restante.platform.database.pool;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 
-/** Lets a session bean of applications use the connection of their transaction. */
+/**
+ * Makes a session bean use the connection of its caller's transaction, if the caller is another application.
+ */
 public class CallersConnectionInterceptor {
   @AroundInvoke
   Object join(InvocationContext call) throws Exception {

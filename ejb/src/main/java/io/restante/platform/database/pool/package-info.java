@@ -1,5 +1,4 @@
 /**
- * Platform layer. The two pools of connections: that of applications, and that of Restante's own
- * work.
+ * Chooses between the two connection pools: that of applications, and that of Restante's own work.
  */
 package io.restante.platform.database.pool;
