@@ -12,8 +12,9 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * Keeps AMQP client ids unique across nodes. The table {@code amqp_client} has the node and the connection that hold each id. A row counts while
- * its node runs, so the ids of a dead node are free after 30 seconds.
+ * Keeps AMQP client ids unique across nodes. The table {@code amqp_client} has the node and the
+ * connection that hold each id. A row counts while its node runs, so the ids of a dead node are
+ * free after 30 seconds.
  *
  * <p>Each transaction locks only rows of this table. If two nodes insert the same id, the second
  * transaction fails with a duplicate key, and its retry finds the row.

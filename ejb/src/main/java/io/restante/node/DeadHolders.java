@@ -12,7 +12,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Reads the leases that an earlier run of this server has left, so that {@link LeaseHolders} can expire them. Outside the call of a bean, each read would keep a connection.
+ * Reads the leases that an earlier run of this server has left, so that {@link LeaseHolders} can
+ * expire them. Outside the call of a bean, each read would keep a connection.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)

@@ -32,8 +32,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jboss.logging.Logger;
 
 /**
- * Expires the leases that applications on this server held when it was killed. Their consumers die with the process.
- * So the next start ends their leases before it takes new ones, and the messages keep their order.
+ * Expires the leases that applications on this server held when it was killed. Their consumers die
+ * with the process. So the next start ends their leases before it takes new ones, and the messages
+ * keep their order.
  *
  * <p>A lease ends as a failed attempt, in an ordinary batch. If the node dies during this, its next
  * start continues.

@@ -1,4 +1,2 @@
-/**
- * Starts this node, and tracks the other nodes that run on the same database.
- */
+/** Starts this node, and tracks the other nodes that run on the same database. */
 package io.restante.node;

@@ -7,9 +7,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.jms.spi.Refusal;
 import java.util.function.Supplier;
 
-/**
- * Translates the exceptions of the engine into the {@link Refusal} of the adapter's SPI.
- */
+/** Translates the exceptions of the engine into the {@link Refusal} of the adapter's SPI. */
 final class AdapterErrors {
 
   private AdapterErrors() {}

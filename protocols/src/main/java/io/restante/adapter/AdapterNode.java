@@ -22,7 +22,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Starts and stops the {@link LocalEngine} if the server has the module of the resource adapter, and lists the active MDBs.
+ * Starts and stops the {@link LocalEngine} if the server has the module of the resource adapter,
+ * and lists the active MDBs.
  */
 @ApplicationScoped
 public class AdapterNode {

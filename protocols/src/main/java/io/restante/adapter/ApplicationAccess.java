@@ -28,7 +28,8 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Maps the JMS user of an application on the server to a principal, and checks its grants. Refuses calls before the start of the node, and while the dispatch state is {@code RESTORED}.
+ * Maps the JMS user of an application on the server to a principal, and checks its grants. Refuses
+ * calls before the start of the node, and while the dispatch state is {@code RESTORED}.
  */
 @ApplicationScoped
 class ApplicationAccess {

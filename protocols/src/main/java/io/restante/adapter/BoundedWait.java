@@ -10,9 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Blocks the thread of an application until a command completes, but not beyond a deadline.
- */
+/** Blocks the thread of an application until a command completes, but not beyond a deadline. */
 final class BoundedWait {
 
   private BoundedWait() {}

@@ -35,7 +35,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 
 /**
- * Collects the sends and acknowledgements in the JTA transaction of an application. All of them pass this class.
+ * Collects the sends and acknowledgements in the JTA transaction of an application. All of them
+ * pass this class.
  *
  * <p>They are only in memory until the commit. After the flush of JPA, {@link QueueWriteBuffer} and
  * {@link DeferredCommands} write them on the application's connection. So a crash leaves the

@@ -37,7 +37,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Serves JMS consumers and MDBs: opens their queues and subscriptions, and builds their acknowledgements.
+ * Serves JMS consumers and MDBs: opens their queues and subscriptions, and builds their
+ * acknowledgements.
  */
 @ApplicationScoped
 class ConsumerService {

@@ -37,7 +37,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Receives messages for one JMS consumer or MDB, and holds their leases. Its feed and its leases are used only on its serial executor.
+ * Receives messages for one JMS consumer or MDB, and holds their leases. Its feed and its leases
+ * are used only on its serial executor.
  */
 final class ConsumerSource implements Source, LeaseOwner {
 

@@ -5,7 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Identifies the writer of the current thread's sends. The commits of one writer keep their order.
  *
- * <p>Usually the writer is the thread. But MDBs share their threads. So during a delivery, the writer is the MDB if it has one slot, and otherwise the delivery.
+ * <p>Usually the writer is the thread. But MDBs share their threads. So during a delivery, the
+ * writer is the MDB if it has one slot, and otherwise the delivery.
  */
 final class CurrentWriter {
   private static final ThreadLocal<String> OF_DELIVERY = new ThreadLocal<>();

@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Creates the spans of deliveries, and adds the trace context to sent messages. Does nothing unless the server has its OpenTelemetry subsystem.
+ * Creates the spans of deliveries, and adds the trace context to sent messages. Does nothing unless
+ * the server has its OpenTelemetry subsystem.
  */
 interface DeliveryTraces {
 

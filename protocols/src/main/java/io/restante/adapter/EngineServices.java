@@ -5,9 +5,7 @@ import io.restante.node.LeaseHolders;
 import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.TemporaryResources;
 
-/**
- * The dependencies of the {@link LocalEngine} and of its sources.
- */
+/** The dependencies of the {@link LocalEngine} and of its sources. */
 record EngineServices(
     ApplicationAccess applications,
     ProducerService sends,

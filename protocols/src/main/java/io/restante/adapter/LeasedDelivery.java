@@ -25,7 +25,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Settles one leased message of a JMS consumer or an MDB, at once or by the outcome of the application's transaction.
+ * Settles one leased message of a JMS consumer or an MDB, at once or by the outcome of the
+ * application's transaction.
  */
 final class LeasedDelivery implements Delivery {
 

@@ -38,7 +38,8 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
- * Implements the SPI through which the resource adapter sends and receives. Its methods run on the threads of applications.
+ * Implements the SPI through which the resource adapter sends and receives. Its methods run on the
+ * threads of applications.
  */
 final class LocalEngine implements Engine, AdapterNode.RunningEngine {
 

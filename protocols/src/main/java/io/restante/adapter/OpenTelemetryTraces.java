@@ -21,7 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Traces deliveries with the server's OpenTelemetry. Only this class uses the types of OpenTelemetry, because they may be absent.
+ * Traces deliveries with the server's OpenTelemetry. Only this class uses the types of
+ * OpenTelemetry, because they may be absent.
  */
 final class OpenTelemetryTraces implements DeliveryTraces {
 

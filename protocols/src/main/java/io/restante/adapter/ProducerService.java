@@ -32,7 +32,8 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Serves the JMS producers of applications: validates and encrypts their messages, and stores those that are sent without a transaction.
+ * Serves the JMS producers of applications: validates and encrypts their messages, and stores those
+ * that are sent without a transaction.
  */
 @ApplicationScoped
 class ProducerService {

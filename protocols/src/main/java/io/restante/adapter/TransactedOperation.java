@@ -17,7 +17,8 @@ import java.time.Instant;
 import java.util.function.Function;
 
 /**
- * One send or acknowledgement of an application, in the forms that the commit paths need. As a command, it throws the refusal of its resource, unless the operation no longer matters.
+ * One send or acknowledgement of an application, in the forms that the commit paths need. As a
+ * command, it throws the refusal of its resource, unless the operation no longer matters.
  *
  * @param expiresAt null if the operation does not expire
  * @param atCommit the same for a queue, which may need no lock; or null for other resources

@@ -8,7 +8,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Counts the bytes that one connection holds, for backpressure. The counts decide whether its socket is read, and whether messages are leased for it. Any thread may use this.
+ * Counts the bytes that one connection holds, for backpressure. The counts decide whether its
+ * socket is read, and whether messages are leased for it. Any thread may use this.
  */
 public final class ConnectionMemory {
   /** The usual limit of a connection, in each direction. One message may exceed it. */
@@ -28,7 +29,8 @@ public final class ConnectionMemory {
     /** Frames that the socket has not accepted. */
     OUTPUT,
     /**
-     * The first parts of large messages. {@link io.restante.engine.body.LargeMessageMemory} limits this use and the next two.
+     * The first parts of large messages. {@link io.restante.engine.body.LargeMessageMemory} limits
+     * this use and the next two.
      */
     LARGE_PARTIAL,
     /** Large messages that are received, and not yet stored or refused. */

@@ -13,9 +13,7 @@ import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.amqp.transport.LinkError;
 import org.jboss.logging.Logger;
 
-/**
- * Translates the errors of Restante into the error conditions of AMQP.
- */
+/** Translates the errors of Restante into the error conditions of AMQP. */
 public final class ErrorConditions {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.Conditions");

@@ -6,9 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
 
-/**
- * Produces the maintenance task that prunes the audit trail.
- */
+/** Produces the maintenance task that prunes the audit trail. */
 @ApplicationScoped
 class AuditTasks {
   /** Deletes audit records older than {@code restante.audit.retention}. */

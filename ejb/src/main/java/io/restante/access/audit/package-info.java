@@ -1,4 +1,2 @@
-/**
- * Records and reads the audit trail: the actions of administrators, and refused requests.
- */
+/** Records and reads the audit trail: the actions of administrators, and refused requests. */
 package io.restante.access.audit;

@@ -31,7 +31,8 @@ import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.message.BasicNameValuePair;
 
 /**
- * Calls the identity provider over HTTP. Each call takes at most five seconds, and reads at most 256 KiB.
+ * Calls the identity provider over HTTP. Each call takes at most five seconds, and reads at most
+ * 256 KiB.
  */
 @ApplicationScoped
 class IdentityProviderClient {

@@ -10,7 +10,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jboss.logging.Logger;
 
 /**
- * Reads and caches the endpoints in the OpenID Connect discovery document of the identity provider. They are read again after five minutes, and after a failure at most every ten seconds. While one request reads them, others use the known ones.
+ * Reads and caches the endpoints in the OpenID Connect discovery document of the identity provider.
+ * They are read again after five minutes, and after a failure at most every ten seconds. While one
+ * request reads them, others use the known ones.
  */
 @ApplicationScoped
 class OidcDiscovery {

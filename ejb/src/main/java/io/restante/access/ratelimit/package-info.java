@@ -1,4 +1,5 @@
 /**
- * Limits the rates of requests, with token buckets for principals and client addresses. Also finds the address of a client behind a proxy.
+ * Limits the rates of requests, with token buckets for principals and client addresses. Also finds
+ * the address of a client behind a proxy.
  */
 package io.restante.access.ratelimit;

@@ -5,7 +5,8 @@ import io.restante.access.Capability;
 import io.restante.identifier.Address;
 
 /**
- * Checks the grant that a write needs. The check runs before the stored answer of an earlier request is read. So a caller that has lost the grant does not get this answer again.
+ * Checks the grant that a write needs. The check runs before the stored answer of an earlier
+ * request is read. So a caller that has lost the grant does not get this answer again.
  */
 @FunctionalInterface
 public interface AuthorizationCheck {

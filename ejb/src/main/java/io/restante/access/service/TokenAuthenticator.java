@@ -9,9 +9,12 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 
 /**
- * Authenticates a client by its token, for all protocols. In the dispatch state RESTORED, all callers but administrators get UNAVAILABLE.
+ * Authenticates a client by its token, for all protocols. In the dispatch state RESTORED, all
+ * callers but administrators get UNAVAILABLE.
  *
- * <p>If an address has sent too many requests without a valid token, its next token is refused without a look-up. A token that was valid within the last ten minutes is still looked up, so that other clients with this address can continue.
+ * <p>If an address has sent too many requests without a valid token, its next token is refused
+ * without a look-up. A token that was valid within the last ten minutes is still looked up, so that
+ * other clients with this address can continue.
  */
 @ApplicationScoped
 public class TokenAuthenticator {
@@ -25,8 +28,8 @@ public class TokenAuthenticator {
    * Returns the caller of a new request or connection, or nothing if the token is not valid.
    *
    * @param address the address of the client
-   * @throws io.restante.error.RestanteException RATE_LIMITED if the address has sent too many requests without a
-   *     valid token
+   * @throws io.restante.error.RestanteException RATE_LIMITED if the address has sent too many
+   *     requests without a valid token
    */
   public Optional<Caller> authenticate(String address, Optional<String> token) {
     if (limits.isExceeded(RateLimit.UNAUTHENTICATED, address)

@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks the day on which each token was last used. A request only notes the first use of a day in memory, so that it needs no write. A task stores the notes. If a note is lost, the next use repeats it.
+ * Tracks the day on which each token was last used. A request only notes the first use of a day in
+ * memory, so that it needs no write. A task stores the notes. If a note is lost, the next use
+ * repeats it.
  */
 @ApplicationScoped
 public class TokenUseTracker {

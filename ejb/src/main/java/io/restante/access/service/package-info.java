@@ -1,4 +1,2 @@
-/**
- * Manages principals with their tokens and grants, and authenticates and authorizes requests.
- */
+/** Manages principals with their tokens and grants, and authenticates and authorizes requests. */
 package io.restante.access.service;

@@ -7,9 +7,7 @@ import io.restante.monitoring.overview.OverviewPart;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/**
- * Reports to the overview the routes that cannot move dead letters to their target.
- */
+/** Reports to the overview the routes that cannot move dead letters to their target. */
 @ApplicationScoped
 class BlockedRouteFindings implements OverviewPart {
   private static final String GROUP = "CONCAT(r.name, '/groups/', g.name)";

@@ -6,8 +6,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Backs off a dead-letter route on this node, so that dead letters which cannot move do not cost work every second. Remembers the dead letters that the target has refused for good, and when the next pass is due.
- * Times are those of a {@link io.restante.platform.time.Ticker}.
+ * Backs off a dead-letter route on this node, so that dead letters which cannot move do not cost
+ * work every second. Remembers the dead letters that the target has refused for good, and when the
+ * next pass is due. Times are those of a {@link io.restante.platform.time.Ticker}.
  */
 final class DeadLetterBackoff {
   /** The greatest number of refused dead letters that a pass gets past. */

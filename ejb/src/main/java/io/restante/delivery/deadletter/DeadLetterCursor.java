@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Pages through the dead letters of one route, and finishes those that are moved. Only {@link #finish} needs a lock.
+ * Pages through the dead letters of one route, and finishes those that are moved. Only {@link
+ * #finish} needs a lock.
  *
  * @param <T> the row of a dead letter
  */
@@ -28,7 +29,8 @@ interface DeadLetterCursor<T> {
   /**
    * Reads and decrypts a dead letter. Returns nothing if it is gone.
    *
-   * @throws io.restante.error.RestanteException STORAGE_DAMAGED, or UNAVAILABLE if this node lacks its key
+   * @throws io.restante.error.RestanteException STORAGE_DAMAGED, or UNAVAILABLE if this node lacks
+   *     its key
    */
   Optional<DecryptedDeadLetter> read(T letter);
 

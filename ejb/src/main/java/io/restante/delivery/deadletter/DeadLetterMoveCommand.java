@@ -15,7 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Sends copies of dead letters to the target of their route, and finishes each dead letter whose copy is stored. Returns the refusals of the target. After a transient refusal it sends no more, so that the copies keep their order.
+ * Sends copies of dead letters to the target of their route, and finishes each dead letter whose
+ * copy is stored. Returns the refusals of the target. After a transient refusal it sends no more,
+ * so that the copies keep their order.
  *
  * @param isCurrent tells under the lock whether the route still exists
  */

@@ -32,9 +32,9 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Moves dead letters to their {@code deadLetterQueue} or {@code expiryQueue}, every second on every node. It reads, decrypts and encrypts
- * without a lock, and then commits a batch. When a route gets or loses a problem, one node logs one
- * line.
+ * Moves dead letters to their {@code deadLetterQueue} or {@code expiryQueue}, every second on every
+ * node. It reads, decrypts and encrypts without a lock, and then commits a batch. When a route gets
+ * or loses a problem, one node logs one line.
  */
 @ApplicationScoped
 class DeadLetterMover {

@@ -31,7 +31,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Opens a {@link DeadLetterCursor} over the dead letters of a consumer group. The events stay in their topic.
+ * Opens a {@link DeadLetterCursor} over the dead letters of a consumer group. The events stay in
+ * their topic.
  */
 @ApplicationScoped
 class GroupDeadLetterReader {

@@ -28,7 +28,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Opens a {@link DeadLetterCursor} over the dead letters of a queue, followed by the messages that wait for room to be parked.
+ * Opens a {@link DeadLetterCursor} over the dead letters of a queue, followed by the messages that
+ * wait for room to be parked.
  */
 @ApplicationScoped
 class QueueDeadLetterReader {

@@ -43,7 +43,8 @@ public class Delays {
    *
    * @param event one that an AMQP client or JMS has sent
    * @param expiresAt may be null
-   * @throws io.restante.error.RestanteException if the grants or the settings of the topic do not allow the event
+   * @throws io.restante.error.RestanteException if the grants or the settings of the topic do not
+   *     allow the event
    */
   public OutgoingMessage messageFor(
       Caller caller, OutgoingEvent event, Instant due, Instant expiresAt) {

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Publishes delayed events that are due, and settles the leased messages in which they have waited. It locks the topics and the
- * queue in the order of all commands. Both changes are one commit, so a crash leaves each event in
- * one place.
+ * Publishes delayed events that are due, and settles the leased messages in which they have waited.
+ * It locks the topics and the queue in the order of all commands. Both changes are one commit, so a
+ * crash leaves each event in one place.
  */
 record PublishDelayedCommand(QueueEntry queue, List<Item> items) implements Command<Void> {
 

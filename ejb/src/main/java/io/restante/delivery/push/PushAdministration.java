@@ -67,7 +67,8 @@ public class PushAdministration {
    * Requires that the URL may be called. Holds no transaction, because it waits for the name
    * service. The caller has checked the grants.
    *
-   * @throws io.restante.error.RestanteException WEBHOOK_REFUSED if the host is not allowed or unknown
+   * @throws io.restante.error.RestanteException WEBHOOK_REFUSED if the host is not allowed or
+   *     unknown
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public void requireAllowed(PushRequest wanted) {

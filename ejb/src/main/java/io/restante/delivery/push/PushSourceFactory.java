@@ -31,9 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Adapts a queue or a consumer group to a {@link PushSource}.
- */
+/** Adapts a queue or a consumer group to a {@link PushSource}. */
 @ApplicationScoped
 class PushSourceFactory {
   @Inject private AccessControl access;

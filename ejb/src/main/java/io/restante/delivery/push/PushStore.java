@@ -25,7 +25,8 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Table {@code push}. A call locks the row alone, in a short transaction. If a node dies during a probe, the next probe begins after twice the time limit of a call.
+ * Table {@code push}. A call locks the row alone, in a short transaction. If a node dies during a
+ * probe, the next probe begins after twice the time limit of a call.
  */
 @Stateless
 public class PushStore {

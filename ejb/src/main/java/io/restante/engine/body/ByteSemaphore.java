@@ -12,7 +12,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the bytes in use, as a fair semaphore with asynchronous waits. Users get their shares in the order in which they have asked. A share that is larger than the limit is granted alone. Any thread may use this, and only {@link #await} blocks.
+ * Limits the bytes in use, as a fair semaphore with asynchronous waits. Users get their shares in
+ * the order in which they have asked. A share that is larger than the limit is granted alone. Any
+ * thread may use this, and only {@link #await} blocks.
  */
 public final class ByteSemaphore {
   /** With shares that have not waited, the bytes in use may be this many times the limit. */

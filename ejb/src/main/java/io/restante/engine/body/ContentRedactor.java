@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Removes protected fields and headers from content. It reads JSON as a stream, and keeps the order of fields and the spelling of numbers. Names are compared after their escapes are resolved.
+ * Removes protected fields and headers from content. It reads JSON as a stream, and keeps the order
+ * of fields and the spelling of numbers. Names are compared after their escapes are resolved.
  */
 public final class ContentRedactor {
   /** The headers by which a CloudEvent says that its payload is text or bytes instead of JSON. */

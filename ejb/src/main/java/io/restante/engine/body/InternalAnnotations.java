@@ -15,7 +15,8 @@ public final class InternalAnnotations {
   public static final Symbol DELAYED_EVENT = Symbol.valueOf(AmqpMessage.OWN_ANNOTATIONS + "event");
 
   /**
-   * These annotations together have fewer bytes. A sender that uses their names gains no more than this.
+   * These annotations together have fewer bytes. A sender that uses their names gains no more than
+   * this.
    */
   static final int MAX_BYTES = 512;
 

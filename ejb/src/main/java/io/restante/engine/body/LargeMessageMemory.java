@@ -5,7 +5,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 
 /**
- * Limits the memory that a node uses for messages and events above 1 MiB. Such a message is in memory up to ten times while it is converted and encrypted. So only a few are on their way in each direction, and the others wait. Smaller messages never wait for them (ADR 58).
+ * Limits the memory that a node uses for messages and events above 1 MiB. Such a message is in
+ * memory up to ten times while it is converted and encrypted. So only a few are on their way in
+ * each direction, and the others wait. Smaller messages never wait for them (ADR 58).
  */
 @ApplicationScoped
 public class LargeMessageMemory {

@@ -7,7 +7,9 @@ import jakarta.inject.Inject;
 import java.util.stream.Stream;
 
 /**
- * Refuses input that another running node could not read during a rolling upgrade. This concerns builds before migration 018, 022, 023, 026, 028, or 033 to 035. While such a build runs, each method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
+ * Refuses input that another running node could not read during a rolling upgrade. This concerns
+ * builds before migration 018, 022, 023, 026, 028, or 033 to 035. While such a build runs, each
+ * method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
  */
 @ApplicationScoped
 public class MixedVersionGuard {

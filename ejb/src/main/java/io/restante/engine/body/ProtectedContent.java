@@ -12,7 +12,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * Checks the grants for protected fields and headers. The services call it for all content that enters or leaves. If a resource has no protection, each method returns at once.
+ * Checks the grants for protected fields and headers. The services call it for all content that
+ * enters or leaves. If a resource has no protection, each method returns at once.
  */
 @ApplicationScoped
 public class ProtectedContent {

@@ -1,4 +1,2 @@
-/**
- * Encodes, encrypts and redacts the bodies of messages and events, and limits their memory.
- */
+/** Encodes, encrypts and redacts the bodies of messages and events, and limits their memory. */
 package io.restante.engine.body;

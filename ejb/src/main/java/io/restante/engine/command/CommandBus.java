@@ -53,7 +53,10 @@ public class CommandBus {
     return run(command, ConsumerIdleState.NONE);
   }
 
-  /** Runs a command of a consumer. If the consumer is idle, the command first waits up to 5 ms for another command. */
+  /**
+   * Runs a command of a consumer. If the consumer is idle, the command first waits up to 5 ms for
+   * another command.
+   */
   @SuppressWarnings("unchecked") // A command's answer has the command's type.
   public <T> CompletionStage<WriteAnswer<T>> run(Command<T> command, ConsumerIdleState idleState) {
     ResourceId resource = command.resources().iterator().next();

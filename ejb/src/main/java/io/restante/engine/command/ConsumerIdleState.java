@@ -1,7 +1,9 @@
 package io.restante.engine.command;
 
 /**
- * Tracks whether a consumer with a lasting connection is idle: its resource was empty, and this node has not written to the resource since. The commands of an idle consumer wait briefly for the next send, to share its transaction. See {@link LingeringCommands}.
+ * Tracks whether a consumer with a lasting connection is idle: its resource was empty, and this
+ * node has not written to the resource since. The commands of an idle consumer wait briefly for the
+ * next send, to share its transaction. See {@link LingeringCommands}.
  */
 public final class ConsumerIdleState {
   /** Of a caller whose commands never wait, such as a REST request. */

@@ -51,7 +51,9 @@ public class DeferredCommands {
     return type.cast(batch.bypass);
   }
 
-  /** Returns the alternative commit path for the writes that are added now. The first call makes it. */
+  /**
+   * Returns the alternative commit path for the writes that are added now. The first call makes it.
+   */
   public <D extends AlternativeCommitPath> D alternativePath(Class<D> type, Supplier<D> first) {
     Batch batch = batch();
     if (batch.alternativePath == null) {

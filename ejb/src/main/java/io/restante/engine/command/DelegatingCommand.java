@@ -5,7 +5,8 @@ import io.restante.engine.resource.ResourceId;
 import java.util.Collection;
 
 /**
- * Wraps another command to check or convert its outcome. It locks and reads the same rows as that command.
+ * Wraps another command to check or convert its outcome. It locks and reads the same rows as that
+ * command.
  */
 public interface DelegatingCommand<T> extends Command<T> {
   ItemsCommand<?> command();

@@ -13,7 +13,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Delays commands briefly, so that they share the transaction of the next command for their resource (group commit). So the acknowledgement of one message, the send of the next one and its lease need one commit instead of three. A crash loses the waiting commands, as it loses those in a pipeline.
+ * Delays commands briefly, so that they share the transaction of the next command for their
+ * resource (group commit). So the acknowledgement of one message, the send of the next one and its
+ * lease need one commit instead of three. A crash loses the waiting commands, as it loses those in
+ * a pipeline.
  */
 final class LingeringCommands {
   /** Resources that share a counter only end the idle states of each other's consumers. */

@@ -3,7 +3,8 @@ package io.restante.engine.command;
 import java.util.List;
 
 /**
- * Stores writes of a caller's transaction without the locks of their resources. The commit calls the methods in the order of their declaration.
+ * Stores writes of a caller's transaction without the locks of their resources. The commit calls
+ * the methods in the order of their declaration.
  */
 public interface LockBypass {
   /** Writes what must precede the locks. Returns the commands that need their locks after all. */

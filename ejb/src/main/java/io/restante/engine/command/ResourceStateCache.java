@@ -9,11 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Caches the state of each resource after this node has committed a change of it, so that the next transaction reads less. Everything is in the database, too.
+ * Caches the state of each resource after this node has committed a change of it, so that the next
+ * transaction reads less. Everything is in the database, too.
  *
- * <p>Each commit that changes a resource gives it a new stamp. If the locked resource has the stamp of the cached state, no other transaction has changed it, and the state is true. A transaction takes the state out, and puts it back after its commit. So no state is left after any other end.
+ * <p>Each commit that changes a resource gives it a new stamp. If the locked resource has the stamp
+ * of the cached state, no other transaction has changed it, and the state is true. A transaction
+ * takes the state out, and puts it back after its commit. So no state is left after any other end.
  *
- * <p>All states together have a limit. Beyond it, the state that was not used for the longest time is dropped.
+ * <p>All states together have a limit. Beyond it, the state that was not used for the longest time
+ * is dropped.
  */
 @ApplicationScoped
 public class ResourceStateCache {

@@ -92,8 +92,8 @@ public final class UnitOfWork {
   }
 
   /**
-   * Sets a savepoint, to which the unit of work can roll back if a command must not do only a part of its
-   * changes. It undoes the audit records of changes, but not those of refusals.
+   * Sets a savepoint, to which the unit of work can roll back if a command must not do only a part
+   * of its changes. It undoes the audit records of changes, but not those of refusals.
    *
    * @param resources the resources of the command
    */

@@ -8,9 +8,7 @@ import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Locks, reads and writes the rows of one kind of resource for a {@link UnitOfWork}.
- */
+/** Locks, reads and writes the rows of one kind of resource for a {@link UnitOfWork}. */
 public interface UnitOfWorkParticipant {
   /**
    * Locks resources, the lowest id first. Resources that do not exist are left out.

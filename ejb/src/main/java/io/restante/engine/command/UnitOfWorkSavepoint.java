@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lets a {@link UnitOfWork} roll back to an earlier state. A command that must do everything or nothing sets a savepoint before its first change.
+ * Lets a {@link UnitOfWork} roll back to an earlier state. A command that must do everything or
+ * nothing sets a savepoint before its first change.
  *
- * <p>A savepoint covers memory only. So nothing may be written to the database until the command is complete or rolled back.
+ * <p>A savepoint covers memory only. So nothing may be written to the database until the command is
+ * complete or rolled back.
  */
 public final class UnitOfWorkSavepoint {
   private final List<Runnable> restores = new ArrayList<>();

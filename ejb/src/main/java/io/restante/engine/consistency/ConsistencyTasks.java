@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
-/**
- * The periodic tasks that check the counters of all resources, and count the inconsistent ones.
- */
+/** The periodic tasks that check the counters of all resources, and count the inconsistent ones. */
 @ApplicationScoped
 class ConsistencyTasks {
   private static final Logger LOG = Logger.getLogger("io.restante.consistency.ConsistencyTasks");

@@ -18,9 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * Tracks which encryption keys the tables still need, and checks that this node has them.
- */
+/** Tracks which encryption keys the tables still need, and checks that this node has them. */
 @Stateless
 public class EncryptionKeys {
   @Inject @Any private Instance<EncryptedTable> tables;

@@ -4,9 +4,7 @@ import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
-/**
- * Produces the maintenance task that deletes expired stored answers.
- */
+/** Produces the maintenance task that deletes expired stored answers. */
 @ApplicationScoped
 class IdempotencyTasks {
   @Produces

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Buffers the {@link StoredReceive} rows of one transaction, either of queues or of groups. It reads the announced rows together, and inserts the new rows together.
+ * Buffers the {@link StoredReceive} rows of one transaction, either of queues or of groups. It
+ * reads the announced rows together, and inserts the new rows together.
  */
 public final class StoredReceiveBuffer {
   private final StoredReceiveStore store;

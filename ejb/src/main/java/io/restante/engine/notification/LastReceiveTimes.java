@@ -11,9 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Map;
 
-/**
- * Records when this node last got a receive for each queue and group.
- */
+/** Records when this node last got a receive for each queue and group. */
 @ApplicationScoped
 public class LastReceiveTimes {
 

@@ -13,7 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Runs long polls: repeats a read after each arrival, until it finds something or its time is over. While a read waits, it holds no thread and no connection.
+ * Runs long polls: repeats a read after each arrival, until it finds something or its time is over.
+ * While a read waits, it holds no thread and no connection.
  */
 @ApplicationScoped
 public class LongPollRunner {

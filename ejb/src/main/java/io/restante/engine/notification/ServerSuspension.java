@@ -3,7 +3,8 @@ package io.restante.engine.notification;
 import io.restante.platform.config.ProcessState;
 
 /**
- * Detects that WildFly is suspending or stopping. It reads an MBean, because WildFly does not notify applications.
+ * Detects that WildFly is suspending or stopping. It reads an MBean, because WildFly does not
+ * notify applications.
  */
 public final class ServerSuspension {
   private ServerSuspension() {}

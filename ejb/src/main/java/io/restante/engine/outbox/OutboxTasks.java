@@ -5,9 +5,7 @@ import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
-/**
- * The periodic tasks that publish, reconcile, prune and count outbox events.
- */
+/** The periodic tasks that publish, reconcile, prune and count outbox events. */
 @ApplicationScoped
 class OutboxTasks {
   private static final int RECONCILED_BATCHES = 20;

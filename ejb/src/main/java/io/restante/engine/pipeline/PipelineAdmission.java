@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Applies backpressure: limits the number and the bytes of the requests that wait in a pipeline. Requests for one resource may use only a quarter of the limits, so that other resources are not affected. Their bytes also count in the budget of the node. The first request of a pipeline needs no room there, so open transactions can still commit.
+ * Applies backpressure: limits the number and the bytes of the requests that wait in a pipeline.
+ * Requests for one resource may use only a quarter of the limits, so that other resources are not
+ * affected. Their bytes also count in the budget of the node. The first request of a pipeline needs
+ * no room there, so open transactions can still commit.
  */
 final class PipelineAdmission {
   static final int LANE_LIMIT_DIVISOR = 4;

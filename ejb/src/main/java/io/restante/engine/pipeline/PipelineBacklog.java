@@ -11,7 +11,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Holds the requests of a pipeline that wait for a worker, and forms their batches. A batch begins with the first request of each free lane. Then it takes the requests behind them. So a resource with many requests does not delay the others.
+ * Holds the requests of a pipeline that wait for a worker, and forms their batches. A batch begins
+ * with the first request of each free lane. Then it takes the requests behind them. So a resource
+ * with many requests does not delay the others.
  */
 final class PipelineBacklog<Q, R> {
   private final PipelineConfig config;

@@ -9,11 +9,16 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Orders the write requests of a node in one FIFO lane per resource. A request is in the lane of each resource that it needs. The request runs when all requests before it in these lanes are done, or run in the same batch. So the requests of a node never wait for each other's locks.
+ * Orders the write requests of a node in one FIFO lane per resource. A request is in the lane of
+ * each resource that it needs. The request runs when all requests before it in these lanes are
+ * done, or run in the same batch. So the requests of a node never wait for each other's locks.
  *
- * <p>All pipelines share one instance, and its lock guards all lanes: a request enters all its lanes at once. So two requests have the same order in all lanes that they share.
+ * <p>All pipelines share one instance, and its lock guards all lanes: a request enters all its
+ * lanes at once. So two requests have the same order in all lanes that they share.
  *
- * <p>If another transaction has locked a resource, its lane is blocked. Each request in a blocked lane leaves the lanes of later resources as soon as it is the first there. So requests that wait for a mailbox do not stop the consumers of a queue.
+ * <p>If another transaction has locked a resource, its lane is blocked. Each request in a blocked
+ * lane leaves the lanes of later resources as soon as it is the first there. So requests that wait
+ * for a mailbox do not stop the consumers of a queue.
  */
 public final class ResourceLanes {
   private final Lock lock = new ReentrantLock();

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Detects pipeline workers of this node that are stuck in their transaction.
- */
+/** Detects pipeline workers of this node that are stuck in their transaction. */
 @ApplicationScoped
 public class RunningBatches {
 

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Encrypts the bodies in table {@code prepared_part} again after a key rotation. Its rows stay for long only while they are in doubt.
+ * Encrypts the bodies in table {@code prepared_part} again after a key rotation. Its rows stay for
+ * long only while they are in doubt.
  */
 @ApplicationScoped
 class EncryptedParts implements EncryptedTable {

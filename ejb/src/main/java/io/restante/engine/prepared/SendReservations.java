@@ -15,9 +15,13 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
 /**
- * Reserves room in a locked resource for sends that are prepared and not finished, in the order of their preparation. The reservations are the column {@code prepared} of the row that each write locks. So quotas and the order of finishes need no further read.
+ * Reserves room in a locked resource for sends that are prepared and not finished, in the order of
+ * their preparation. The reservations are the column {@code prepared} of the row that each write
+ * locks. So quotas and the order of finishes need no further read.
  *
- * <p>The column has entries with semicolons between them. An entry has the id of its commit, the hashes of its writer and its key, its messages and its bytes. Equal hashes of different texts only make a finish wait, or a share look fuller.
+ * <p>The column has entries with semicolons between them. An entry has the id of its commit, the
+ * hashes of its writer and its key, its messages and its bytes. Equal hashes of different texts
+ * only make a finish wait, or a share look fuller.
  */
 public final class SendReservations {
   /** This number fits into the column. */

@@ -8,9 +8,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/**
- * A namespace of resources and grants. Only an empty domain can be deleted.
- */
+/** A namespace of resources and grants. Only an empty domain can be deleted. */
 @Entity
 @Table(name = "domain")
 class Domain {

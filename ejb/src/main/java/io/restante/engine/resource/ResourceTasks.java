@@ -6,9 +6,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 
-/**
- * The periodic task that evicts outdated entries from each {@link ResourceDirectory}.
- */
+/** The periodic task that evicts outdated entries from each {@link ResourceDirectory}. */
 @ApplicationScoped
 class ResourceTasks {
   @Produces

@@ -4,7 +4,8 @@ import io.restante.access.Caller;
 import io.restante.engine.resource.ResourceId;
 
 /**
- * The route by which the dead letters of a queue or a group move to another queue: its {@code deadLetterQueue} or {@code expiryQueue}.
+ * The route by which the dead letters of a queue or a group move to another queue: its {@code
+ * deadLetterQueue} or {@code expiryQueue}.
  *
  * @param id it changes with the target and with the principal
  * @param source a queue or a group

@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Stores dead-letter routes and their reported problems, in table {@code dead_letter_route}. Rows are inserted and deleted under the lock of their source. A
- * report locks only its row.
+ * Stores dead-letter routes and their reported problems, in table {@code dead_letter_route}. Rows
+ * are inserted and deleted under the lock of their source. A report locks only its row.
  */
 @ApplicationScoped
 public class DeadLetterRouteStore {

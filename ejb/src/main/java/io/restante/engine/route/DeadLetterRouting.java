@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Configures the routes to dead-letter queues and expiry queues, and checks their grants. A route runs in the name of one principal, so any other
- * caller needs the same grants to send more messages along it.
+ * Configures the routes to dead-letter queues and expiry queues, and checks their grants. A route
+ * runs in the name of one principal, so any other caller needs the same grants to send more
+ * messages along it.
  */
 @ApplicationScoped
 public class DeadLetterRouting {

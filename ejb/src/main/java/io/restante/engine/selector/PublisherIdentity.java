@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import org.apache.qpid.proton.amqp.Symbol;
 
 /**
- * Identifies the connection that has published an event, for {@code noLocal}. The event has it in annotations, which no receiver gets, and the subscription skips the event by its selector.
+ * Identifies the connection that has published an event, for {@code noLocal}. The event has it in
+ * annotations, which no receiver gets, and the subscription skips the event by its selector.
  *
  * @param clientId null if the application has chosen none
- *
  * @param connectionId null unless the connection has had a consumer with {@code noLocal}
  */
 public record PublisherIdentity(String clientId, String connectionId) {

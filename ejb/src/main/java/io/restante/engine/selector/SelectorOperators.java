@@ -3,7 +3,9 @@ package io.restante.engine.selector;
 import java.util.function.Predicate;
 
 /**
- * Evaluates the operators of selectors with the three-valued logic of SQL. A number is a {@code Long} or a {@code Double}, and null is unknown. Values of different types are neither equal nor unequal.
+ * Evaluates the operators of selectors with the three-valued logic of SQL. A number is a {@code
+ * Long} or a {@code Double}, and null is unknown. Values of different types are neither equal nor
+ * unequal.
  */
 final class SelectorOperators {
   private SelectorOperators() {}

@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Parses one JMS message selector by recursive descent. Each method reads one level of precedence, the lowest first.
+ * Parses one JMS message selector by recursive descent. Each method reads one level of precedence,
+ * the lowest first.
  */
 final class SelectorParser {
   /** The most parentheses, signs and NOTs around a value. */

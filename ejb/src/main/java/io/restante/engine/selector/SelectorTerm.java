@@ -11,9 +11,7 @@ import java.util.function.UnaryOperator;
  * A parsed expression of a selector, which can be evaluated for a message.
  *
  * @param value returns the value for the fields of a message. Null is the unknown value of SQL
- *
  * @param token null, unless the term is one identifier or one literal
- *
  * @param requiredTexts the texts that identifiers must be equal to, if the term is to be true
  */
 record SelectorTerm(

@@ -6,9 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import org.jboss.logging.Logger;
 
-/**
- * The periodic task that purges the inbox.
- */
+/** The periodic task that purges the inbox. */
 @ApplicationScoped
 class InboxTasks {
   // The category is released, so it differs from the name of the class.

@@ -1,5 +1,2 @@
-/**
- * Quarantine, expiry, lists, checks and other work of administrators and timers on
- * mailboxes.
- */
+/** Quarantine, expiry, lists, checks and other work of administrators and timers on mailboxes. */
 package io.restante.mailbox.administration;

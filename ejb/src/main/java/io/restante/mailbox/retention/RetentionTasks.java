@@ -4,9 +4,7 @@ import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
-/**
- * The periodic task that applies retention changes.
- */
+/** The periodic task that applies retention changes. */
 @ApplicationScoped
 class RetentionTasks {
   /** Continues confirmed retention changes, and ends previews that were not confirmed in time. */

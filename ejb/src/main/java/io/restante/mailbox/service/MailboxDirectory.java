@@ -9,9 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Caches the id and the encryption setting of each mailbox by its address.
- */
+/** Caches the id and the encryption setting of each mailbox by its address. */
 @ApplicationScoped
 class MailboxDirectory extends ResourceDirectory<MailboxAddress, MailboxEntry> {
   @Inject private MailboxService mailboxes;

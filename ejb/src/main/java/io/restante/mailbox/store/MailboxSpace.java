@@ -1,8 +1,6 @@
 package io.restante.mailbox.store;
 
-/**
- * An amount of mailbox quota, in envelopes and bytes. A change of the amount may be negative.
- */
+/** An amount of mailbox quota, in envelopes and bytes. A change of the amount may be negative. */
 public record MailboxSpace(long envelopes, long bytes) {
   public static final MailboxSpace NONE = new MailboxSpace(0, 0);
 

@@ -77,7 +77,8 @@ public class DeadLetterReasons {
    * Returns a page. Resources with the most dead letters come first, and in each the most frequent
    * reason.
    *
-   * @throws io.restante.error.NotFoundException if there is no such domain, or the caller has no grant in it
+   * @throws io.restante.error.NotFoundException if there is no such domain, or the caller has no
+   *     grant in it
    */
   public Page page(Caller caller, DeadLetterReasonQuery query) {
     DeadLetterSource source =

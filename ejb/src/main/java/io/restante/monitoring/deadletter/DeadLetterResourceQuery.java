@@ -16,8 +16,8 @@ import java.util.List;
 public record DeadLetterResourceQuery(
     String domain, long domainId, NameRanges names, long rank, String name, int limit) {
   /**
-   * Returns the resources of a kind that has a counter of dead letters, the most first. The texts are
-   * SQL.
+   * Returns the resources of a kind that has a counter of dead letters, the most first. The texts
+   * are SQL.
    *
    * @param tables one of them has the alias {@code r}, and the column {@code domain_id}
    */

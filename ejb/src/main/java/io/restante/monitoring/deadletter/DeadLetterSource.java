@@ -4,7 +4,8 @@ import io.restante.access.Capability;
 import java.util.List;
 
 /**
- * Supplies the queries by which {@link DeadLetterReasons} counts the dead letters of one kind of resource.
+ * Supplies the queries by which {@link DeadLetterReasons} counts the dead letters of one kind of
+ * resource.
  */
 public interface DeadLetterSource {
   /** Returns the first part of paths and grants, such as {@code queues}. */

@@ -30,7 +30,8 @@ public class Overviews {
   /**
    * Returns the overview of the resources that the caller may read.
    *
-   * @throws io.restante.error.NotFoundException if there is no such domain, or the caller has no grant in it
+   * @throws io.restante.error.NotFoundException if there is no such domain, or the caller has no
+   *     grant in it
    */
   public DomainOverview read(Caller caller, String domain) {
     Identifiers.require("domain", domain);

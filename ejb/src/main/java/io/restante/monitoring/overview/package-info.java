@@ -1,5 +1,5 @@
 /**
- * The overview of a domain: its totals, and the resources that need attention. Each
- * kind of resource contributes an {@link io.restante.monitoring.overview.OverviewPart}.
+ * The overview of a domain: its totals, and the resources that need attention. Each kind of
+ * resource contributes an {@link io.restante.monitoring.overview.OverviewPart}.
  */
 package io.restante.monitoring.overview;

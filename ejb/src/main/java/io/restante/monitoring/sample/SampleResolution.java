@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A resolution of charts: the length of a time step, and how long its samples are kept.
- */
+/** A resolution of charts: the length of a time step, and how long its samples are kept. */
 enum SampleResolution {
   MINUTE(1, Duration.ofHours(3)),
   QUARTER(15, Duration.ofDays(3)),

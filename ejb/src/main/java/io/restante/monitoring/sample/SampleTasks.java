@@ -5,9 +5,7 @@ import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
-/**
- * The periodic tasks that take samples, and delete obsolete ones.
- */
+/** The periodic tasks that take samples, and delete obsolete ones. */
 @ApplicationScoped
 class SampleTasks {
   private static final int ORPHAN_BATCHES = 1_000;

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 
 /**
- * Lists the consumers of a queue or group across all nodes, and reports failing MDBs in the overview.
+ * Lists the consumers of a queue or group across all nodes, and reports failing MDBs in the
+ * overview.
  */
 @ApplicationScoped
 public class ClusterConsumers implements OverviewPart {

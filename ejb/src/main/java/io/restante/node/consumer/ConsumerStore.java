@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * Shares the consumers of each node with the other nodes, in the column {@code node.consumers}. A node writes only its own row, with one statement. The report
- * of a node that has died stops to count after 30 seconds.
+ * Shares the consumers of each node with the other nodes, in the column {@code node.consumers}. A
+ * node writes only its own row, with one statement. The report of a node that has died stops to
+ * count after 30 seconds.
  */
 @Stateless
 public class ConsumerStore {

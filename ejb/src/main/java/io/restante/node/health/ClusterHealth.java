@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports the readiness of all nodes to administrators. Each node stores its own readiness in its row every ten seconds.
+ * Reports the readiness of all nodes to administrators. Each node stores its own readiness in its
+ * row every ten seconds.
  */
 @ApplicationScoped
 public class ClusterHealth implements OverviewPart {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Publishes the last result of each readiness check of this node as the metric {@code restante_health_status}. A check
- * that cannot run without the database keeps its result.
+ * Publishes the last result of each readiness check of this node as the metric {@code
+ * restante_health_status}. A check that cannot run without the database keeps its result.
  */
 @ApplicationScoped
 class HealthGauges {

@@ -24,8 +24,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Decides whether this node is ready for requests. Checks the database, whether it takes writes, the schema, the clock, the other nodes, the timers
- * and the broker. Without the broker the node serves all requests, and events wait in the outbox.
+ * Decides whether this node is ready for requests. Checks the database, whether it takes writes,
+ * the schema, the clock, the other nodes, the timers and the broker. Without the broker the node
+ * serves all requests, and events wait in the outbox.
  */
 @ApplicationScoped
 public class ReadinessChecks {

@@ -1,4 +1,2 @@
-/**
- * Checks the readiness of this node, and reports that of all nodes.
- */
+/** Checks the readiness of this node, and reports that of all nodes. */
 package io.restante.node.health;

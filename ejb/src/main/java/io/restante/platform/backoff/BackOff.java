@@ -10,10 +10,11 @@ import java.util.List;
 import org.jboss.logging.Logger;
 
 /**
- * The exponential back-off of a forward or a push, as columns of its row. After a failed send, no node sends until {@code nextAt}. Then one node sends a probe. The back-off ends when the target accepts a message, or when no message is left to send.
+ * The exponential back-off of a forward or a push, as columns of its row. After a failed send, no
+ * node sends until {@code nextAt}. Then one node sends a probe. The back-off ends when the target
+ * accepts a message, or when no message is left to send.
  *
  * @param revision rises with each change of the settings or of the back-off
- *
  * @param acceptedAt when the target last accepted a message, exact to 10 seconds; or null
  */
 @Embeddable

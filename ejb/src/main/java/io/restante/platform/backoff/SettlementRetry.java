@@ -11,7 +11,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * Retries the settlement of leases after a forward or a push has sent their messages. Without the retry, a transient failure would let the leases expire, which costs each message an attempt.
+ * Retries the settlement of leases after a forward or a push has sent their messages. Without the
+ * retry, a transient failure would let the leases expire, which costs each message an attempt.
  */
 public final class SettlementRetry {
   private static final Set<ErrorCode> TRANSIENT =

@@ -9,7 +9,8 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * Produces the {@link DedicatedExecutor} executors, which {@code 35-threads.cli} defines. On a server with earlier scripts, produces the default executors.
+ * Produces the {@link DedicatedExecutor} executors, which {@code 35-threads.cli} defines. On a
+ * server with earlier scripts, produces the default executors.
  */
 @ApplicationScoped
 class DedicatedExecutorProducer {

@@ -3,7 +3,8 @@ package io.restante.platform.config;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the heap bytes of several users against one limit. It never blocks. A budget may be a part of a larger budget, and then its bytes count in both.
+ * Counts the heap bytes of several users against one limit. It never blocks. A budget may be a part
+ * of a larger budget, and then its bytes count in both.
  */
 public final class MemoryBudget {
   private final long limit;

@@ -9,7 +9,8 @@ import javax.management.ObjectName;
 import org.jboss.logging.Logger;
 
 /**
- * Reads from an MBean whether WildFly is starting, suspended or stopping. The resource adapter reads the same MBean with its own class.
+ * Reads from an MBean whether WildFly is starting, suspended or stopping. The resource adapter
+ * reads the same MBean with its own class.
  */
 public final class ProcessState {
   private static final Logger LOG = Logger.getLogger("io.restante.config.ProcessState");

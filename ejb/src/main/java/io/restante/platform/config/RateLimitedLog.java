@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Logs at most 10 warnings per subject and minute. After 200 in total, each subject gets one, up to 1,000 in that minute. The next logged warning says how many were left out.
+ * Logs at most 10 warnings per subject and minute. After 200 in total, each subject gets one, up to
+ * 1,000 in that minute. The next logged warning says how many were left out.
  */
 public final class RateLimitedLog {
 

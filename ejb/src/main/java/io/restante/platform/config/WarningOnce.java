@@ -5,7 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * Logs each text once, for warnings that every message would repeat. After 1,000 different texts, it logs no more.
+ * Logs each text once, for warnings that every message would repeat. After 1,000 different texts,
+ * it logs no more.
  */
 public final class WarningOnce {
 

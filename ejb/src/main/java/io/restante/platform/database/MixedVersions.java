@@ -10,9 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * Tracks the running nodes of earlier builds during a rolling upgrade. A feature that stores a form which they cannot read calls {@link #require} before it writes.
+ * Tracks the running nodes of earlier builds during a rolling upgrade. A feature that stores a form
+ * which they cannot read calls {@link #require} before it writes.
  *
- * <p>Each report of this node updates the list: before the node serves, and then every ten seconds. So a request takes no lock and no connection here.
+ * <p>Each report of this node updates the list: before the node serves, and then every ten seconds.
+ * So a request takes no lock and no connection here.
  */
 @ApplicationScoped
 public class MixedVersions {

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks a period in which the database accepts no writes. It provides one log line for the beginning and one for the end, and only counts the failures between them.
+ * Tracks a period in which the database accepts no writes. It provides one log line for the
+ * beginning and one for the end, and only counts the failures between them.
  */
 final class OutageTracker {
   /** A full database still commits some writes, so one commit between failures ends nothing. */

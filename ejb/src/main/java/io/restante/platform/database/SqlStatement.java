@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
- * Runs one SQL statement by JDBC. It uses the connection and the transaction of the entity manager, but no entities, which would be slower. See ADR 22. It does not flush changed entities.
+ * Runs one SQL statement by JDBC. It uses the connection and the transaction of the entity manager,
+ * but no entities, which would be slower. See ADR 22. It does not flush changed entities.
  *
  * @param text the SQL, with a question mark for each parameter
- *
  * @param order the index of the argument for each question mark. If it is empty, each has its own
  */
 public record SqlStatement(String text, List<Integer> order) {

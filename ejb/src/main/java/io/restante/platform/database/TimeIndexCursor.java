@@ -4,9 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Chooses where the next search of a {@link TimeIndex} begins, so that the search skips deleted entries. A search begins one minute before the first entry that the last search found. The minute covers transactions that were open then, and clocks that differ.
+ * Chooses where the next search of a {@link TimeIndex} begins, so that the search skips deleted
+ * entries. A search begins one minute before the first entry that the last search found. The minute
+ * covers transactions that were open then, and clocks that differ.
  *
- * <p>Some searches begin at the start of the index, so that no entry is missed for good. There is one at least every minute, and more of them as long as they take less than a hundredth of the time. If there is no snapshot, nearly every search is one.
+ * <p>Some searches begin at the start of the index, so that no entry is missed for good. There is
+ * one at least every minute, and more of them as long as they take less than a hundredth of the
+ * time. If there is no snapshot, nearly every search is one.
  */
 final class TimeIndexCursor {
   static final Instant INDEX_START = Instant.EPOCH;

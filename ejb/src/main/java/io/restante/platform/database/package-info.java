@@ -1,4 +1,6 @@
 /**
- * Provides access to the database: migrations, classification of errors, retries of transactions, statements without entities, and deletion of old rows in batches. Until the application has started, {@link io.restante.platform.database.Start} refuses requests and calls of session beans.
+ * Provides access to the database: migrations, classification of errors, retries of transactions,
+ * statements without entities, and deletion of old rows in batches. Until the application has
+ * started, {@link io.restante.platform.database.Start} refuses requests and calls of session beans.
  */
 package io.restante.platform.database;

@@ -8,7 +8,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Tells commands and background work whether the installation is running, paused or restored. The state is cached, so a check costs no statement. A change on another node arrives within two seconds. Until the first read at the start, the state is PAUSED.
+ * Tells commands and background work whether the installation is running, paused or restored. The
+ * state is cached, so a check costs no statement. A change on another node arrives within two
+ * seconds. Until the first read at the start, the state is PAUSED.
  */
 @ApplicationScoped
 public class DispatchGate {

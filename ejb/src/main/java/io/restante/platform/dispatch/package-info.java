@@ -1,4 +1,5 @@
 /**
- * Caches the dispatch state on this node: running, paused or restored. Commands and background work ask it before they run. The package {@code installation} stores and changes the state.
+ * Caches the dispatch state on this node: running, paused or restored. Commands and background work
+ * ask it before they run. The package {@code installation} stores and changes the state.
  */
 package io.restante.platform.dispatch;

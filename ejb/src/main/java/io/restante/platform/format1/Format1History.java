@@ -4,7 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Recognizes a database of format 1 by its Flyway history. During the upgrade, it adds a failed migration there, so that no node of format 1 starts.
+ * Recognizes a database of format 1 by its Flyway history. During the upgrade, it adds a failed
+ * migration there, so that no node of format 1 starts.
  */
 record Format1History(UpgradeConnection database) {
 

@@ -5,9 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Converts envelopes, tombstones and webhooks to format 2. Encrypted bodies stay as they are.
- */
+/** Converts envelopes, tombstones and webhooks to format 2. Encrypted bodies stay as they are. */
 record MailboxConverter(UpgradeConnection database, BatchConverter batches, KeyRing keys) {
 
   void convert() throws SQLException {

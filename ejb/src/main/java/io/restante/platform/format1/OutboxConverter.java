@@ -3,9 +3,7 @@ package io.restante.platform.format1;
 import java.sql.SQLException;
 import java.util.List;
 
-/**
- * Converts outbox events to format 2. Format 1 calls a webhook a wake.
- */
+/** Converts outbox events to format 2. Format 1 calls a webhook a wake. */
 record OutboxConverter(BatchConverter batches) {
 
   /** A published call becomes pending and due, because its JMS queue is gone. */

@@ -3,9 +3,7 @@ package io.restante.platform.format1;
 import java.sql.SQLException;
 import java.util.List;
 
-/**
- * Converts the messages, counters and receipts of queues to format 2. Bodies stay as they are.
- */
+/** Converts the messages, counters and receipts of queues to format 2. Bodies stay as they are. */
 record QueueConverter(BatchConverter batches) {
 
   /**

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the SQL of the upgrade on one JDBC connection. Outside of {@link #inTransaction}, each statement commits.
+ * Runs the SQL of the upgrade on one JDBC connection. Outside of {@link #inTransaction}, each
+ * statement commits.
  */
 record UpgradeConnection(Connection connection) {
 

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores checkpoints, so that the upgrade continues after a crash. Table {@code format_1_progress} has the completed steps, and the last row of each step that runs in batches. Only the node with the migration lock uses it.
+ * Stores checkpoints, so that the upgrade continues after a crash. Table {@code format_1_progress}
+ * has the completed steps, and the last row of each step that runs in batches. Only the node with
+ * the migration lock uses it.
  */
 record UpgradeProgress(UpgradeConnection database) {
   static final String TABLE = "format_1_progress";

@@ -35,7 +35,9 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Calls HTTP servers that may be hostile, with limits on the time and on the size of the response. It follows no redirects and uses no proxy. It repeats a request only if a kept connection was closed as the request arrived.
+ * Calls HTTP servers that may be hostile, with limits on the time and on the size of the response.
+ * It follows no redirects and uses no proxy. It repeats a request only if a kept connection was
+ * closed as the request arrived.
  */
 public final class BoundedHttpClient implements Closeable {
   /** The time limit for a connection to one address. */

@@ -6,7 +6,10 @@ import java.io.OutputStream;
 import java.net.Socket;
 
 /**
- * Ignores failed writes, so that the HTTP client can read an early response. A server may answer and close before it has read a large body. The HTTP client and TLS would then give up at the failed write, although the answer has arrived. With this socket they go on to read it. If there is no answer, the read fails.
+ * Ignores failed writes, so that the HTTP client can read an early response. A server may answer
+ * and close before it has read a large body. The HTTP client and TLS would then give up at the
+ * failed write, although the answer has arrived. With this socket they go on to read it. If there
+ * is no answer, the read fails.
  */
 final class EarlyResponseSocket extends Socket {
   private volatile boolean broken;

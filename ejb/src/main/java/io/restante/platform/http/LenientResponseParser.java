@@ -22,7 +22,9 @@ import org.apache.hc.core5.http.message.StatusLine;
 import org.apache.hc.core5.util.CharArrayBuffer;
 
 /**
- * Parses the status line and the headers of an HTTP response, and tolerates broken headers. A complete status line counts, whatever follows. If the headers are too long, cut off or contradictory, the response has no body, and its connection is not used again.
+ * Parses the status line and the headers of an HTTP response, and tolerates broken headers. A
+ * complete status line counts, whatever follows. If the headers are too long, cut off or
+ * contradictory, the response has no body, and its connection is not used again.
  */
 final class LenientResponseParser implements HttpMessageParser<ClassicHttpResponse> {
   /** The limit for a head, and for each of its lines. */

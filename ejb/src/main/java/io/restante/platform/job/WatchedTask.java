@@ -9,7 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * Measures how late the timer of a maintenance task is, and runs an urgent task in place of a late timer. The time is counted in ticks of {@link TimerWatchdog}. So a change of the clock, or a pause of the whole process, adds nothing to it.
+ * Measures how late the timer of a maintenance task is, and runs an urgent task in place of a late
+ * timer. The time is counted in ticks of {@link TimerWatchdog}. So a change of the clock, or a
+ * pause of the whole process, adds nothing to it.
  */
 final class WatchedTask {
   static final Duration TICK_INTERVAL = Duration.ofMillis(250);

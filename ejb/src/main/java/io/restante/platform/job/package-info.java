@@ -1,4 +1,2 @@
-/**
- * Runs the periodic maintenance tasks of each node.
- */
+/** Runs the periodic maintenance tasks of each node. */
 package io.restante.platform.job;

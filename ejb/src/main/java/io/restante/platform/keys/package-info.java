@@ -1,4 +1,2 @@
-/**
- * Encrypts and hashes, with keys in a file outside the database.
- */
+/** Encrypts and hashes, with keys in a file outside the database. */
 package io.restante.platform.keys;

@@ -6,7 +6,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Splits a list into chunks, for commands and statements that take a limited number of items. Also reads a table in chunks.
+ * Splits a list into chunks, for commands and statements that take a limited number of items. Also
+ * reads a table in chunks.
  */
 public final class ListChunks {
   private static final int FETCH_SIZE = 500;

@@ -1,4 +1,2 @@
-/**
- * Provides operations on lists that the JDK lacks.
- */
+/** Provides operations on lists that the JDK lacks. */
 package io.restante.platform.list;

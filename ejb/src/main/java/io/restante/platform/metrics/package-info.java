@@ -1,4 +1,2 @@
-/**
- * Registers the metrics of this node with the server.
- */
+/** Registers the metrics of this node with the server. */
 package io.restante.platform.metrics;

@@ -3,7 +3,10 @@ package io.restante.platform.time;
 import java.time.Duration;
 
 /**
- * Limits how long each bean waits while the node stops. A stop must end within ten seconds. Only {@link #PUSH_CALLS} and {@link #DELIVERIES} wait for a peer. The others wait for the database, and are short if it answers. Each limit applies to all threads of its bean together. No other {@code @PreDestroy} may wait.
+ * Limits how long each bean waits while the node stops. A stop must end within ten seconds. Only
+ * {@link #PUSH_CALLS} and {@link #DELIVERIES} wait for a peer. The others wait for the database,
+ * and are short if it answers. Each limit applies to all threads of its bean together. No other
+ * {@code @PreDestroy} may wait.
  */
 public enum ShutdownTimeout {
   /** AMQP connections release their messages. */

@@ -1,7 +1,8 @@
 package io.restante.queue.administration;
 
 /**
- * SQL expressions for the age of a queue's backlog: how long its next message has waited. The counters have the alias c.
+ * SQL expressions for the age of a queue's backlog: how long its next message has waited. The
+ * counters have the alias c.
  */
 final class BacklogAgeSql {
   /** Whether a queue with the counters {@code c} may have a ready message. */

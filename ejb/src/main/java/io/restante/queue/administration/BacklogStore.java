@@ -8,7 +8,8 @@ import jakarta.persistence.PersistenceContext;
 import java.util.List;
 
 /**
- * Recounts the ready and scheduled messages of a queue, and stores the numbers in table {@code queue_counter}.
+ * Recounts the ready and scheduled messages of a queue, and stores the numbers in table {@code
+ * queue_counter}.
  */
 @ApplicationScoped
 class BacklogStore {

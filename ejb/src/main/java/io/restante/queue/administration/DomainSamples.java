@@ -14,9 +14,7 @@ import jakarta.inject.Inject;
 import java.util.EnumSet;
 import java.util.List;
 
-/**
- * Defines the metric samples of a domain, which are the sums of the samples of its queues.
- */
+/** Defines the metric samples of a domain, which are the sums of the samples of its queues. */
 @ApplicationScoped
 public class DomainSamples implements SampledKind<DomainSamples.AllQueues> {
   /** It is above that of queues, so their samples of the same round are stored already. */

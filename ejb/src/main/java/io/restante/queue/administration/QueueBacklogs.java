@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Recounts the backlog of a queue (its ready and scheduled messages), and computes its age. Commands keep the numbers up to date. After an upgrade or a restore, a
- * task counts them once.
+ * Recounts the backlog of a queue (its ready and scheduled messages), and computes its age.
+ * Commands keep the numbers up to date. After an upgrade or a restore, a task counts them once.
  */
 @Stateless
 public class QueueBacklogs {

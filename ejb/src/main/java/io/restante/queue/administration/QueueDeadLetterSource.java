@@ -8,9 +8,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
 
-/**
- * Supplies the queries by which the dead letters of queues are counted by reason.
- */
+/** Supplies the queries by which the dead letters of queues are counted by reason. */
 @ApplicationScoped
 class QueueDeadLetterSource implements DeadLetterSource {
   @PersistenceContext private EntityManager entities;

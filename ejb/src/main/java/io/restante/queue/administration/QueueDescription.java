@@ -31,7 +31,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Supplies the SQL by which the resource list, the samples, the gauges and the overview read queues.
+ * Supplies the SQL by which the resource list, the samples, the gauges and the overview read
+ * queues.
  */
 @ApplicationScoped
 public class QueueDescription

@@ -7,9 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/**
- * Resolves the queue id of an outbox event to the domain and the name of the queue.
- */
+/** Resolves the queue id of an outbox event to the domain and the name of the queue. */
 @ApplicationScoped
 class QueueNames implements OutboxSubjectNames {
   @Inject private QueueStore store;

@@ -10,7 +10,8 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 
 /**
- * Deletes old stored receives and finished redrive jobs, one batch per transaction. A transaction locks only the rows that it deletes, which no other transaction changes.
+ * Deletes old stored receives and finished redrive jobs, one batch per transaction. A transaction
+ * locks only the rows that it deletes, which no other transaction changes.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)

@@ -4,7 +4,8 @@ import io.restante.engine.consistency.ResourceTotals;
 import io.restante.queue.QueueCounters;
 
 /**
- * The totals of a queue that the consistency check compares: read from the counters, or computed from the rows.
+ * The totals of a queue that the consistency check compares: read from the counters, or computed
+ * from the rows.
  *
  * @param nextSequence the next sequence, like {@code nextFence}. By the rows, each is one more than
  *     the highest stored one

@@ -23,7 +23,9 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Schedules the follow-ups of commits that have bypassed the lock of a queue: a shared batch finishes the marked messages, and drains the intake. Keeps one {@link IntakeTracker} for each queue that applications use on this node. No method waits for a batch.
+ * Schedules the follow-ups of commits that have bypassed the lock of a queue: a shared batch
+ * finishes the marked messages, and drains the intake. Keeps one {@link IntakeTracker} for each
+ * queue that applications use on this node. No method waits for a batch.
  */
 @ApplicationScoped
 class IntakeCoordinator {

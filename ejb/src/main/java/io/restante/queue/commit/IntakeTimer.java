@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
 /**
- * Maintains the intakes of queues, every second on every node. It repeats the follow-ups that
- * have failed, takes in the rows of dead nodes and of queues that were full, and ends long epochs.
- * Each tenth run also looks for rows of epochs that have ended.
+ * Maintains the intakes of queues, every second on every node. It repeats the follow-ups that have
+ * failed, takes in the rows of dead nodes and of queues that were full, and ends long epochs. Each
+ * tenth run also looks for rows of epochs that have ended.
  */
 @ApplicationScoped
 class IntakeTimer {

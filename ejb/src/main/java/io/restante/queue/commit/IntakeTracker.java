@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the writes of this node that bypass the lock of one queue, and limits them for backpressure. It holds the last snapshot, the amount of messages in the intake, and the acknowledgement marks that no batch has finished.
+ * Tracks the writes of this node that bypass the lock of one queue, and limits them for
+ * backpressure. It holds the last snapshot, the amount of messages in the intake, and the
+ * acknowledgement marks that no batch has finished.
  *
- * <p>This state may be lost, because timers also find the rows and the marks. Times are those of a {@link io.restante.platform.time.Ticker}.
+ * <p>This state may be lost, because timers also find the rows and the marks. Times are those of a
+ * {@link io.restante.platform.time.Ticker}.
  */
 final class IntakeTracker {
   /** The messages of a node that are not taken in, with those of transactions that commit. */

@@ -9,7 +9,9 @@ import io.restante.queue.store.QueueEntry;
 import java.util.List;
 
 /**
- * The follow-up of an application's commit: finishes the messages that it has marked as acknowledged, and drains the intake into the queue. Locking the queue triggers both steps. Returns true if rows remain, because the queue is full.
+ * The follow-up of an application's commit: finishes the messages that it has marked as
+ * acknowledged, and drains the intake into the queue. Locking the queue triggers both steps.
+ * Returns true if rows remain, because the queue is full.
  */
 record PostCommitCommand(QueueEntry queue, List<AcknowledgementMark> marks, boolean waitsForLocks)
     implements QueueCommand<Boolean> {

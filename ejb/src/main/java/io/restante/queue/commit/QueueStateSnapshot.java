@@ -4,7 +4,8 @@ import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.QueuePolicy;
 
 /**
- * The policy, gate version and usage of a queue, read without a lock. A node uses it for up to a second to decide whether writes may bypass the lock of the queue.
+ * The policy, gate version and usage of a queue, read without a lock. A node uses it for up to a
+ * second to decide whether writes may bypass the lock of the queue.
  *
  * @param isUsable false if each write must take the lock: the feature is off, or the counters are
  *     inconsistent

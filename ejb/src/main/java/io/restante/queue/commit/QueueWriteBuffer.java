@@ -29,7 +29,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /**
- * Buffers sends to queues and acknowledgements in memory, and writes them when the caller's transaction commits.
+ * Buffers sends to queues and acknowledgements in memory, and writes them when the caller's
+ * transaction commits.
  *
  * <p>Order of locks, after the flush of JPA: the gates, shared and without a wait; the resources of
  * the commands that need their locks; the rows of acknowledged messages, by ascending key. A crash

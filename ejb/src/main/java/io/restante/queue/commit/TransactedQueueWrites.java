@@ -20,8 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Writes the sends and acknowledgements that one transaction has buffered for one queue, at its commit. Either all of them take the lock
- * of the queue, or none does. So they keep their order.
+ * Writes the sends and acknowledgements that one transaction has buffered for one queue, at its
+ * commit. Either all of them take the lock of the queue, or none does. So they keep their order.
  */
 final class TransactedQueueWrites {
   private final QueueWriteBuffer.Dependencies parts;

@@ -14,7 +14,8 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
 /**
- * Reports to the overview the queues in which a dead letter blocks later messages with its ordering key.
+ * Reports to the overview the queues in which a dead letter blocks later messages with its ordering
+ * key.
  */
 @ApplicationScoped
 class BlockedKeyFindings implements OverviewPart {

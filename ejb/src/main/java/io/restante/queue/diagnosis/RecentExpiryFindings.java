@@ -11,9 +11,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Reports to the overview the queues in which messages have expired within the last hour.
- */
+/** Reports to the overview the queues in which messages have expired within the last hour. */
 @ApplicationScoped
 class RecentExpiryFindings implements OverviewPart {
   private static final String UNSAMPLED =

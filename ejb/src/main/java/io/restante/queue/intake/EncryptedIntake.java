@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Re-encrypts the bodies in the intake after a key rotation. Rows stay there for long only while their queue is full.
+ * Re-encrypts the bodies in the intake after a key rotation. Rows stay there for long only while
+ * their queue is full.
  */
 @ApplicationScoped
 class EncryptedIntake implements EncryptedTable {

@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Stores the gates in table {@code queue_gate}. A gate is the row that serves as the read-write lock of a queue's intake.
+ * Stores the gates in table {@code queue_gate}. A gate is the row that serves as the read-write
+ * lock of a queue's intake.
  *
- * <p>A sender holds a shared lock on the gate from its insert into the
- * intake until its commit. So a transaction with the exclusive lock sees all rows of the intake. It
- * takes this lock before that of the counters. Senders never wait for it.
+ * <p>A sender holds a shared lock on the gate from its insert into the intake until its commit. So
+ * a transaction with the exclusive lock sees all rows of the intake. It takes this lock before that
+ * of the counters. Senders never wait for it.
  */
 @ApplicationScoped
 public class IntakeGateStore {
@@ -96,8 +97,8 @@ public class IntakeGateStore {
   }
 
   /**
-   * Locks a gate, and gives it a new version. So senders must take a new snapshot of the queue. Returns
-   * false if the queue has no gate.
+   * Locks a gate, and gives it a new version. So senders must take a new snapshot of the queue.
+   * Returns false if the queue has no gate.
    */
   public boolean renew(long queueId) {
     return RENEW.execute(entities, queueId) > 0;

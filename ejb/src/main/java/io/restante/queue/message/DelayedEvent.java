@@ -15,7 +15,8 @@ import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.amqp.UnsignedInteger;
 
 /**
- * The destination and the sender of an event with a delivery delay. Until it is due, the event waits in a queue, as a message with these values in an annotation.
+ * The destination and the sender of an event with a delivery delay. Until it is due, the event
+ * waits in a queue, as a message with these values in an annotation.
  *
  * @param topic its name in the domain of the queue
  * @param sender the principal in whose name the event is published

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Limits the delivery rate of a queue to {@code maxLeasesPerSecond}. Each lease uses up an interval of time. The leases may be
- * ahead of the clock by those of one second, and by at least one.
+ * Limits the delivery rate of a queue to {@code maxLeasesPerSecond}. Each lease uses up an interval
+ * of time. The leases may be ahead of the clock by those of one second, and by at least one.
  *
  * <p>The state is {@code queue_counter.rate_until}, so the limit holds for all nodes together.
  */

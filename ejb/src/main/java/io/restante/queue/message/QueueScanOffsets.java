@@ -9,7 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The offsets at which receives, timers and retention begin to scan the messages of a queue. A scan would find nothing before its offset, so it skips the rows that earlier scans have passed.
+ * The offsets at which receives, timers and retention begin to scan the messages of a queue. A scan
+ * would find nothing before its offset, so it skips the rows that earlier scans have passed.
  */
 @Embeddable
 public class QueueScanOffsets {

@@ -5,7 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The replace key of a message, and the terms that decide which waiting messages with this key it replaces.
+ * The replace key of a message, and the terms that decide which waiting messages with this key it
+ * replaces.
  *
  * @param sender the id of the principal
  * @param ofOthers whether the sender had {@code queue:cancel} when it sent the message

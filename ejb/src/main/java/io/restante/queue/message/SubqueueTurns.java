@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Summarizes the round-robin order of a queue's subqueues, in column {@code queue_counter.turns}. It tells a receive where to begin its search, and how many rows it can find there.
+ * Summarizes the round-robin order of a queue's subqueues, in column {@code queue_counter.turns}.
+ * It tells a receive where to begin its search, and how many rows it can find there.
  *
  * @param subqueues the number of subqueues, each of which has a row
  * @param plain the turn of the plain messages. They always have one

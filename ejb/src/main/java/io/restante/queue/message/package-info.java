@@ -1,5 +1,5 @@
 /**
- * Models messages, their transitions, and the counters of their queue. Nothing here uses
- * the database.
+ * Models messages, their transitions, and the counters of their queue. Nothing here uses the
+ * database.
  */
 package io.restante.queue.message;

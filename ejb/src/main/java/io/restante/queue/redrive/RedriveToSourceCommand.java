@@ -21,11 +21,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Redrives messages from a dead-letter queue to their source queues. These messages are the copies that a dead-letter route has made.
+ * Redrives messages from a dead-letter queue to their source queues. These messages are the copies
+ * that a dead-letter route has made.
  *
- * <p>The command locks the counters of their queue and of all
- * sources, by ascending id. The new messages and the ends of the copies are committed together, so
- * a crash leaves each message in one queue.
+ * <p>The command locks the counters of their queue and of all sources, by ascending id. The new
+ * messages and the ends of the copies are committed together, so a crash leaves each message in one
+ * queue.
  *
  * @param sends the send for the sequence of each copy, or why it has none
  */

@@ -34,8 +34,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Builds the commands that redrive dead-letter copies to their source queues, and checks the grants. Only the content of a copy
- * names its source, so it is decrypted before any queue is locked.
+ * Builds the commands that redrive dead-letter copies to their source queues, and checks the
+ * grants. Only the content of a copy names its source, so it is decrypted before any queue is
+ * locked.
  */
 @ApplicationScoped
 public class RedriveToSourceFactory {

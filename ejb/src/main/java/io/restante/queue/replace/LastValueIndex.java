@@ -21,7 +21,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Implements last-value queues and replace keys, for all queues of a transaction. Invariant: no message stays waiting if a newer waiting message can replace it. This class tells the queue which messages to cancel to keep the invariant.
+ * Implements last-value queues and replace keys, for all queues of a transaction. Invariant: no
+ * message stays waiting if a newer waiting message can replace it. This class tells the queue which
+ * messages to cancel to keep the invariant.
  *
  * <p>The table changes only in {@link #write}, after the last command.
  */

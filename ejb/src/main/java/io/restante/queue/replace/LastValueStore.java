@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Stores the index of waiting messages by replace key: table {@code queue_replaceable}, clustered by queue and replace key. Transactions read and write
- * it after they have locked the queue. It follows from the rows of the messages.
+ * Stores the index of waiting messages by replace key: table {@code queue_replaceable}, clustered
+ * by queue and replace key. Transactions read and write it after they have locked the queue. It
+ * follows from the rows of the messages.
  */
 @ApplicationScoped
 public class LastValueStore {

@@ -18,9 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds and reads the ids and headers of the copies that routes send to dead-letter queues and expiry queues. The id counts the moves, as in {@code
- * 3x-moved-<uuid>}. A forward or a redrive to another queue keeps the id, or its end, and so the
- * count.
+ * Builds and reads the ids and headers of the copies that routes send to dead-letter queues and
+ * expiry queues. The id counts the moves, as in {@code 3x-moved-<uuid>}. A forward or a redrive to
+ * another queue keeps the id, or its end, and so the count.
  */
 public final class DeadLetterCopies {
   public static final String SOURCE = "restanteSource";

@@ -7,7 +7,8 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Tells whether a change of a queue's policy may send more messages to its dead-letter queue or its expiry queue.
+ * Tells whether a change of a queue's policy may send more messages to its dead-letter queue or its
+ * expiry queue.
  */
 public record QueuePolicyChange(QueuePolicy before, QueuePolicy after) {
   /** Returns the queue that gets the expired messages, or null. */

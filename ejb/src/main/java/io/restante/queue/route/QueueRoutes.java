@@ -11,7 +11,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * Checks the grants for actions on a queue that may send more messages along its {@linkplain DeadLetterRouting routes}: a change of its policy, or a delay in which messages may expire.
+ * Checks the grants for actions on a queue that may send more messages along its {@linkplain
+ * DeadLetterRouting routes}: a change of its policy, or a delay in which messages may expire.
  */
 @ApplicationScoped
 public class QueueRoutes {

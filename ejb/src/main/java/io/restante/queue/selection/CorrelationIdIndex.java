@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds messages by their correlation id, with an index that is built on demand. A receive that selects a correlation id extends the index, for all consumers of the queue. So sends and acknowledgements do nothing for it (ADR 57).
+ * Finds messages by their correlation id, with an index that is built on demand. A receive that
+ * selects a correlation id extends the index, for all consumers of the queue. So sends and
+ * acknowledgements do nothing for it (ADR 57).
  */
 @ApplicationScoped
 class CorrelationIdIndex {

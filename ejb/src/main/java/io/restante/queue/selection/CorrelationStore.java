@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stores the {@link CorrelationIdIndex} in the tables {@code queue_correlation} and {@code queue_correlation_end}. No command uses them, and
- * they need no lock of the queue.
+ * Stores the {@link CorrelationIdIndex} in the tables {@code queue_correlation} and {@code
+ * queue_correlation_end}. No command uses them, and they need no lock of the queue.
  *
  * <p>An extension locks the row in {@code queue_correlation_end}, and then inserts its rows. A
  * crash leaves both or neither. The first extension of a queue also waits for a shared lock on the

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads and decrypts the message heads that selectors evaluate. Takes no lock, and stays within the memory for pages.
+ * Reads and decrypts the message heads that selectors evaluate. Takes no lock, and stays within the
+ * memory for pages.
  */
 @ApplicationScoped
 class MessageHeadReader {

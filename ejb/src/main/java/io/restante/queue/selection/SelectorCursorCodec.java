@@ -10,7 +10,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * Converts a {@link SelectorSearchState} to and from the cursor that a REST client keeps between receives. Each cursor is encrypted for its caller.
+ * Converts a {@link SelectorSearchState} to and from the cursor that a REST client keeps between
+ * receives. Each cursor is encrypted for its caller.
  */
 @ApplicationScoped
 class SelectorCursorCodec {

@@ -29,7 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Runs receives with a message selector. A receive alternates between a step of the search, which takes no lock, and a command that leases the matches. The command has the locks and the crashes of any receive.
+ * Runs receives with a message selector. A receive alternates between a step of the search, which
+ * takes no lock, and a command that leases the matches. The command has the locks and the crashes
+ * of any receive.
  */
 @ApplicationScoped
 public class SelectorReceiveService {

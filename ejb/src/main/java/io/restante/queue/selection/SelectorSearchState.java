@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds the position and the matches of one consumer's search, so that its selector evaluates each message once. The state may be lost, because a new instance searches again. One receive at a time uses it.
+ * Holds the position and the matches of one consumer's search, so that its selector evaluates each
+ * message once. The state may be lost, because a new instance searches again. One receive at a time
+ * uses it.
  */
 public final class SelectorSearchState {
   static final int MAX_MATCHES = 1_000;

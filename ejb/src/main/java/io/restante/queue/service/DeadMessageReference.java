@@ -4,9 +4,7 @@ import io.restante.engine.outbox.DeadLetterReference;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.QueueEntry;
 
-/**
- * Builds the reference to a dead letter of a queue, which administrators of the broker see.
- */
+/** Builds the reference to a dead letter of a queue, which administrators of the broker see. */
 public final class DeadMessageReference {
   /** The kind of the reference. The name of the broker's queue ends with it. */
   public static final String KIND = "queue";

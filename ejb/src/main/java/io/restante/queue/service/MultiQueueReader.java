@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Reads due timers and next messages for all queues of a batch together, before its first command. These reads cover the needs of a queue with little traffic, so the number of statements does not grow with the queues. Each queue
- * reads the rest with statements of its own.
+ * Reads due timers and next messages for all queues of a batch together, before its first command.
+ * These reads cover the needs of a queue with little traffic, so the number of statements does not
+ * grow with the queues. Each queue reads the rest with statements of its own.
  */
 record MultiQueueReader(QueueStores stores, MessageChangeSet changes, Instant now) {
   /** If the receives of a queue want more messages, they are worth a statement of their own. */

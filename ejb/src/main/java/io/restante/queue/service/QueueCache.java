@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Caches the state of a queue on this node between transactions: the next messages in the order of arrival with their encrypted bodies, the leased messages, and the subqueues with some of their bodies. One transaction at a time uses it, while it has locked the queue.
+ * Caches the state of a queue on this node between transactions: the next messages in the order of
+ * arrival with their encrypted bodies, the leased messages, and the subqueues with some of their
+ * bodies. One transaction at a time uses it, while it has locked the queue.
  */
 final class QueueCache implements ResourceStateCache.State {
   private static final long MAX_BODY_BYTES = 4 << 20;

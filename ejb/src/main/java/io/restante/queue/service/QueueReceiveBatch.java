@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Leases messages for all receives of one transaction from one queue. The receives share the messages that were read.
+ * Leases messages for all receives of one transaction from one queue. The receives share the
+ * messages that were read.
  */
 final class QueueReceiveBatch {
   private final LockedQueue queue;

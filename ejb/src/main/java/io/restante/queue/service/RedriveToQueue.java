@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Redrives dead letters to another queue. A message is sent to the target, and cancelled in
- * its own queue. Both queues are locked, so a crash leaves each message in one of them.
+ * Redrives dead letters to another queue. A message is sent to the target, and cancelled in its own
+ * queue. Both queues are locked, so a crash leaves each message in one of them.
  */
 public final class RedriveToQueue {
   private final UnitOfWork work;

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Runs one receive with a selector on a locked queue. It leases the candidates that are ready, within the limits and the strict order of the queue. It changes no other ready message.
+ * Runs one receive with a selector on a locked queue. It leases the candidates that are ready,
+ * within the limits and the strict order of the queue. It changes no other ready message.
  */
 final class SelectorReceive {
   /** A few more rows than the receive wants, because the first candidates are often finished. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * Splits rows into ranges of consecutive keys, and the remaining rows. One statement handles each range. A range costs MariaDB
- * less for each row than a list of keys.
+ * Splits rows into ranges of consecutive keys, and the remaining rows. One statement handles each
+ * range. A range costs MariaDB less for each row than a list of keys.
  *
  * @param ranges each has at least {@link #MIN_RANGE_SIZE} rows
  */

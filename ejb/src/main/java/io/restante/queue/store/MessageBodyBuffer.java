@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Buffers the bodies that one transaction has read, for all its queues: those of leased messages, and those that are prefetched but not leased yet. Together they are at most {@link #MAX_BYTES}. If more
- * memory is needed, the latter are dropped and read again later.
+ * Buffers the bodies that one transaction has read, for all its queues: those of leased messages,
+ * and those that are prefetched but not leased yet. Together they are at most {@link #MAX_BYTES}.
+ * If more memory is needed, the latter are dropped and read again later.
  */
 public final class MessageBodyBuffer {
   /** In bytes, as they count against the limits of queues. No receive may ask for more. */

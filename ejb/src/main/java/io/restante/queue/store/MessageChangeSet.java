@@ -19,7 +19,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tracks the messages that a transaction has read, in all its queues, and buffers their changes until they are written. There is one statement for each kind of change.
+ * Tracks the messages that a transaction has read, in all its queues, and buffers their changes
+ * until they are written. There is one statement for each kind of change.
  */
 public final class MessageChangeSet {
   /** The SQL state of transactions that are repeated. */

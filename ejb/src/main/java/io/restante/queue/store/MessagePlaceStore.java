@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Stores the order of messages, in the tables {@code queue_place} (clustered by queue, state and place) and {@code queue_order} (clustered by queue, ordering key and place). Transactions write them after they have locked the
- * queue ({@link QueueStore}).
+ * Stores the order of messages, in the tables {@code queue_place} (clustered by queue, state and
+ * place) and {@code queue_order} (clustered by queue, ordering key and place). Transactions write
+ * them after they have locked the queue ({@link QueueStore}).
  */
 @ApplicationScoped
 public class MessagePlaceStore {

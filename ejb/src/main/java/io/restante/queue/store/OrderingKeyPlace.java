@@ -6,7 +6,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
- * A row of table {@code queue_order}: the place of a message among the unfinished messages with its ordering key.
+ * A row of table {@code queue_order}: the place of a message among the unfinished messages with its
+ * ordering key.
  */
 public record OrderingKeyPlace(long queueId, String orderingKey, long place, long sequence) {
   public static OrderingKeyPlace of(QueueMessage message) {

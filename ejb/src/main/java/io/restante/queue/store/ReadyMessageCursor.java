@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Iterates in delivery order over the plain messages of a queue that can be leased. Plain messages have the default priority and no fairness key. Some are leased in the order in
- * which they arrived, and the others have places of their own. This class merges both by place.
+ * Iterates in delivery order over the plain messages of a queue that can be leased. Plain messages
+ * have the default priority and no fairness key. Some are leased in the order in which they
+ * arrived, and the others have places of their own. This class merges both by place.
  *
  * <p>Messages are read in batches: no more rows and no more bytes than the receives of the
  * transaction want and the limits of the queue allow. Usually that is one statement, which also

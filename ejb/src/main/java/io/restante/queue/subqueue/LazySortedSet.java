@@ -5,7 +5,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A sorted set that is stored in a table and loaded on demand. It holds the rows that a transaction has read or added. The table changes only after the last read of a transaction.
+ * A sorted set that is stored in a table and loaded on demand. It holds the rows that a transaction
+ * has read or added. The table changes only after the last read of a transaction.
  */
 final class LazySortedSet<T> {
   private final NavigableMap<Long, T> known = new TreeMap<>();

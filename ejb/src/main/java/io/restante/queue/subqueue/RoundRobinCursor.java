@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Iterates over the messages of a queue that can be leased: by priority, and round-robin among the subqueues of a priority. It merges the subqueues with
- * the plain messages. Without subqueues, each call goes to {@link ReadyMessageCursor} alone.
+ * Iterates over the messages of a queue that can be leased: by priority, and round-robin among the
+ * subqueues of a priority. It merges the subqueues with the plain messages. Without subqueues, each
+ * call goes to {@link ReadyMessageCursor} alone.
  */
 public final class RoundRobinCursor {
   private final ReadyMessageCursor plain;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Caches the subqueues of a queue that a transaction has read or changed. A node remembers them for its
- * next transaction, as long as the queue keeps its stamp (ADR 30).
+ * Caches the subqueues of a queue that a transaction has read or changed. A node remembers them for
+ * its next transaction, as long as the queue keeps its stamp (ADR 30).
  */
 public final class SubqueueCache {
   /** With more rows and messages, the next transaction begins without any. */

@@ -10,9 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Caches the id and the protection of each collection by its address.
- */
+/** Caches the id and the protection of each collection by its address. */
 @ApplicationScoped
 class CollectionDirectory
     extends ResourceDirectory<CollectionAddress, CollectionDirectory.CachedCollection> {

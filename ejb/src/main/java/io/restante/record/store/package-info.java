@@ -1,4 +1,2 @@
-/**
- * The tables of collections and records, and the encryption of values.
- */
+/** The tables of collections and records, and the encryption of values. */
 package io.restante.record.store;

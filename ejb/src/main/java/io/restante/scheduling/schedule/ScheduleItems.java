@@ -33,7 +33,8 @@ public class ScheduleItems {
    * Returns the item to a caller that could also read it in its target. Protected parts are not
    * left out, because a caller could store the rest as the whole item.
    *
-   * @throws io.restante.error.RestanteException FORBIDDEN without a grant; NOT_FOUND if the queue or topic is deleted
+   * @throws io.restante.error.RestanteException FORBIDDEN without a grant; NOT_FOUND if the queue
+   *     or topic is deleted
    */
   public SendItem read(Caller caller, ScheduleAddress address) {
     access.require(caller, Capability.SCHEDULE_MANAGE, address);

@@ -25,9 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Implements {@link Schedules} for applications on the server.
- */
+/** Implements {@link Schedules} for applications on the server. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({

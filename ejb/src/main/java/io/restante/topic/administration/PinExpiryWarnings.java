@@ -13,9 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * Warns of consumer groups that risk losing events, because they need an event older than half of {@code pinSeconds}. The
- * metric {@code restante_topic_pin_expiring} counts their topics. Each node reads all topics with
- * {@code pinSeconds}, without locks, and logs a topic once while the warning lasts.
+ * Warns of consumer groups that risk losing events, because they need an event older than half of
+ * {@code pinSeconds}. The metric {@code restante_topic_pin_expiring} counts their topics. Each node
+ * reads all topics with {@code pinSeconds}, without locks, and logs a topic once while the warning
+ * lasts.
  */
 @ApplicationScoped
 class PinExpiryWarnings {

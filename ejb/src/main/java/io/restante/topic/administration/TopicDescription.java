@@ -28,7 +28,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Supplies the SQL by which the resource list, the samples, the gauges and the overview read topics.
+ * Supplies the SQL by which the resource list, the samples, the gauges and the overview read
+ * topics.
  */
 @ApplicationScoped
 public class TopicDescription

@@ -3,7 +3,8 @@ package io.restante.topic.administration;
 import io.restante.engine.consistency.ResourceTotals;
 
 /**
- * The totals of a topic that the consistency check compares: read from the counters, or computed from the rows.
+ * The totals of a topic that the consistency check compares: read from the counters, or computed
+ * from the rows.
  *
  * @param nextPosition the next position. By the rows, it is one more than the last one
  */

@@ -1,4 +1,2 @@
-/**
- * Administers topics, and runs the tasks that remove old events.
- */
+/** Administers topics, and runs the tasks that remove old events. */
 package io.restante.topic.administration;

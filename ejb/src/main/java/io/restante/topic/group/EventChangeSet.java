@@ -6,9 +6,7 @@ import io.restante.topic.group.store.UnfinishedEventRange;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Collects the changes of unfinished events and dead letters that a transaction has to store.
- */
+/** Collects the changes of unfinished events and dead letters that a transaction has to store. */
 record EventChangeSet(
     List<UnfinishedEventRange> added,
     List<UnfinishedEvent> changed,

@@ -7,8 +7,8 @@ import io.restante.topic.store.StoredEvent;
 import java.util.function.Predicate;
 
 /**
- * A range of consecutive events that a group can skip, because its filter excludes them. They were examined without a lock, for many groups at
- * once.
+ * A range of consecutive events that a group can skip, because its filter excludes them. They were
+ * examined without a lock, for many groups at once.
  *
  * <p>Such a read can see events that a crash of the database takes back (ADR 10). Other events then
  * get their positions. So each use first checks that the last event is still stored.
@@ -28,8 +28,8 @@ public record ExcludedEventRange(EventFilter filter, long after, StoredEvent las
   }
 
   /**
-   * Extends the range up to the next event that the filter may select, if the segment overlaps its end.
-   * Ignores the selector, which needs the contents.
+   * Extends the range up to the next event that the filter may select, if the segment overlaps its
+   * end. Ignores the selector, which needs the contents.
    */
   public ExcludedEventRange extend(TopicSegment run) {
     return extend(run, event -> event.matches(filter));

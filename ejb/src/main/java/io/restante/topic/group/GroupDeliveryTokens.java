@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates and verifies the delivery tokens of consumer groups. A token is encrypted for one group and one principal, so no other
- * caller can create or use it.
+ * Creates and verifies the delivery tokens of consumer groups. A token is encrypted for one group
+ * and one principal, so no other caller can create or use it.
  */
 @ApplicationScoped
 class GroupDeliveryTokens {

@@ -21,7 +21,8 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /**
- * Tracks the unfinished events and dead letters of a group that a transaction has read or changed, and derives the rows to write.
+ * Tracks the unfinished events and dead letters of a group that a transaction has read or changed,
+ * and derives the rows to write.
  */
 final class GroupWorkingSet {
   private static final int DUE_FETCH_SIZE = 256;

@@ -102,7 +102,9 @@ public final class LockedGroup {
         parkedEvents);
   }
 
-  /** Adds all that a settlement changes to a savepoint. Keys change only later, in {@link #advance}. */
+  /**
+   * Adds all that a settlement changes to a savepoint. Keys change only later, in {@link #advance}.
+   */
   void addToSavepoint(UnitOfWorkSavepoint savepoint) {
     GroupProgress kept = progress();
     events.addToSavepoint(savepoint);
@@ -162,7 +164,9 @@ public final class LockedGroup {
     return selection;
   }
 
-  /** Returns true if a forced truncation has removed needed events, also since the group was locked. */
+  /**
+   * Returns true if a forced truncation has removed needed events, also since the group was locked.
+   */
   boolean hasLostEventsNow() {
     return stores.groups().read(id()).hasLostEvents();
   }

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets the acknowledgements of consumer groups take part in prepared commits. Pins their leases, and settles them after the decision.
+ * Lets the acknowledgements of consumer groups take part in prepared commits. Pins their leases,
+ * and settles them after the decision.
  */
 @ApplicationScoped
 public class PreparedGroupWrites implements CommitPart.Reader {

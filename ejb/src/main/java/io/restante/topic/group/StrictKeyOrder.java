@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Enforces FIFO order per key in a locked consumer group. Of each key, only one event can be leased: its head. Later
- * events wait in the topic, so a busy key costs one row however many they are (ADR 33).
+ * Enforces FIFO order per key in a locked consumer group. Of each key, only one event can be
+ * leased: its head. Later events wait in the topic, so a busy key costs one row however many they
+ * are (ADR 33).
  *
  * <p>In a group without strict order, all events have the key null, which is always free.
  */

@@ -104,8 +104,8 @@ public class LatestReader {
 
   /**
    * Returns a page of a pass that continues with the retained events, up to the end of the topic.
-   * No truncation interrupts this pass. If a truncation has deleted a key since the pass began, the pass has the
-   * event that deleted it.
+   * No truncation interrupts this pass. If a truncation has deleted a key since the pass began, the
+   * pass has the event that deleted it.
    *
    * @param cursor null for the first page
    * @throws RestanteException HISTORY_UNAVAILABLE if the deletions are no longer known; also see
@@ -178,7 +178,10 @@ public class LatestReader {
     return new PartialPage(events, bytes, last, covered < found.size());
   }
 
-  /** Returns the events of a read if it has seen the truncations up to a position. A replica may lag. */
+  /**
+   * Returns the events of a read if it has seen the truncations up to a position. A replica may
+   * lag.
+   */
   private static List<EventStore.EventWithBody> requireCut(WatermarkedEvents read, long through) {
     if (read.position() < through) {
       throw new RestanteException(
@@ -214,8 +217,8 @@ public class LatestReader {
   }
 
   /**
-   * Returns the next events that were removed after the pass began. Their rows outlive the truncation
-   * until their ids are forgotten.
+   * Returns the next events that were removed after the pass began. Their rows outlive the
+   * truncation until their ids are forgotten.
    */
   private EventStore.Slice cutDuringPass(long id, CursorPosition place, long end) {
     long first = Math.max(place.after(), place.through()) + 1;

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets publishes take part in prepared commits. Checks the events, converts them to and from stored rows, and publishes them after the decision to commit.
+ * Lets publishes take part in prepared commits. Checks the events, converts them to and from stored
+ * rows, and publishes them after the decision to commit.
  */
 @ApplicationScoped
 public class PreparedTopicWrites implements CommitPart.Reader {

@@ -23,9 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Removes the oldest events of a topic, for purges, retention and {@link WhenFull}. Decides how far the consumer groups allow a truncation.
+ * Removes the oldest events of a topic, for purges, retention and {@link WhenFull}. Decides how far
+ * the consumer groups allow a truncation.
  *
- * <p>A transaction that truncates has locked the topic. It reads the positions that groups still need without locks. This is safe because each operation that moves such a position back locks the topic, too.
+ * <p>A transaction that truncates has locked the topic. It reads the positions that groups still
+ * need without locks. This is safe because each operation that moves such a position back locks the
+ * topic, too.
  */
 @ApplicationScoped
 public class TopicTruncation {
@@ -48,13 +51,14 @@ public class TopicTruncation {
    * The end of a truncation, as the groups allow it.
    *
    * @param through the last position that may be removed
-   * @param group the group that prevents a longer truncation, or null if the whole truncation is allowed
+   * @param group the group that prevents a longer truncation, or null if the whole truncation is
+   *     allowed
    */
   public record Limit(long through, String group) {}
 
   /**
-   * Returns how far the groups allow a truncation that should end at a position. An event may be removed
-   * if no group needs it, or if it is older than {@code pinSeconds}.
+   * Returns how far the groups allow a truncation that should end at a position. An event may be
+   * removed if no group needs it, or if it is older than {@code pinSeconds}.
    */
   public Limit limit(TopicCounters topic, TopicSettings settings, long through) {
     return needUpTo(topic, through)
@@ -130,14 +134,18 @@ public class TopicTruncation {
     return after;
   }
 
-  /** Copies the latest events of a truncation that began at {@code first}, if the topic keeps them. */
+  /**
+   * Copies the latest events of a truncation that began at {@code first}, if the topic keeps them.
+   */
   void keepLatest(long first, TopicCounters after, TopicSettings settings) {
     if (settings.latestPerKey() && first < after.firstPosition()) {
       latest.keep(after.topicId(), first, after.firstPosition());
     }
   }
 
-  /** Returns the truncations by which a full topic may make room for new events, the shortest first. */
+  /**
+   * Returns the truncations by which a full topic may make room for new events, the shortest first.
+   */
   List<TruncationPoint> forRoom(
       TopicCounters topic, TopicSettings settings, int newEvents, long newBytes) {
     long tooMany = topic.storedEvents() + newEvents - settings.maxEvents();
@@ -164,8 +172,8 @@ public class TopicTruncation {
   }
 
   /**
-   * Returns the truncation up to a position. With {@code latestPerKey}, returns all truncations up to it after
-   * which the latest events fit, the shortest first.
+   * Returns the truncation up to a position. With {@code latestPerKey}, returns all truncations up
+   * to it after which the latest events fit, the shortest first.
    */
   private List<TruncationPoint> possible(
       TopicCounters topic, TopicSettings settings, long through, int maxEvents) {

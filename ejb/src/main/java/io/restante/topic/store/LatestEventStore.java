@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores the compacted part of a topic: the last removed event of each key. Table {@code topic_latest} is clustered by topic and position, and has an index of keys. Rows are inserted and deleted under the lock of the topic, in the
- * transaction that updates its counters. Reads take no locks.
+ * Stores the compacted part of a topic: the last removed event of each key. Table {@code
+ * topic_latest} is clustered by topic and position, and has an index of keys. Rows are inserted and
+ * deleted under the lock of the topic, in the transaction that updates its counters. Reads take no
+ * locks.
  */
 @ApplicationScoped
 public class LatestEventStore {

@@ -9,7 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Events with a watermark: the position that the database had reached when it returned them. The watermark reveals a replica that lags. One statement reads the events and the watermark, because two statements may reach different servers.
+ * Events with a watermark: the position that the database had reached when it returned them. The
+ * watermark reveals a replica that lags. One statement reads the events and the watermark, because
+ * two statements may reach different servers.
  *
  * @param found the events, by ascending position
  */

@@ -1,4 +1,2 @@
-/**
- * Reads and writes the tables of topics and events, and encrypts events.
- */
+/** Reads and writes the tables of topics and events, and encrypts events. */
 package io.restante.topic.store;

@@ -22,7 +22,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Caches the pages at the ends of topics, so that a node reads each page once for all its event streams.
+ * Caches the pages at the ends of topics, so that a node reads each page once for all its event
+ * streams.
  *
  * <p>Streams at the same position share one long poll without a filter. Its page takes all of them
  * to the same next position. The page is kept for a short time, for streams that are still writing

@@ -1,5 +1,4 @@
 /**
- * Follows topics for event streams. Takes no locks and writes nothing. Uses the reader
- * of topics.
+ * Follows topics for event streams. Takes no locks and writes nothing. Uses the reader of topics.
  */
 package io.restante.topic.stream;

@@ -10,7 +10,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Checks and executes one list of members of an atomic command, such as its messages or its acknowledgements.
+ * Checks and executes one list of members of an atomic command, such as its messages or its
+ * acknowledgements.
  *
  * @param name the field of the request
  * @param parts one command for many members, or one for each. A part may be refused before the

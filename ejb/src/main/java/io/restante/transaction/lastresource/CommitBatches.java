@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads and ends prepared commits in Restante's database, for the {@link CommitFinisher} and the {@link CommitRecovery}. A failed stage may have had its effect.
+ * Reads and ends prepared commits in Restante's database, for the {@link CommitFinisher} and the
+ * {@link CommitRecovery}. A failed stage may have had its effect.
  */
 interface CommitBatches {
   CompletableFuture<EndCommitCommand.Result> end(EndCommitCommand command);

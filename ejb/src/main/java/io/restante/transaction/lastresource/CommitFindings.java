@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Publishes metrics and findings of the overview about the commits of applications: which {@link CommitPath} they take, and which are in doubt.
+ * Publishes metrics and findings of the overview about the commits of applications: which {@link
+ * CommitPath} they take, and which are in doubt.
  */
 @ApplicationScoped
 public class CommitFindings implements OverviewPart {

@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Distinguishes a database outage, which costs no delivery attempt, from a poison message that breaks its own connection. Such a message would otherwise be redelivered without end.
+ * Distinguishes a database outage, which costs no delivery attempt, from a poison message that
+ * breaks its own connection. Such a message would otherwise be redelivered without end.
  *
  * <p>A new connection also works right after a failover. So the first lost connection of a message
  * is free, and a further one on this node counts if the database answers.

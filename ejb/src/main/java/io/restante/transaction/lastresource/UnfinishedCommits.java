@@ -17,7 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Tracks the commits of this node until any node has ended them, so that later sends and the stop can wait for them. It keeps none of their bodies.
+ * Tracks the commits of this node until any node has ended them, so that later sends and the stop
+ * can wait for them. It keeps none of their bodies.
  */
 final class UnfinishedCommits {
   private final Map<CommitId, Entry> entries = new ConcurrentHashMap<>();

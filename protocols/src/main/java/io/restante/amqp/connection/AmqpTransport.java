@@ -3,7 +3,8 @@ package io.restante.amqp.connection;
 import java.nio.ByteBuffer;
 
 /**
- * Carries the bytes of one AMQP connection over TCP, TLS or WebSocket. Any thread may call it, and no method waits.
+ * Carries the bytes of one AMQP connection over TCP, TLS or WebSocket. Any thread may call it, and
+ * no method waits.
  */
 public interface AmqpTransport {
   /** Returns {@code websocket}, {@code tcp} or {@code tls}. */

@@ -5,7 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the number of AMQP connections of a node: in total, per client address before the login, and per principal after it.
+ * Limits the number of AMQP connections of a node: in total, per client address before the login,
+ * and per principal after it.
  */
 final class ConnectionLimits {
   private final AmqpConfig config;

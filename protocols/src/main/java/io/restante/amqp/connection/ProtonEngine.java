@@ -20,7 +20,8 @@ import org.apache.qpid.proton.engine.Session;
 import org.apache.qpid.proton.engine.impl.TransportImpl;
 
 /**
- * Wraps the protocol engine of proton-j for one connection. Turns received bytes into events, and produces the bytes to send.
+ * Wraps the protocol engine of proton-j for one connection. Turns received bytes into events, and
+ * produces the bytes to send.
  */
 final class ProtonEngine {
   private static final Symbol[] CAPABILITIES = {

@@ -18,9 +18,7 @@ import org.apache.qpid.proton.engine.Sasl;
 import org.apache.qpid.proton.engine.SaslListener;
 import org.apache.qpid.proton.engine.Transport;
 
-/**
- * Authenticates a connection by SASL, and checks later that its token is still valid.
- */
+/** Authenticates a connection by SASL, and checks later that its token is still valid. */
 final class SaslLogin implements SaslListener {
   private static final List<String> TOKEN_MECHANISMS = List.of("PLAIN", "OAUTHBEARER", "XOAUTH2");
   private static final List<String> HEADER_MECHANISMS = List.of("ANONYMOUS", "EXTERNAL");

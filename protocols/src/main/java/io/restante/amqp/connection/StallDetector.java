@@ -6,7 +6,8 @@ import java.time.Duration;
 
 /**
  * Decides when a client that does not read loses its connection. A closed session window is a
- * client's right, as long as the node can afford it. The times are those of {@link io.restante.amqp.link.PeerConnection#now}.
+ * client's right, as long as the node can afford it. The times are those of {@link
+ * io.restante.amqp.link.PeerConnection#now}.
  */
 final class StallDetector {
   /** The limit for a client that does not read, while the node has no memory for others. */

@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 import org.apache.qpid.proton.amqp.Binary;
 
 /**
- * Buffers the messages and acknowledgements of one local AMQP transaction. They are only in memory, until the commit
- * runs them as one atomic command. So a crash is a rollback, and the leases expire.
+ * Buffers the messages and acknowledgements of one local AMQP transaction. They are only in memory,
+ * until the commit runs them as one atomic command. So a crash is a rollback, and the leases
+ * expire.
  */
 final class AmqpTransaction {
   static final int MAX_MEMBERS = 10_000;

@@ -18,9 +18,7 @@ import org.apache.qpid.proton.engine.Link;
 import org.apache.qpid.proton.engine.Receiver;
 import org.apache.qpid.proton.engine.Sender;
 
-/**
- * Tracks the links of one connection, and dispatches the events of proton-j to them.
- */
+/** Tracks the links of one connection, and dispatches the events of proton-j to them. */
 public final class ConnectionLinks {
   private final PeerConnection peer;
   private final ConnectionTransactions transactions;

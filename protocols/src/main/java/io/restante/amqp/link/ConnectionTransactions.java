@@ -13,7 +13,8 @@ import org.apache.qpid.proton.amqp.transaction.TransactionalState;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 
 /**
- * Tracks the transactions of one connection from their declare to their discharge. Each session can use each of them.
+ * Tracks the transactions of one connection from their declare to their discharge. Each session can
+ * use each of them.
  */
 final class ConnectionTransactions {
   private final PeerConnection peer;

@@ -28,8 +28,8 @@ import org.apache.qpid.proton.engine.Sender;
  * A link on which the client receives. While it has credit and room, it has one receive, which
  * waits for messages. A message is transferred after the commit of its lease.
  *
- * <p>The serial executor of the connection owns all fields. Only a {@link PendingReceive} is also used by
- * other threads. The sections that comments name are those of AMQP 1.0.
+ * <p>The serial executor of the connection owns all fields. Only a {@link PendingReceive} is also
+ * used by other threads. The sections that comments name are those of AMQP 1.0.
  */
 final class ConsumerLink extends AmqpLink {
   /** After this time, a new receive checks the token and the grant again. */
@@ -61,7 +61,9 @@ final class ConsumerLink extends AmqpLink {
   /** Whether the last receive was refused, and the next one waits for {@link #RETRY_DELAY}. */
   private boolean pausing;
 
-  /** Whether the receiver has had credit for several messages. Only then it gets a prefetch buffer. */
+  /**
+   * Whether the receiver has had credit for several messages. Only then it gets a prefetch buffer.
+   */
   private boolean prefetches;
 
   /** Whether a receive since the last flow frame has found no more messages. */
@@ -87,8 +89,8 @@ final class ConsumerLink extends AmqpLink {
   }
 
   /**
-   * One request for messages. The worker that runs it uses the volatile fields, and the serial executor owns
-   * the others.
+   * One request for messages. The worker that runs it uses the volatile fields, and the serial
+   * executor owns the others.
    */
   private final class PendingReceive implements WaitingClient {
     private volatile boolean cancelled;
@@ -190,7 +192,9 @@ final class ConsumerLink extends AmqpLink {
     return receive == null && !hasEnded() && credit() + prefetch() > 0 && !isDrained();
   }
 
-  /** Returns the size of the next receive. The messages of the prefetch buffer count as received. */
+  /**
+   * Returns the size of the next receive. The messages of the prefetch buffer count as received.
+   */
   private int wanted() {
     int asked = Math.min(credit(), UnsettledLimit.MIN_MESSAGES) + prefetch();
     int allowed = Math.min(asked, unsettled.room());

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Creates, keeps alive and deletes the temporary queues, topics and groups of one connection. Each is held by one of its links. */
+/**
+ * Creates, keeps alive and deletes the temporary queues, topics and groups of one connection. Each
+ * is held by one of its links.
+ */
 final class DynamicDestinations {
   private static final int MAX_DESTINATIONS = 100;
 

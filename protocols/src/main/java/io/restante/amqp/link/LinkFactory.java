@@ -32,9 +32,7 @@ import org.apache.qpid.proton.engine.Link;
 import org.apache.qpid.proton.engine.Receiver;
 import org.apache.qpid.proton.engine.Sender;
 
-/**
- * Validates the attach frames of a connection, and creates the link that each one asks for.
- */
+/** Validates the attach frames of a connection, and creates the link that each one asks for. */
 final class LinkFactory {
   private static final Symbol COPY = Symbol.valueOf("copy");
   private static final Symbol MOVE = Symbol.valueOf("move");

@@ -10,9 +10,7 @@ import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.TemporaryResources;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 
-/**
- * Gives a link access to its connection: the caller, the memory and the services of the node.
- */
+/** Gives a link access to its connection: the caller, the memory and the services of the node. */
 public interface PeerConnection extends LeaseOwner {
   LinkServices shared();
 

@@ -27,7 +27,8 @@ import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.engine.Delivery;
 
 /**
- * Tracks the deliveries of a link that the receiver has not yet settled. Turns their AMQP outcomes into acknowledgements, nacks and releases.
+ * Tracks the deliveries of a link that the receiver has not yet settled. Turns their AMQP outcomes
+ * into acknowledgements, nacks and releases.
  */
 final class UnsettledDeliveries {
   /** The limit with those that wait for a commit: of their transaction, or of their settlement. */

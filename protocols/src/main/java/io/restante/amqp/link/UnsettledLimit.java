@@ -18,7 +18,9 @@ final class UnsettledLimit {
   private static final long MIN_BYTES = 4 << 20;
   private static final Duration GROWTH_DELAY = Duration.ofSeconds(1);
 
-  /** The growth delay for a receiver that settles one message at a time, and is probably only slow. */
+  /**
+   * The growth delay for a receiver that settles one message at a time, and is probably only slow.
+   */
   private static final Duration SLOW_RECEIVER_GROWTH_DELAY = Duration.ofSeconds(30);
 
   /** Settlements with less time between them belong to one acknowledgement. */

@@ -5,9 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.qpid.proton.engine.Delivery;
 
-/**
- * Counts the memory of a link's deliveries until proton-j has written them into frames.
- */
+/** Counts the memory of a link's deliveries until proton-j has written them into frames. */
 final class UnwrittenDeliveries {
   private final ConnectionMemory memory;
   private final Deque<Delivery> deliveries = new ArrayDeque<>();

@@ -13,7 +13,8 @@ import javax.net.ssl.SSLContext;
 import org.jboss.logging.Logger;
 
 /**
- * Loads the TLS certificate from a key store, and reloads it when the file changes. A new connection gets the current certificate.
+ * Loads the TLS certificate from a key store, and reloads it when the file changes. A new
+ * connection gets the current certificate.
  */
 final class ReloadingCertificate {
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.socket.Certificate");

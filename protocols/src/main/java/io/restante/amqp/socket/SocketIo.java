@@ -9,7 +9,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jboss.logging.Logger;
 
 /**
- * Reads from a socket, and runs tasks on its I/O thread, for {@link TcpTransport} and {@link WebSocketTransport}.
+ * Reads from a socket, and runs tasks on its I/O thread, for {@link TcpTransport} and {@link
+ * WebSocketTransport}.
  */
 final class SocketIo {
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.socket.Chunks");

@@ -11,9 +11,7 @@ import org.xnio.StreamConnection;
 import org.xnio.conduits.ConduitStreamSinkChannel;
 import org.xnio.conduits.ConduitStreamSourceChannel;
 
-/**
- * Carries an AMQP connection over TCP or TLS.
- */
+/** Carries an AMQP connection over TCP or TLS. */
 final class TcpTransport implements AmqpTransport {
   private final StreamConnection socket;
   private final boolean tls;

@@ -17,7 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.xnio.IoUtils;
 
 /**
- * Carries an AMQP connection over WebSocket. Its binary messages are one stream of bytes, so none is held whole.
+ * Carries an AMQP connection over WebSocket. Its binary messages are one stream of bytes, so none
+ * is held whole.
  */
 final class WebSocketTransport extends AbstractReceiveListener implements AmqpTransport {
   /** A client that sends more pings without reading the answers is disconnected. */

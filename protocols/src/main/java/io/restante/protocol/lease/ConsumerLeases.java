@@ -11,9 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Renews the leases of the messages that one consumer holds, until their settlement begins.
- */
+/** Renews the leases of the messages that one consumer holds, until their settlement begins. */
 public final class ConsumerLeases {
   /** If a remote consumer settles nothing for this time, it is taken for stuck. */
   public static final Duration STUCK_CONSUMER_TIMEOUT = Duration.ofMinutes(30);

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * An AMQP connection or a consumer of the resource adapter that holds leases. All its work runs on its serial executor.
+ * An AMQP connection or a consumer of the resource adapter that holds leases. All its work runs on
+ * its serial executor.
  */
 public interface LeaseOwner {
 

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Submits the settlements of one consumer in batches. Settlements of one kind share a command. A failed settlement is retried until its lease ends.
+ * Submits the settlements of one consumer in batches. Settlements of one kind share a command. A
+ * failed settlement is retried until its lease ends.
  */
 final class SettlementBatcher {
   private static final int BATCH_SIZE = 100;
@@ -89,8 +90,8 @@ final class SettlementBatcher {
   }
 
   /**
-   * Does not wait for the next step of the serial executor: a rollback can come after the consumer's last
-   * one.
+   * Does not wait for the next step of the serial executor: a rollback can come after the
+   * consumer's last one.
    */
   private void repeat(List<PendingSettlement> failed) {
     failed.forEach(this::queue);

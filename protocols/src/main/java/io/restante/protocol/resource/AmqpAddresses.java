@@ -16,9 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Parses and formats the addresses of AMQP links and messages.
- */
+/** Parses and formats the addresses of AMQP links and messages. */
 public final class AmqpAddresses {
   private static final Pattern ADDRESS_PATTERN =
       Pattern.compile(

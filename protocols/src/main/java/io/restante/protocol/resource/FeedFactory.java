@@ -27,7 +27,8 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 
 /**
- * Opens the {@link MessageFeed} for a queue, group, topic or mailbox, and checks the grant of its consumer.
+ * Opens the {@link MessageFeed} for a queue, group, topic or mailbox, and checks the grant of its
+ * consumer.
  */
 @ApplicationScoped
 public class FeedFactory {

@@ -32,7 +32,8 @@ import java.util.function.Function;
 import org.apache.qpid.proton.amqp.Symbol;
 
 /**
- * An AMQP message from a producer, converted for the queue, topic or mailbox that stores it. Exactly one of message, event and envelope is present.
+ * An AMQP message from a producer, converted for the queue, topic or mailbox that stores it.
+ * Exactly one of message, event and envelope is present.
  *
  * @param to the address that the message names itself, or null
  * @param hasDuplicateId whether the sender has chosen the id, by {@code _AMQ_DUPL_ID}

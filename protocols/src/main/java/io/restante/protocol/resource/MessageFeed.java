@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Fetches and settles the messages of one consumer, for any kind of source. The consumer asks for one page at a time.
+ * Fetches and settles the messages of one consumer, for any kind of source. The consumer asks for
+ * one page at a time.
  */
 public interface MessageFeed {
   /** The most bytes of a page. A larger message comes alone. */

@@ -106,7 +106,8 @@ public class SendTargets {
   }
 
   /**
-   * Stores messages that {@linkplain InboundMessage#fitsWith fit together}. Each has its own result.
+   * Stores messages that {@linkplain InboundMessage#fitsWith fit together}. Each has its own
+   * result.
    */
   public CompletionStage<List<? extends RequestDecision<?>>> send(
       Caller caller, List<InboundMessage> items) {
@@ -139,8 +140,8 @@ public class SendTargets {
   }
 
   /**
-   * Runs a transaction as one atomic command. Fails with its refusal. It can be repeated: messages are
-   * recognized by their ids, and an acknowledged message keeps the id of the transaction. Only
+   * Runs a transaction as one atomic command. Fails with its refusal. It can be repeated: messages
+   * are recognized by their ids, and an acknowledged message keeps the id of the transaction. Only
    * events of groups need a stored answer.
    *
    * @param id 16 random bytes

@@ -31,8 +31,9 @@ import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
- * Tracks the consumers of named subscriptions on this node, and finds or creates the groups of durable subscriptions. The database has the consumers of durable subscriptions
- * too, so that no other node deletes their groups.
+ * Tracks the consumers of named subscriptions on this node, and finds or creates the groups of
+ * durable subscriptions. The database has the consumers of durable subscriptions too, so that no
+ * other node deletes their groups.
  */
 @ApplicationScoped
 public class SubscriberRegistry {

@@ -1,4 +1,5 @@
 /**
- * Adapts queues, topics, groups and mailboxes as the targets of producers and the sources of consumers.
+ * Adapts queues, topics, groups and mailboxes as the targets of producers and the sources of
+ * consumers.
  */
 package io.restante.protocol.resource;

@@ -16,7 +16,8 @@ import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
 
 /**
- * Detects dead connections to one host. It probes the server's process list over a connection of its own.
+ * Detects dead connections to one host. It probes the server's process list over a connection of
+ * its own.
  *
  * <ul>
  *   <li>If a read or write has waited for {@link #SILENCE_TIMEOUT}, the socket is closed, unless

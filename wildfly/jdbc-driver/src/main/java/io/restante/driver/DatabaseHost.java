@@ -12,7 +12,8 @@ import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.HostAddress;
 
 /**
- * Opens connections to one host of a JDBC URL, and remembers its last failure. The address may lead to another server at any time.
+ * Opens connections to one host of a JDBC URL, and remembers its last failure. The address may lead
+ * to another server at any time.
  */
 final class DatabaseHost {
 

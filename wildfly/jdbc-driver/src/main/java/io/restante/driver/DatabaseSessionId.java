@@ -1,8 +1,8 @@
 package io.restante.driver;
 
 /**
- * Identifies a connection in the process list of the database server. Another server, or the same one after a restart, uses the
- * same ids. So the id alone is no identity.
+ * Identifies a connection in the process list of the database server. Another server, or the same
+ * one after a restart, uses the same ids. So the id alone is no identity.
  *
  * @param client the address and port from which the server sees the connection. During a routine of
  *     another definer, the server shows the definer's host instead

@@ -6,8 +6,8 @@ import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.message.ClientMessage;
 
 /**
- * Saves round trips by switching auto-commit on only when a statement needs it. Each statement of a {@link PooledConnection} passes through this client. One thread at a
- * time uses it.
+ * Saves round trips by switching auto-commit on only when a statement needs it. Each statement of a
+ * {@link PooledConnection} passes through this client. One thread at a time uses it.
  */
 final class LazyAutoCommitClient extends SharedSessionClient {
   private boolean justCommitted;

@@ -19,10 +19,10 @@ import org.mariadb.jdbc.message.client.ResetPacket;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
- * Isolates Restante and the applications from each other in a database session that they share. The statements of Restante
- * run in the schema and with the variables of the login, whatever the application has set, and
- * without the server's restrictions of queries. The application's statements see no difference. An
- * unchanged session costs nothing.
+ * Isolates Restante and the applications from each other in a database session that they share. The
+ * statements of Restante run in the schema and with the variables of the login, whatever the
+ * application has set, and without the server's restrictions of queries. The application's
+ * statements see no difference. An unchanged session costs nothing.
  */
 class SharedSessionClient extends TransactionGuardClient {
   private static final String TRACK_STATE_CHANGES = "SET session_track_state_change = ON";

@@ -22,7 +22,8 @@ import org.mariadb.jdbc.message.server.PrepareResultPacket;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
- * Keeps statements from running after the server has rolled their transaction back. For this, it shows each answer of the server to a {@link TransactionWatch}.
+ * Keeps statements from running after the server has rolled their transaction back. For this, it
+ * shows each answer of the server to a {@link TransactionWatch}.
  *
  * <p>It also waits for the answer to a preparation. Connector/J would send the execution at once,
  * for "the last prepared statement". If the server has refused the preparation, at its limit or

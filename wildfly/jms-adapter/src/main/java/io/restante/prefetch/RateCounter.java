@@ -3,9 +3,7 @@ package io.restante.prefetch;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/**
- * Measures a rate by counting events in fixed periods. Only completed periods are reported.
- */
+/** Measures a rate by counting events in fixed periods. Only completed periods are reported. */
 public final class RateCounter {
   private final LongSupplier nanos;
   private final Duration period;

@@ -2,9 +2,7 @@ package io.restante.delivery.push.outcome;
 
 import io.restante.platform.backoff.BackOff;
 
-/**
- * Classifies a failed call of a push by what it shows about the endpoint.
- */
+/** Classifies a failed call of a push by what it shows about the endpoint. */
 public enum CallFailureCause {
   /** The endpoint is unavailable or busy, or Restante may not call it. No message is at fault. */
   ENDPOINT(1),

@@ -5,7 +5,8 @@ import java.util.Map;
 
 /**
  * Remembers which messages of a push have failed on this node, and whether others have passed
- * since. {@link OutageRules} needs this to tell a poison message from an outage. The history counts events instead of reading a clock, so that their order is exact. Not thread-safe.
+ * since. {@link OutageRules} needs this to tell a poison message from an outage. The history counts
+ * events instead of reading a clock, so that their order is exact. Not thread-safe.
  */
 final class CallHistory {
   /** A message that is forgotten counts as one that has not failed yet. */

@@ -9,7 +9,8 @@ import io.restante.platform.keys.KeyedDigest;
 import java.util.List;
 
 /**
- * One send or acknowledgement of a prepared commit. It has passed its checks, so nothing may refuse it any more.
+ * One send or acknowledgement of a prepared commit. It has passed its checks, so nothing may refuse
+ * it any more.
  */
 public interface CommitPart {
   ResourceId resource();
@@ -29,7 +30,8 @@ public interface CommitPart {
     /**
      * Returns false if the pin is gone, as after a new generation of its group.
      *
-     * @throws io.restante.error.RestanteException NOT_FOUND if the source is deleted, or RECOVERY_REQUIRED
+     * @throws io.restante.error.RestanteException NOT_FOUND if the source is deleted, or
+     *     RECOVERY_REQUIRED
      */
     boolean isPinned(UnitOfWork work);
 

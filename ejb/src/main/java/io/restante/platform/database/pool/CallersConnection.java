@@ -8,7 +8,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Lets Restante share the JDBC connection of an application's transaction. It marks Restante's statements for the driver, and tracks whether the transaction may hold Restante's locks.
+ * Lets Restante share the JDBC connection of an application's transaction. It marks Restante's
+ * statements for the driver, and tracks whether the transaction may hold Restante's locks.
  */
 public final class CallersConnection {
   /**

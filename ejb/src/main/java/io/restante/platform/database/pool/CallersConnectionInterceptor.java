@@ -4,7 +4,8 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 
 /**
- * Makes a session bean use the connection of its caller's transaction, if the caller is another application.
+ * Makes a session bean use the connection of its caller's transaction, if the caller is another
+ * application.
  */
 public class CallersConnectionInterceptor {
   @AroundInvoke

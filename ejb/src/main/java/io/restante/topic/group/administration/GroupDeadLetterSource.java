@@ -9,7 +9,8 @@ import jakarta.persistence.PersistenceContext;
 import java.util.List;
 
 /**
- * Supplies the queries by which the dead letters of consumer groups are counted by reason. The time of such a dead letter is its first delivery.
+ * Supplies the queries by which the dead letters of consumer groups are counted by reason. The time
+ * of such a dead letter is its first delivery.
  */
 @ApplicationScoped
 class GroupDeadLetterSource implements DeadLetterSource {

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Supplies the SQL by which the samples, the gauges and the overview read consumer groups. {@link GroupList} has the
- * groups of one topic.
+ * Supplies the SQL by which the samples, the gauges and the overview read consumer groups. {@link
+ * GroupList} has the groups of one topic.
  */
 @ApplicationScoped
 public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart {

@@ -194,7 +194,8 @@ class GroupDiagnosis {
   /**
    * Returns the state of an event in a group.
    *
-   * @throws io.restante.error.RestanteException as a read of this event from the topic, unless the group still has it
+   * @throws io.restante.error.RestanteException as a read of this event from the topic, unless the
+   *     group still has it
    */
   EventStatus status(StoredGroup stored, long position) {
     GroupProgress progress = stored.progress();

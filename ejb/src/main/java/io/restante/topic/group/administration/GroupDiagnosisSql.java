@@ -4,8 +4,8 @@ import io.restante.topic.group.store.DeliveryWindow;
 import io.restante.topic.group.store.GroupStore;
 
 /**
- * SQL expressions that compute the findings of {@link GroupDiagnosis} for all groups of a domain. The aliases
- * are those of {@link #TABLES}.
+ * SQL expressions that compute the findings of {@link GroupDiagnosis} for all groups of a domain.
+ * The aliases are those of {@link #TABLES}.
  */
 final class GroupDiagnosisSql {
   static final String TABLES =

@@ -15,9 +15,7 @@ import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/**
- * Validates the selector of a consumer group, and checks that the caller may use it.
- */
+/** Validates the selector of a consumer group, and checks that the caller may use it. */
 @ApplicationScoped
 class GroupSelectors {
   @Inject private TopicStore topics;

@@ -3,7 +3,8 @@ package io.restante.topic.group.administration;
 import io.restante.engine.consistency.ResourceTotals;
 
 /**
- * The totals of a consumer group that the consistency check compares: read from its progress, or computed from the rows.
+ * The totals of a consumer group that the consistency check compares: read from its progress, or
+ * computed from the rows.
  *
  * @param nextFence the number of the next lease. By the rows, it is one more than the highest one
  */

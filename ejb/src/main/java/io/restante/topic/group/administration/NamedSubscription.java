@@ -10,7 +10,8 @@ import io.restante.topic.TopicAddress;
 import java.util.Optional;
 
 /**
- * A durable or shared JMS subscription, and the names of the consumer group that may serve it. Its client id and its name identify it in a domain.
+ * A durable or shared JMS subscription, and the names of the consumer group that may serve it. Its
+ * client id and its name identify it in a domain.
  *
  * @param clientId null if all clients share the subscription
  * @param selector null for all events

@@ -1,4 +1,2 @@
-/**
- * Administers consumer groups, and runs their maintenance tasks.
- */
+/** Administers consumer groups, and runs their maintenance tasks. */
 package io.restante.topic.group.administration;

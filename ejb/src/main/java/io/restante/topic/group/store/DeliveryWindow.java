@@ -1,7 +1,8 @@
 package io.restante.topic.group.store;
 
 /**
- * The sliding window of a consumer group over its topic, from the checkpoint to the last examined event.
+ * The sliding window of a consumer group over its topic, from the checkpoint to the last examined
+ * event.
  *
  * @param checkpoint all events up to this position are finished or excluded by the filter. If there
  *     are unfinished events above it, the first of them has the next position

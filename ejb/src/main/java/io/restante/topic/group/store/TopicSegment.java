@@ -12,7 +12,9 @@ import java.util.List;
  */
 public record TopicSegment(long topicId, long first, long end, List<StoredEvent> events) {
 
-  /** Reads the first events of a range. The segment ends before events that the read did not see. */
+  /**
+   * Reads the first events of a range. The segment ends before events that the read did not see.
+   */
   public static TopicSegment read(EventStore store, EventStore.Range range, int limit) {
     EventStore.Slice slice = store.read(range, limit, -1);
     return new TopicSegment(

@@ -8,7 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Stores consecutive unfinished events of a group as one row of table {@code topic_delivery}. The row stands for one event, or for several that differ only in having the next position, the next fence and the next number.
+ * Stores consecutive unfinished events of a group as one row of table {@code topic_delivery}. The
+ * row stands for one event, or for several that differ only in having the next position, the next
+ * fence and the next number.
  */
 public record UnfinishedEventRange(UnfinishedEvent first, int size) {
   /** A part of the format: a search for an event reads this many earlier positions. */

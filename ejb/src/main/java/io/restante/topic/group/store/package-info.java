@@ -1,4 +1,2 @@
-/**
- * Reads and writes the tables of consumer groups.
- */
+/** Reads and writes the tables of consumer groups. */
 package io.restante.topic.group.store;

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 
 /**
- * Runs statements on the decision table of one database, in order, on a dedicated thread and JDBC connection. The connection is outside the
- * application's pool, because the transactions that wait for this thread may hold the whole pool.
- * Thread and connection end when they are idle.
+ * Runs statements on the decision table of one database, in order, on a dedicated thread and JDBC
+ * connection. The connection is outside the application's pool, because the transactions that wait
+ * for this thread may hold the whole pool. Thread and connection end when they are idle.
  */
 final class DecisionConnection {
   private static final Logger LOG = Logger.getLogger("io.restante.decision.table.Line");

@@ -5,7 +5,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Provides the connections to a database with a decision table, inside and outside the thread's transaction.
+ * Provides the connections to a database with a decision table, inside and outside the thread's
+ * transaction.
  */
 interface DecisionDatasource {
   /** Returns the JNDI name. */

@@ -15,8 +15,9 @@ import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
 /**
- * Checks whether a datasource has the decision table and may write it, and caches the result. This happens outside
- * the transactions of the application, because on PostgreSQL a failed statement would end them.
+ * Checks whether a datasource has the decision table and may write it, and caches the result. This
+ * happens outside the transactions of the application, because on PostgreSQL a failed statement
+ * would end them.
  */
 final class DecisionTableCheck {
   private static final Logger LOG = Logger.getLogger("io.restante.decision.table.TableCheck");

@@ -3,7 +3,8 @@ package io.restante.transaction.lastresource.table;
 import io.restante.engine.prepared.CommitId;
 
 /**
- * Classifies the resources of the thread's transaction just before its commit, by the datasource that can decide.
+ * Classifies the resources of the thread's transaction just before its commit, by the datasource
+ * that can decide.
  */
 public sealed interface EnlistedResources {
 

@@ -6,7 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Makes a commit of PostgreSQL reliable enough to serve as a decision. Each setting ends with its transaction.
+ * Makes a commit of PostgreSQL reliable enough to serve as a decision. Each setting ends with its
+ * transaction.
  */
 final class PostgresCommits {
   /**

@@ -24,8 +24,9 @@ import javax.sql.DataSource;
 import javax.transaction.xa.XAResource;
 
 /**
- * Reaches the enlisted resources and the pools inside WildFly, Narayana and IronJacamar. The EAR does
- * not see their classes, so each call is by reflection, and throws {@link Missing} if it fails.
+ * Reaches the enlisted resources and the pools inside WildFly, Narayana and IronJacamar. The EAR
+ * does not see their classes, so each call is by reflection, and throws {@link Missing} if it
+ * fails.
  */
 final class ServerInternals {
   /** The services of the datasources in archives, and of those in the server's configuration. */

@@ -7,9 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Adapts the SQL of the decision table to each database product.
- */
+/** Adapts the SQL of the decision table to each database product. */
 enum SqlDialect {
   MARIADB("MariaDB"),
   MYSQL("MySQL"),

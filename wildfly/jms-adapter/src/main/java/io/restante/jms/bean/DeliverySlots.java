@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the concurrent deliveries of one MDB to its {@code maxSession}: each delivery takes a slot. Also holds the MDB's {@link PrefetchBuffer} and its back-off. The {@link MdbReceiver} waits here.
- * The prefetch buffer has messages only while no slot is free.
+ * Limits the concurrent deliveries of one MDB to its {@code maxSession}: each delivery takes a
+ * slot. Also holds the MDB's {@link PrefetchBuffer} and its back-off. The {@link MdbReceiver} waits
+ * here. The prefetch buffer has messages only while no slot is free.
  */
 final class DeliverySlots {
   static final Duration PREFETCH_RATE_INTERVAL = Duration.ofMillis(80);
@@ -70,8 +71,8 @@ final class DeliverySlots {
   }
 
   /**
-   * Takes a slot for a message, and returns true. Otherwise adds it to the prefetch buffer, or releases it:
-   * after the stop, during a back-off, and if it would overtake a failed message.
+   * Takes a slot for a message, and returns true. Otherwise adds it to the prefetch buffer, or
+   * releases it: after the stop, during a back-off, and if it would overtake a failed message.
    */
   synchronized boolean take(Delivery delivery, Demand demand) {
     if (stopped || isPaused() || demand.failures() != failures) {

@@ -15,8 +15,8 @@ import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;
 
 /**
- * Resolves the destination of an MDB, from JNDI or from its name. It is made during the activation, because only that thread has the
- * names of the application, such as {@code java:app}.
+ * Resolves the destination of an MDB, from JNDI or from its name. It is made during the activation,
+ * because only that thread has the names of the application, such as {@code java:app}.
  */
 @SuppressWarnings("BanJNDI") // The names come from the deployment, and never from a message.
 final class DestinationLookup {

@@ -19,9 +19,7 @@ import javax.naming.NamingException;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.jboss.logging.Logger;
 
-/**
- * Calls {@code onMessage} of an MDB with one message, in the transaction of the container.
- */
+/** Calls {@code onMessage} of an MDB with one message, in the transaction of the container. */
 final class MdbInvoker {
 
   /** What WildFly throws instead of calling a bean, while it suspends or undeploys. */

@@ -20,7 +20,8 @@ import javax.naming.NamingException;
 import org.jboss.logging.Logger;
 
 /**
- * Runs the receive loop of one active MDB. Its thread leases a message for each free slot, and prefetches more for a fast MDB. The {@link DeliveryWorkers} deliver them. The leases are
+ * Runs the receive loop of one active MDB. Its thread leases a message for each free slot, and
+ * prefetches more for a fast MDB. The {@link DeliveryWorkers} deliver them. The leases are
  * committed before the delivery, so an attempt counts whatever happens later.
  */
 public final class MdbReceiver implements Registry.Bean {

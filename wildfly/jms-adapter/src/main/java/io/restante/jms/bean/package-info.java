@@ -1,4 +1,2 @@
-/**
- * Delivers messages to message-driven beans. Begin to read at {@code MdbReceiver}.
- */
+/** Delivers messages to message-driven beans. Begin to read at {@code MdbReceiver}. */
 package io.restante.jms.bean;

@@ -1,8 +1,6 @@
 package io.restante.jms.connection;
 
-/**
- * The transaction demarcation of the sessions of a connection factory.
- */
+/** The transaction demarcation of the sessions of a connection factory. */
 public enum Demarcation {
   /** The transaction of the calling thread, if it has one. */
   CONTAINER,

@@ -15,7 +15,8 @@ import org.apache.qpid.jms.JmsTemporaryTopic;
 import org.apache.qpid.jms.JmsTopic;
 
 /**
- * Converts between the JMS destinations of any provider and the {@link Place} of the SPI, by their names.
+ * Converts between the JMS destinations of any provider and the {@link Place} of the SPI, by their
+ * names.
  */
 public final class DestinationMapper {
 

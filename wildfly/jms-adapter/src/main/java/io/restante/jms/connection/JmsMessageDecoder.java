@@ -15,9 +15,7 @@ import org.apache.qpid.jms.provider.amqp.AmqpSession;
 import org.apache.qpid.jms.provider.amqp.message.AmqpCodec;
 import org.apache.qpid.proton.codec.ReadableBuffer;
 
-/**
- * Decodes the AMQP messages of one source into JMS messages, as Qpid JMS does for a link.
- */
+/** Decodes the AMQP messages of one source into JMS messages, as Qpid JMS does for a link. */
 public final class JmsMessageDecoder {
 
   private final AmqpConsumer consumer;

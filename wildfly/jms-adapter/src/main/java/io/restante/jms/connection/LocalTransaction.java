@@ -17,9 +17,10 @@ import javax.naming.NamingException;
 import org.jboss.logging.Logger;
 
 /**
- * Holds the uncommitted sends and receives of a transacted session, or the unacknowledged receives of a {@code CLIENT_ACKNOWLEDGE} session. It is a transaction of the server that
- * is on the thread only during a call of the session. So it has the same limits, locks and commit
- * as that of a bean, and the server ends it if the application forgets it.
+ * Holds the uncommitted sends and receives of a transacted session, or the unacknowledged receives
+ * of a {@code CLIENT_ACKNOWLEDGE} session. It is a transaction of the server that is on the thread
+ * only during a call of the session. So it has the same limits, locks and commit as that of a bean,
+ * and the server ends it if the application forgets it.
  */
 final class LocalTransaction {
   private static final Logger LOG = Logger.getLogger(LocalTransaction.class);

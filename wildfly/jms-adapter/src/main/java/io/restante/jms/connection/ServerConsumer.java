@@ -15,7 +15,8 @@ import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 
 /**
- * Fetches and settles the messages for a {@code MessageConsumer} of Qpid JMS. It leases one message for each receive.
+ * Fetches and settles the messages for a {@code MessageConsumer} of Qpid JMS. It leases one message
+ * for each receive.
  */
 final class ServerConsumer {
 

@@ -11,8 +11,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Receives from the source of one consumer or MDB, across redeployments of the EAR. It opens the source again after a refusal, and with each new
- * engine. One thread receives, and any thread may close it.
+ * Receives from the source of one consumer or MDB, across redeployments of the EAR. It opens the
+ * source again after a refusal, and with each new engine. One thread receives, and any thread may
+ * close it.
  */
 public final class SourceReader {
 

@@ -11,9 +11,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
-/**
- * Inspects and suspends the JTA transaction of the calling thread.
- */
+/** Inspects and suspends the JTA transaction of the calling thread. */
 public final class JtaTransactions {
   private static volatile TransactionManager manager;
   private static volatile TransactionSynchronizationRegistry registry;

@@ -1,4 +1,2 @@
-/**
- * Reads the state of WildFly and the JTA transaction of a thread, for the resource adapter.
- */
+/** Reads the state of WildFly and the JTA transaction of a thread, for the resource adapter. */
 package io.restante.jms.server;
