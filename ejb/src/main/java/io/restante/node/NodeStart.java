@@ -4,7 +4,7 @@ import io.restante.access.service.AdministratorBootstrap;
 import io.restante.engine.encryption.EncryptionKeys;
 import io.restante.installation.RestoreDetector;
 import io.restante.platform.database.DatabaseErrors;
-import io.restante.platform.database.Start;
+import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.migration.SchemaMigration;
 import io.restante.platform.job.MaintenanceTimers;
 import io.restante.scheduling.due.DueTimer;
@@ -29,7 +29,7 @@ import org.jboss.logging.Logger;
 /**
  * Starts the application: prepares the schema, checks the encryption keys, creates the first
  * administrator, reports to the other nodes, looks for a restore, and starts the timers. Until
- * then, requests and session beans are refused ({@link Start}).
+ * then, requests and session beans are refused ({@link StartupGate}).
  *
  * <p>The database may come up later than the server, and a migration may take longer than WildFly
  * allows for a deployment. The deployment succeeds in both cases, and a thread completes the start.
@@ -56,7 +56,7 @@ public class NodeStart {
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
   private static final Duration PROGRESS_INTERVAL = Duration.ofMinutes(1);
 
-  @Inject private Start start;
+  @Inject private StartupGate start;
   @Inject private ThisNode node;
   @Inject private StartProblems problems;
   @Inject private SchemaMigration schema;

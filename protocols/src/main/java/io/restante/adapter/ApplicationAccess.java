@@ -13,7 +13,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
-import io.restante.platform.database.Start;
+import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.protocol.ErrorConditions;
@@ -50,7 +50,7 @@ class ApplicationAccess {
           grant(Capability.GROUP_MANAGE, "topics/*"));
 
   @Inject private ForeignThreads foreignThreads;
-  @Inject private Start start;
+  @Inject private StartupGate start;
   @Inject private DispatchGate gate;
   @Inject private PrincipalService principals;
   @Inject private AccessControl access;

@@ -3,7 +3,7 @@ package io.restante.engine.outbox;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.database.FailureLog;
-import io.restante.platform.database.Start;
+import io.restante.platform.database.StartupGate;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.keys.MissingKeyException;
 import jakarta.ejb.TransactionAttribute;
@@ -32,7 +32,7 @@ import java.util.concurrent.CompletionException;
 public abstract class OutboxConsumer implements MessageListener {
   @Inject private OutboxService events;
   @Inject private FailedAttemptBuffer unwritten;
-  @Inject private Start start;
+  @Inject private StartupGate start;
   @Inject private DispatchGate gate;
 
   @Override

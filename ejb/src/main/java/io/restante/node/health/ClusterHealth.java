@@ -43,11 +43,11 @@ public class ClusterHealth implements OverviewPart {
   }
 
   void report() {
-    List<Check> checks = readiness.checks();
+    List<HealthCheck> checks = readiness.checks();
     gauges.set(checks);
     registry.report(
         new NodeHealth(
-            NodeStatus.valueOf(Check.worst(checks).name()),
+            NodeStatus.valueOf(HealthCheck.worst(checks).name()),
             new StoredChecks(checks, thisNode.commit().orElse(null)).write(),
             consistency.lastEnd()));
     FailureLog.committed();
@@ -78,9 +78,9 @@ public class ClusterHealth implements OverviewPart {
     return node.status() == NodeStatus.SILENT
         ? Optional.of(NodeStatus.SILENT.name())
         : node.checks().stream()
-            .filter(check -> check.status() != Check.Status.UP)
-            .max(Comparator.comparing(Check::status))
-            .map(Check::name);
+            .filter(check -> check.status() != HealthCheck.Status.UP)
+            .max(Comparator.comparing(HealthCheck::status))
+            .map(HealthCheck::name);
   }
 
   private static NodeReport reportOf(NodeState node) {

@@ -22,24 +22,24 @@ class HealthGauges {
   private static final List<String> CHECKS =
       List.of("database", "schema", "clock", "nodes", "dispatch", "messaging", "timers");
 
-  private final Map<String, Check.Status> results = new ConcurrentHashMap<>();
+  private final Map<String, HealthCheck.Status> results = new ConcurrentHashMap<>();
 
   @Inject private MeterFactory meters;
 
   /** Registers the gauges. No timer runs before the node has started, so the schema is DOWN. */
   void register() {
-    results.put("schema", Check.Status.DOWN);
+    results.put("schema", HealthCheck.Status.DOWN);
     for (String check : CHECKS) {
       meters.gauge(
-          STATUS, () -> value(results.getOrDefault(check, Check.Status.UP)), "check", check);
+          STATUS, () -> value(results.getOrDefault(check, HealthCheck.Status.UP)), "check", check);
     }
   }
 
-  void set(List<Check> checks) {
+  void set(List<HealthCheck> checks) {
     checks.forEach(check -> results.put(check.name(), check.status()));
   }
 
-  private static int value(Check.Status status) {
+  private static int value(HealthCheck.Status status) {
     return switch (status) {
       case UP -> 0;
       case DEGRADED -> 1;

@@ -17,6 +17,6 @@ public record NodeReport(
     String commit,
     Instant startedAt,
     NodeStatus status,
-    List<Check> checks,
+    List<HealthCheck> checks,
     Instant checkedAt,
     Instant seenAt) {}

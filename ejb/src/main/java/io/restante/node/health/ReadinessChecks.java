@@ -5,7 +5,7 @@ import io.restante.engine.pipeline.RunningBatches;
 import io.restante.node.NodeReporter;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.MixedVersions;
-import io.restante.platform.database.Start;
+import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.migration.SchemaMigration;
 import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.platform.dispatch.DispatchGate;
@@ -46,7 +46,7 @@ public class ReadinessChecks {
       """;
 
   @Inject private SchemaMigration schema;
-  @Inject private Start start;
+  @Inject private StartupGate start;
   @Inject private NodeReporter reporter;
   @Inject private MixedVersions versions;
   @Inject private Clock clock;
@@ -56,15 +56,15 @@ public class ReadinessChecks {
   @Inject private DispatchGate gate;
   @Inject private TimerWatchdog watchdog;
 
-  private final CachedValue<List<Check>> checks =
+  private final CachedValue<List<HealthCheck>> checks =
       new CachedValue<>(this::check, CACHE_TTL, () -> ticker.nanos());
 
   /** Returns the results of all checks. They are at most one second old. */
-  public List<Check> checks() {
+  public List<HealthCheck> checks() {
     return checks.get();
   }
 
-  private List<Check> check() {
+  private List<HealthCheck> check() {
     try (Connection connection = ConnectionPools.connection();
         Statement statement = connection.createStatement()) {
       Instant before = clock.instant();
@@ -74,8 +74,8 @@ public class ReadinessChecks {
         return List.of(
             database(rows.getBoolean(2), rows.getBoolean(3)),
             start.isComplete()
-                ? Check.up("schema", schema.version())
-                : Check.down("schema", "the node has not started"),
+                ? HealthCheck.up("schema", schema.version())
+                : HealthCheck.down("schema", "the node has not started"),
             clock(before, database, clock.instant()),
             nodes(),
             dispatch(),
@@ -83,23 +83,23 @@ public class ReadinessChecks {
             timers());
       }
     } catch (SQLException e) {
-      return List.of(Check.down("database", reason(e)), messaging());
+      return List.of(HealthCheck.down("database", reason(e)), messaging());
     }
   }
 
   /**
    * With READ COMMITTED, InnoDB refuses each write that the binary log would keep as a statement.
    */
-  private Check database(boolean isWritable, boolean logsStatements) {
+  private HealthCheck database(boolean isWritable, boolean logsStatements) {
     if (!isWritable) {
-      return Check.down("database", "read-only");
+      return HealthCheck.down("database", "read-only");
     }
     if (batches.isAnyStuck()) {
-      return Check.down("database", "a batch is stuck");
+      return HealthCheck.down("database", "a batch is stuck");
     }
     return logsStatements
-        ? Check.down("database", "binlog_format=STATEMENT")
-        : Check.up("database", null);
+        ? HealthCheck.down("database", "binlog_format=STATEMENT")
+        : HealthCheck.up("database", null);
   }
 
   private static String reason(SQLException failure) {
@@ -111,41 +111,43 @@ public class ReadinessChecks {
     return number > 0 ? "error " + number : "no connection";
   }
 
-  private Check nodes() {
+  private HealthCheck nodes() {
     int earlier = versions.earlierNodes().size();
     return reporter.conflicts().isEmpty()
-        ? Check.up("nodes", earlier == 0 ? null : earlier + " with an earlier build")
-        : Check.degraded("nodes", "conflict with another node, see the log");
+        ? HealthCheck.up("nodes", earlier == 0 ? null : earlier + " with an earlier build")
+        : HealthCheck.degraded("nodes", "conflict with another node, see the log");
   }
 
-  private Check dispatch() {
+  private HealthCheck dispatch() {
     return gate.isRunning()
-        ? Check.up("dispatch", null)
-        : Check.degraded("dispatch", start.isComplete() ? gate.state().name() : null);
+        ? HealthCheck.up("dispatch", null)
+        : HealthCheck.degraded("dispatch", start.isComplete() ? gate.state().name() : null);
   }
 
-  private Check timers() {
+  private HealthCheck timers() {
     return watchdog
         .lateness()
-        .map(late -> Check.degraded("timers", "late by " + late.toSeconds() + " s"))
-        .orElseGet(() -> Check.up("timers", null));
+        .map(late -> HealthCheck.degraded("timers", "late by " + late.toSeconds() + " s"))
+        .orElseGet(() -> HealthCheck.up("timers", null));
   }
 
-  private Check messaging() {
+  private HealthCheck messaging() {
     return broker.isReachable()
-        ? Check.up("messaging", null)
-        : Check.degraded("messaging", "the broker cannot be reached");
+        ? HealthCheck.up("messaging", null)
+        : HealthCheck.degraded("messaging", "the broker cannot be reached");
   }
 
   /**
    * Compares the clocks. The query takes time, so the time of the database should be between the
    * times of this node before and after it. The skew is the distance from this range.
    */
-  private static Check clock(Instant before, Instant database, Instant after) {
+  private static HealthCheck clock(Instant before, Instant database, Instant after) {
     Duration behind = Duration.between(database, before);
     Duration ahead = Duration.between(after, database);
     Duration skew = behind.compareTo(ahead) > 0 ? behind : ahead;
     String detail = "skew " + Math.max(0, skew.toMillis()) + " ms";
-    return skew.compareTo(MAX_SKEW) > 0 ? Check.down("clock", detail) : Check.up("clock", detail);
+    return skew.compareTo(MAX_SKEW) > 0
+        ? HealthCheck.down("clock", detail)
+        : HealthCheck.up("clock", detail);
   }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * @param commit null if it is unknown
  */
-record StoredChecks(List<Check> checks, String commit) {
+record StoredChecks(List<HealthCheck> checks, String commit) {
   private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
 
   static StoredChecks read(String column) {
@@ -44,8 +44,10 @@ record StoredChecks(List<Check> checks, String commit) {
         });
   }
 
-  private static Check checkOf(JsonArray values) {
-    return new Check(
-        values.getString(0), Check.Status.valueOf(values.getString(1)), values.getString(2, null));
+  private static HealthCheck checkOf(JsonArray values) {
+    return new HealthCheck(
+        values.getString(0),
+        HealthCheck.Status.valueOf(values.getString(1)),
+        values.getString(2, null));
   }
 }

@@ -6,7 +6,7 @@ import jakarta.interceptor.InvocationContext;
 
 /** Refuses calls from other applications on the server until this one has started. */
 public class StartupGateInterceptor {
-  @Inject private Start start;
+  @Inject private StartupGate start;
 
   @AroundInvoke
   Object call(InvocationContext call) throws Exception {

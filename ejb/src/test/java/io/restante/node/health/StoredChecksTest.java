@@ -6,8 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StoredChecksTest {
-  private static final List<Check> CHECKS =
-      List.of(Check.up("database", null), Check.up("schema", "024"));
+  private static final List<HealthCheck> CHECKS =
+      List.of(HealthCheck.up("database", null), HealthCheck.up("schema", "024"));
 
   @Test
   void theCommitFollowsTheValuesThatEarlierBuildsRead() {

@@ -20,7 +20,7 @@ import io.restante.node.consumer.LocalConsumers;
 import io.restante.platform.config.HeapShare;
 import io.restante.platform.config.MemoryBudget;
 import io.restante.platform.config.SettingsReader;
-import io.restante.platform.database.Start;
+import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.time.ShutdownTimeout;
@@ -62,7 +62,7 @@ public class AmqpNode {
 
   @Inject private SettingsReader settings;
   @Inject private LocalConsumers consumers;
-  @Inject private Start start;
+  @Inject private StartupGate start;
   @Inject private ThisNode node;
   @Inject private TokenAuthenticator authenticator;
   @Inject private AccessControl access;

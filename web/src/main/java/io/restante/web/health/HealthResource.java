@@ -1,7 +1,7 @@
 package io.restante.web.health;
 
 import io.restante.node.ThisNode;
-import io.restante.node.health.Check;
+import io.restante.node.health.HealthCheck;
 import io.restante.node.health.ReadinessChecks;
 import io.restante.web.json.Json;
 import io.restante.web.request.PublicRoute;
@@ -35,7 +35,7 @@ public class HealthResource {
   @Path("live")
   @Operation(operationId = "getLiveness", summary = "Check that the node is running")
   public HealthView live() {
-    return view(Check.Status.UP, List.of());
+    return view(HealthCheck.Status.UP, List.of());
   }
 
   @GET
@@ -53,15 +53,15 @@ public class HealthResource {
       description = "The node cannot serve requests",
       content = @Content(schema = @Schema(implementation = HealthView.class)))
   public Response ready() {
-    List<Check> checks = readiness.checks();
-    Check.Status status = Check.worst(checks);
-    return Response.status(status == Check.Status.DOWN ? 503 : 200)
+    List<HealthCheck> checks = readiness.checks();
+    HealthCheck.Status status = HealthCheck.worst(checks);
+    return Response.status(status == HealthCheck.Status.DOWN ? 503 : 200)
         .type(MediaType.APPLICATION_JSON)
         .entity(Json.write(view(status, checks)))
         .build();
   }
 
-  private HealthView view(Check.Status status, List<Check> checks) {
+  private HealthView view(HealthCheck.Status status, List<HealthCheck> checks) {
     return new HealthView(status, node.version(), node.commit().orElse(null), checks);
   }
 }

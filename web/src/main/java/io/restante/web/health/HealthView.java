@@ -1,6 +1,6 @@
 package io.restante.web.health;
 
-import io.restante.node.health.Check;
+import io.restante.node.health.HealthCheck;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -12,4 +12,5 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param commit the commit of the build, or null
  */
 @Schema(name = "Health")
-public record HealthView(Check.Status status, String version, String commit, List<Check> checks) {}
+public record HealthView(
+    HealthCheck.Status status, String version, String commit, List<HealthCheck> checks) {}

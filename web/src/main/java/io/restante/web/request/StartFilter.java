@@ -1,6 +1,6 @@
 package io.restante.web.request;
 
-import io.restante.platform.database.Start;
+import io.restante.platform.database.StartupGate;
 import io.restante.web.route.HealthRoutes;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
@@ -18,7 +18,7 @@ import jakarta.ws.rs.ext.Provider;
 @PreMatching
 @Priority(Priorities.AUTHENTICATION)
 public class StartFilter implements ContainerRequestFilter {
-  @Inject private Start start;
+  @Inject private StartupGate start;
 
   @Override
   public void filter(ContainerRequestContext request) {

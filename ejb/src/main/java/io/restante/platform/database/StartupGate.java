@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>This is an extension of CDI, because the container creates extensions first. So the duration
  * of the start counts from the beginning of the deployment.
  */
-public class Start implements Extension {
+public class StartupGate implements Extension {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
   /** Well below the five minutes after which WildFly gives up a deployment. */
