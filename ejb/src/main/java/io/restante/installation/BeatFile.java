@@ -15,8 +15,9 @@ import java.util.zip.CRC32;
 import org.jboss.logging.Logger;
 
 /**
- * The file with the last beat of this node, as one line with a checksum. A crash leaves the new
- * beat or an earlier one. An earlier beat is harmless, because the database has a higher one.
+ * Keeps the node's last heartbeat counter ({@link CommittedBeat}) in a file, so that the next start
+ * can detect a restore of the database. The file has one line with a checksum. A crash leaves the
+ * new beat or an earlier one. An earlier beat is harmless, because the database has a higher one.
  */
 final class BeatFile {
   private static final Logger LOG = Logger.getLogger(BeatFile.class);

@@ -4,7 +4,8 @@ import io.restante.platform.dispatch.DispatchState;
 import java.time.Instant;
 
 /**
- * The dispatch state, and the work that waits for a resume.
+ * Shows whether the installation is running, paused or restored, and the work that waits for a
+ * resume.
  *
  * @param since the time of the last change of the state
  * @param forwards the number of queues that have a forward

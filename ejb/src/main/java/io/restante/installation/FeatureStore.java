@@ -10,7 +10,10 @@ import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Table {@code feature}, whose rows are only inserted. */
+/**
+ * Stores which {@link StorageFeature} flags are on, in table {@code feature}. Its rows are only
+ * inserted.
+ */
 @ApplicationScoped
 public class FeatureStore {
   private static final SqlStatement READ =

@@ -26,7 +26,8 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Changes the dispatch state and the beat.
+ * Changes the dispatch state of the installation (running, paused or restored), and raises the
+ * heartbeat counter by which nodes detect a restore.
  *
  * <p>Each write locks the row of the installation after all resources. Then it only inserts audit
  * records and its stored answer. A crash before the commit leaves nothing. After the commit, this

@@ -28,8 +28,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the path of a commit after the flush of JPA, by the resources of its transaction. If a
- * local commit can decide, it inserts the decision, and waits for the preparation (ADR 64).
+ * Chooses how an application's transaction commits its messages, by the resources that are enlisted
+ * after the flush of JPA. If a datasource can be the logging last resource, this class inserts the
+ * decision row there, and waits until the messages are prepared (ADR 64).
  */
 final class CommitPathChooser implements AlternativeCommitPath {
   private static final Duration PREPARE_TIMEOUT = Duration.ofSeconds(30);

@@ -14,8 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * The threads of the engine, and the receives and deliveries that need them. The queue of the
- * threads has at most one task for each source.
+ * Runs the tasks of JMS consumers and MDBs for the {@link LocalEngine}, and tracks the receives and
+ * deliveries that still need its threads. The queue of the threads has at most one task for each
+ * source.
  */
 final class EngineThreads {
 

@@ -10,7 +10,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.List;
 
-/** The pushes that back off or fail. The resource of an entry is their queue or group. */
+/**
+ * Reports to the overview the push subscriptions that back off or fail. The resource of an entry is
+ * their queue or group.
+ */
 @ApplicationScoped
 class PushOverview implements OverviewPart {
   private static final String GROUP = "CONCAT(r.name, '/groups/', g.name)";

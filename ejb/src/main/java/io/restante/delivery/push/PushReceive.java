@@ -6,8 +6,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One receive of a push, and its slots. If it finds no message, it gives the slots back and waits.
- * After the wait it ends without a lease, so that the next receive takes slots again.
+ * Holds the {@link CallSlots} (permits for HTTP calls) of one receive of a push subscription. If it
+ * finds no message, it gives the slots back and waits. After the wait it ends without a lease, so
+ * that the next receive takes slots again.
  */
 final class PushReceive implements WaitingClient {
   private final CallSlots slots;

@@ -25,8 +25,9 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Table {@code push}. A call locks the row alone, in a short transaction. If a node dies during a
- * probe, the next probe begins after twice the time limit of a call.
+ * Stores push subscriptions and their back-off, in table {@code push}. A call locks the row alone,
+ * in a short transaction. If a node dies during a probe of a failing endpoint, the next probe
+ * begins after twice the time limit of a call.
  */
 @Stateless
 public class PushStore {

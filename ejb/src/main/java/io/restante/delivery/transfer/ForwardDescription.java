@@ -13,8 +13,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The tables of forwards, as their list and the overview read them. A forward has the name of its
- * queue.
+ * Supplies the SQL by which the resource list and the overview read forwards. A forward has the
+ * name of its queue.
  */
 @ApplicationScoped
 public class ForwardDescription implements ListedKind<ForwardDescription.Item>, OverviewPart {

@@ -18,8 +18,9 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Table {@code queue_forward}, by the id of the queue. A batch locks the row alone, in a short
- * transaction. If a node dies during a probe, the next probe begins after 60 seconds.
+ * Stores each {@link Forward} and its back-off in table {@code queue_forward}, by the id of the
+ * queue. A batch locks the row alone, in a short transaction. If a node dies during a probe of a
+ * failing target, the next probe begins after 60 seconds.
  */
 @Stateless
 public class ForwardStore {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Checks of JSON texts. */
+/** Validates JSON texts with the limits of the REST API, and compares them. */
 public final class JsonText {
   /** The most levels of arrays and objects in a payload or value. */
   public static final int MAX_DEPTH = 64;

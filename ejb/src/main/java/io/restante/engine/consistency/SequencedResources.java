@@ -3,8 +3,8 @@ package io.restante.engine.consistency;
 import io.restante.engine.resource.ResourceKind;
 
 /**
- * The resources of a kind that assigns rising numbers. After a restore, no number may be assigned
- * again.
+ * Advances the sequences of one kind of resource after a restore of the database, so that no number
+ * is assigned twice.
  */
 public interface SequencedResources {
   ResourceKind kind();

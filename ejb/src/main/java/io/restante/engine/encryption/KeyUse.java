@@ -10,8 +10,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A key that rows of a table may have, and the current pass over the table. A pass encrypts rows of
- * this key with the current key. The node that runs a batch of the pass locks this row.
+ * Tracks key rotation for one table and one encryption key that its rows may have. A pass over the
+ * table encrypts rows of this key with the current key. The node that runs a batch of the pass
+ * locks this row.
  */
 @Entity
 @Table(name = "encryption_key_use")

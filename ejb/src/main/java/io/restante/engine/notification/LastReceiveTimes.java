@@ -11,7 +11,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Map;
 
-/** Records when this node last got a receive for each queue and group. */
+/**
+ * Remembers when this node last got a receive for each queue and consumer group, so that operators
+ * can see whether a consumer still polls. The times are only in memory.
+ */
 @ApplicationScoped
 public class LastReceiveTimes {
 

@@ -4,7 +4,9 @@ import io.restante.platform.database.ResultRow;
 import java.sql.SQLException;
 
 /**
- * A prepared commit, and where it is decided.
+ * Identifies a prepared commit, and the database that has its outcome. A prepared commit is the
+ * first phase of the logging last resource protocol: the sends and acknowledgements of an
+ * application are stored, but take effect only if its transaction commits.
  *
  * @param datasource the JNDI name
  * @param database the random id in its table of decisions

@@ -24,9 +24,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Table {@code prepared_part}, and the column {@code prepared} of the resources. The rows of a
- * commit are inserted and deleted together, under the locks of all its resources. The table has no
- * other index, because it only has the commits that are in flight or in doubt.
+ * Stores the sends and acknowledgements of each {@link PreparedCommit} in table {@code
+ * prepared_part}, and the quota that they reserve in the column {@code prepared} of the resources.
+ * The rows of a commit are inserted and deleted together, under the locks of all its resources. The
+ * table has no other index, because it only has the commits that are in flight or in doubt.
  */
 @ApplicationScoped
 public class PreparedStore {

@@ -5,7 +5,8 @@ import io.restante.error.RestanteException;
 import java.time.Duration;
 
 /**
- * A prepared commit has the id of a message. Only its decision tells whether that is a duplicate.
+ * Refuses a send for now, because a {@link PreparedCommit} has a message with the same id. Only the
+ * outcome of that commit tells whether the send is a duplicate.
  */
 public final class ReservedIdException extends RestanteException {
   private static final long serialVersionUID = 1L;

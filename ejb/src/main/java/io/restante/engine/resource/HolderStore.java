@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Table {@code lease_holder}: the ids under which a process leases messages for applications on its
- * server. A row is committed before its first lease. Each transaction locks only rows of this
- * table.
+ * Stores the ids under which a process leases messages for applications on its server, in table
+ * {@code lease_holder}. After a crash, the next start finds the leases by these ids. A row is
+ * committed before its first lease. Each transaction locks only rows of this table.
  */
 @Stateless
 public class HolderStore {

@@ -29,7 +29,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
-/** The tables of mailboxes, as their list, samples, gauges and overview read them. */
+/**
+ * Supplies the SQL by which the resource list, the charts, the gauges and the overview read
+ * mailboxes.
+ */
 @ApplicationScoped
 public class MailboxDescription
     implements ListedKind<ListedMailbox>, SampledKind<MailboxAddress>, OverviewPart {

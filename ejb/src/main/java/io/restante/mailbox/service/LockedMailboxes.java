@@ -40,8 +40,8 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * The mailboxes that a transaction has locked, and the envelopes that its commands need. Each
- * command changes them, so that later commands of the transaction see its changes.
+ * Locks the mailboxes of one transaction, reads the envelopes that its commands need, and writes
+ * their changes. Later commands of the transaction see the changes of earlier ones.
  *
  * <p>Expired envelopes are removed before the first command, as far as the commands need their room
  * or their identities.

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The room that senders take in the locked mailboxes of a transaction. For a mailbox without a
- * share, nothing is read or written.
+ * Tracks how much of its quota each sender uses in the locked mailboxes of a transaction. For a
+ * mailbox without a quota per sender (a share), nothing is read or written.
  */
 final class SenderCounters {
   private final SenderStore store;

@@ -4,7 +4,10 @@ import io.restante.error.ValidationFailedException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The check of a sender in a query. A name would match no envelope, and so give a wrong answer. */
+/**
+ * Validates that the sender in a query is an id. A name would match no envelope, and so give a
+ * wrong answer.
+ */
 public final class SenderIds {
   /** The id of a principal, or the sender of an acknowledgement envelope. */
   private static final Pattern ID =

@@ -6,7 +6,10 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import java.io.Serializable;
 
-/** The identity of an envelope and of its tombstone. It is unique in the database. */
+/**
+ * The deduplication key of an envelope and of its tombstone: mailbox, sender and message id. It is
+ * unique in the database.
+ */
 @Embeddable
 public record Identity(
     @Column(name = "mailbox_id") long mailboxId,

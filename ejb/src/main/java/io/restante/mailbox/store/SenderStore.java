@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Table {@code mailbox_sender}: the counters of each sender, in the mailboxes that have a share.
- * Acknowledgement envelopes do not count. A transaction reads and writes these rows after it has
- * locked their mailbox, so a crash leaves them together with their envelopes.
+ * Table {@code mailbox_sender}: the counters of each sender, in the mailboxes that have a quota per
+ * sender. Acknowledgement envelopes do not count. A transaction reads and writes these rows after
+ * it has locked their mailbox, so a crash leaves them together with their envelopes.
  */
 @ApplicationScoped
 public class SenderStore {

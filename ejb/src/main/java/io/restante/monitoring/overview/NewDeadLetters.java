@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The entries of resources that got dead letters within the last hour. Their number is that of the
- * samples, and the growth of the counter since the last sample.
+ * Reports to the overview the resources that got dead letters within the last hour. The count is
+ * the sum of the metric samples, plus the growth of the counter since the last sample.
  */
 @ApplicationScoped
 public class NewDeadLetters {

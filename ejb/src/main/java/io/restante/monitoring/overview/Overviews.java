@@ -17,7 +17,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.function.Function;
 
-/** Collects the overview of a domain from all kinds. Reads committed data without locks. */
+/**
+ * Builds the overview of a domain for operators: its totals, and the queues, topics and other
+ * resources that need attention. Reads committed data without locks.
+ */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class Overviews {

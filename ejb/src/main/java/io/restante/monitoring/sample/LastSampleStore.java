@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Table {@code sample_counter}: the last sample of each resource. Only a round writes it. Lists and
- * the overview read it by {@link #join}.
+ * Table {@code sample_counter}: the last sample of each resource. Only the {@link Sampler} writes
+ * it. Lists and the overview read it by {@link #join}.
  */
 @ApplicationScoped
 public class LastSampleStore {

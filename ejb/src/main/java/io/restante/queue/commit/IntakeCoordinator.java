@@ -23,9 +23,10 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Schedules the follow-ups of commits that have bypassed the lock of a queue: a shared batch
- * finishes the marked messages, and drains the intake. Keeps one {@link IntakeTracker} for each
- * queue that applications use on this node. No method waits for a batch.
+ * Schedules the work that remains after a commit has bypassed the lock of a queue. A shared batch
+ * finishes the acknowledged messages, and moves the sent ones from the staging table (the intake)
+ * into the queue. Keeps one {@link IntakeTracker} for each queue that applications use on this
+ * node. No method waits for a batch.
  */
 @ApplicationScoped
 class IntakeCoordinator {

@@ -15,9 +15,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
 /**
- * Maintains the intakes of queues, every second on every node. It repeats the follow-ups that have
- * failed, takes in the rows of dead nodes and of queues that were full, and ends long epochs. Each
- * tenth run also looks for rows of epochs that have ended.
+ * Moves leftover messages from the intake, the staging table for sends, into their queues. Runs
+ * every second on every node. It repeats each {@link PostCommitCommand} that has failed, and moves
+ * the rows of dead nodes and of queues that were full.
+ *
+ * <p>It also ends long {@linkplain io.restante.queue.intake.IntakeGateStore epochs}, which slow
+ * searches during a backup. Each tenth run also looks for rows of epochs that have ended.
  */
 @ApplicationScoped
 class IntakeTimer {

@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 
 /**
- * Drains the intake of a locked queue: turns its rows into messages, in the order of their numbers.
- * The messages are stored and their rows are deleted in one transaction, so a crash leaves each in
- * one place.
+ * Moves the messages of a locked queue from the staging table of {@link IntakeStore} into the
+ * queue, in the order of their numbers. The messages are stored and their rows are deleted in one
+ * transaction, so a crash leaves each in one place.
  *
  * @param checksIds false if an id that is taken may fail the transaction, which is then repeated
  */

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Stores the gates in table {@code queue_gate}. A gate is the row that serves as the read-write
- * lock of a queue's intake.
+ * Provides the read-write lock of a queue's intake, the staging table for sends that bypass the
+ * lock of the queue. The read-write lock is a row of table {@code queue_gate}, called the gate.
  *
  * <p>A sender holds a shared lock on the gate from its insert into the intake until its commit. So
  * a transaction with the exclusive lock sees all rows of the intake. It takes this lock before that
- * of the counters. Senders never wait for it.
+ * of the queue's counters. Senders never wait for it.
+ *
+ * <p>The gate also has the epoch, a number under which senders insert their rows. A new epoch lets
+ * searches skip the deleted rows of earlier ones.
  */
 @ApplicationScoped
 public class IntakeGateStore {

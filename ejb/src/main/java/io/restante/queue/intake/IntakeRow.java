@@ -8,7 +8,8 @@ import io.restante.queue.message.QueueMessage;
 import java.time.Instant;
 
 /**
- * A message in the intake. It has no ordering key, no replace key and no origin.
+ * A sent message that waits in the staging table of {@link IntakeStore} until it is moved into its
+ * queue. It has no ordering key, no replace key and no origin.
  *
  * @param number its place among the messages of its node
  * @param body null if it was too large to be read with other rows

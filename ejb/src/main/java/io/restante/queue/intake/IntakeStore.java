@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Stores the intake in table {@code queue_intake}: the messages that applications have sent without
- * the lock of their queue. Senders insert under the shared lock of the {@linkplain IntakeGateStore
- * gate}. A transaction that has locked the counters of the queue deletes the rows that it has read,
- * by their keys. So it never waits for a sender.
+ * Stores the messages that applications have sent without the lock of their queue, in the staging
+ * table {@code queue_intake} (the intake). Senders insert under the shared lock of the {@linkplain
+ * IntakeGateStore gate}. A transaction that has locked the counters of the queue deletes the rows
+ * that it has read, by their keys. So it never waits for a sender.
  *
  * <p>A search begins at the first row of the epoch, because a row with a low number may be
  * committed late. It has a value for queue and epoch, so it ends where they end (ADR 26).

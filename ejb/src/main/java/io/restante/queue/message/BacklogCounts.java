@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * The numbers of ready and scheduled messages of a queue. Earlier builds do not update them, so
- * they are true only for one stamp of the queue. No decision depends on them.
+ * they are true only for one stamp of the queue: the random version that each change renews. No
+ * decision depends on them.
  */
 @Embeddable
 public class BacklogCounts {

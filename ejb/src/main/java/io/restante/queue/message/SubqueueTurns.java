@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * It tells a receive where to begin its search, and how many rows it can find there.
  *
  * @param subqueues the number of subqueues, each of which has a row
- * @param plain the turn of the plain messages. They always have one
+ * @param plain the turn of the messages with the default priority and no fairness key. They always
+ *     have one
  * @param priorities the turns of each priority, from 0 on
  */
 public record SubqueueTurns(long subqueues, long plain, List<PriorityTurns> priorities) {

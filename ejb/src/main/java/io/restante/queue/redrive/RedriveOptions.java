@@ -10,8 +10,10 @@ import io.restante.queue.QueueAddress;
  * @param max the most messages to redrive, 1 to 1,000,000
  * @param ratePerSecond the most messages to redrive in a second, 1 to 10,000; null for no limit
  * @param to the name of the queue to which the messages move; null for their own queue
- * @param includePending whether messages that wait for room among the dead letters are taken, too
- * @param toSource whether the job takes the copies that routes have moved here, and returns them
+ * @param includePending whether the job also takes failed messages that are not yet dead letters,
+ *     because the queue is at its limit of dead letters
+ * @param toSource whether the job returns the messages that were moved to this dead-letter queue or
+ *     expiry queue to their source queues
  */
 public record RedriveOptions(
     RedriveFilter filter,

@@ -11,8 +11,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * Checks the grants for actions on a queue that may send more messages along its {@linkplain
- * DeadLetterRouting routes}: a change of its policy, or a delay in which messages may expire.
+ * Checks the grants for actions that may move more messages of a queue to its dead-letter queue or
+ * expiry queue. Such an action changes the policy, or holds messages back so that they may expire.
+ * {@link DeadLetterRouting} has the reason for the check.
  */
 @ApplicationScoped
 public class QueueRoutes {

@@ -49,8 +49,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * The queues that a transaction has locked, and the messages that its commands need. Each command
- * changes them, so that later commands of the transaction see its changes.
+ * Locks the queues of one transaction, reads the messages that its commands (write requests) need,
+ * and writes their changes. Later commands of the transaction see the changes of earlier ones.
  */
 public final class LockedQueues implements UnitOfWorkParticipant {
   private final QueueStores stores;

@@ -7,9 +7,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Locks the rows of leased messages for a transaction, in queues with an intake gate. An
- * application may mark such a message at any time, without the lock of its queue. So the
- * transaction locks and reads the row before it decides.
+ * Locks the rows of leased messages for a transaction, in queues whose lock applications may
+ * bypass. An application may mark such a message as acknowledged at any time, without the lock of
+ * its queue. So the transaction locks and reads the row before it decides.
  */
 public final class LeasedMessageLocks {
   private final MessageStore messages;

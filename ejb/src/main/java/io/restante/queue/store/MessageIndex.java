@@ -16,9 +16,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The rows by which the messages of a locked queue are found: places, ordering keys and timers.
- * They follow from the state of each message. Most ready messages need no place, because they are
- * leased in the order in which they arrived.
+ * Maintains the index rows by which the messages of a locked queue are found: places in the
+ * delivery order, ordering keys and timers. They follow from the state of each message. Most ready
+ * messages need no place, because they are leased in the order in which they arrived.
  */
 public final class MessageIndex {
   private final long queueId;

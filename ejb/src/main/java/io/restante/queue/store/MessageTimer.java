@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** A time at which messages from one sequence to another may change. */
+/**
+ * A time at which a range of a queue's messages must be checked, for example because a lease or a
+ * delay ends.
+ */
 public record MessageTimer(long queueId, Instant dueAt, long first, long last) {
   /** The most sequences between two messages of one timer. The search reads them, too. */
   private static final long MAX_SEQUENCE_GAP = 20;

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Table {@code queue_timer}, clustered by queue and due time. Transactions read and write it after
- * they have locked the queue ({@link QueueStore}).
+ * Stores each {@link MessageTimer} in table {@code queue_timer}, clustered by queue and due time.
+ * Transactions read and write it after they have locked the queue ({@link QueueStore}).
  */
 @ApplicationScoped
 public class TimerStore {

@@ -5,7 +5,10 @@ import io.restante.queue.Subqueue;
 import io.restante.queue.message.QueueMessage;
 import java.sql.SQLException;
 
-/** A row of table {@code subqueue}, with the changes of a transaction. */
+/**
+ * Tracks a subqueue: the messages of a queue with the same priority and fairness key. It is a row
+ * of table {@code subqueue}, with the changes of a transaction.
+ */
 final class SubqueueRow {
   private final Subqueue name;
   private final LazySortedSet<QueueMessage> ready;

@@ -20,9 +20,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Schedules the subqueues of a locked queue round-robin. It does not hold the plain messages.
- * Invariant: a subqueue has a turn exactly if it has a ready message and its fairness key is below
- * the in-flight limit.
+ * Schedules the subqueues of a locked queue round-robin. A subqueue has the messages with one
+ * priority and fairness key. The scheduler does not hold those with the default priority and no
+ * fairness key. Invariant: a subqueue has a turn exactly if it has a ready message and its fairness
+ * key is below the in-flight limit.
  *
  * <p>Sends and settlements only note their changes, so a {@link UnitOfWorkSavepoint} can undo them.
  * {@link #apply} reads the rows of all their keys at once. The tables change only in {@link

@@ -24,9 +24,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Tables {@code subqueue} and {@code subqueue_place}, as commands use them after they have locked
- * the queue. Each search begins at a known position, and asks for no more rows than exist. So it
- * passes no deleted rows that an open snapshot keeps (ADR 53).
+ * Stores the delivery order by priority and fairness key, in the tables {@code subqueue} and {@code
+ * subqueue_place}. Commands use them after they have locked the queue. Each search begins at a
+ * known position, and asks for no more rows than exist. So it passes no deleted rows that an open
+ * snapshot keeps (ADR 53).
  */
 @ApplicationScoped
 public class SubqueueStore {

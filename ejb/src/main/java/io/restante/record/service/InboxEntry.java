@@ -12,8 +12,8 @@ import io.restante.record.store.RecordRow;
 import java.util.Optional;
 
 /**
- * The record by which an atomic command recognizes input that it has handled. Its value is the
- * receipt of the command.
+ * Deduplicates the input of an atomic command, by a record in a key-value collection. The value of
+ * the record is the receipt of the command.
  */
 public final class InboxEntry {
   /** More than the receipt of 100 members needs. */

@@ -30,8 +30,8 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * The collections that a transaction has locked, and the records that its commands need. Later
- * commands of the transaction see the changes of earlier ones.
+ * Locks the key-value collections of one transaction, reads the records that its commands need, and
+ * writes their changes. Later commands of the transaction see the changes of earlier ones.
  */
 final class LockedCollections implements UnitOfWorkParticipant {
   /** The most batches of expired records that one transaction removes from a full collection. */

@@ -15,7 +15,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-/** The table of collections, as their list, gauges and overview read it. */
+/**
+ * Supplies the SQL by which the resource list, the gauges and the overview read key-value
+ * collections.
+ */
 @ApplicationScoped
 public class CollectionDescription implements ListedKind<CollectionRow>, OverviewPart {
   private static final String RECORDS = "r.record_count";

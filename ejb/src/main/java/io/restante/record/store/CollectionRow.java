@@ -13,7 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A collection with its counters. It is immutable: each transition returns the changed row.
+ * The settings and counters of a collection, which is a key-value store. Checks each write of a
+ * record against the quotas. It is immutable: each change returns a new row.
  *
  * @param firstExpiry no record expires before this time. Null if no record expires
  */

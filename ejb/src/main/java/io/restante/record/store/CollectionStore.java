@@ -18,8 +18,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Table {@code collection}. Each transaction that changes records locks the rows of their
- * collections first, by ascending id. Reads lock nothing.
+ * Stores the settings and counters of key-value collections, in table {@code collection}. Each
+ * transaction that changes records locks the rows of their collections first, by ascending id.
+ * Reads lock nothing.
  */
 @ApplicationScoped
 public class CollectionStore {

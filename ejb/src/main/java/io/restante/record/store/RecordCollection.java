@@ -11,8 +11,8 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 
 /**
- * A collection and its settings. The counters in the same row are changed by SQL: see {@link
- * CollectionRow}.
+ * The entity with the settings of a collection, which is a key-value store. The counters in the
+ * same row are changed by SQL: see {@link CollectionRow}.
  */
 @Entity
 @Table(name = "collection")

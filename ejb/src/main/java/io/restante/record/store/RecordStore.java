@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Table {@code record}, clustered by collection and key, with an index of each collection's expiry
- * times. Transactions write it after they have locked the collection ({@link CollectionStore}).
+ * Stores the key-value records of collections. Table {@code record} is clustered by collection and
+ * key, with an index of each collection's expiry times. Transactions write it after they have
+ * locked the collection ({@link CollectionStore}).
  */
 @ApplicationScoped
 public class RecordStore {

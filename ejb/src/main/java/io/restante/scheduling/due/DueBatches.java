@@ -23,9 +23,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Runs due rows in batches, one target in each. A few batches run at the same time, so that they
- * share commits. If a batch takes long, its target is left out until the batch ends. So a locked
- * target delays no other one. Only the thread of one {@link DueLoop} uses an instance.
+ * Handles due schedules or sagas in batches, one target in each. A few batches run at the same
+ * time, so that they share commits. If a batch takes long, its target is left out until the batch
+ * ends. So a locked target delays no other one. Only the thread of one {@link DueLoop} uses an
+ * instance.
  */
 final class DueBatches {
   private static final int WINDOW_UNITS = 500;

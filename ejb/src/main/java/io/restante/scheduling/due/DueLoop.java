@@ -17,9 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Looks for the due rows of one kind at each full second. A round reads the rows that became due
- * since the last one, and then older ones until the next second begins. So new work does not wait
- * behind a backlog.
+ * Polls for due schedules, or for due deadlines of sagas, at each full second. A round reads the
+ * rows that became due since the last one, and then older ones until the next second begins. So new
+ * work does not wait behind a backlog.
  */
 final class DueLoop implements Runnable {
   private static final int PAGE_SIZE = 1_000;

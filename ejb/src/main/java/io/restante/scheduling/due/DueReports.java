@@ -12,7 +12,10 @@ import jakarta.inject.Inject;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** The metrics and the log of due work. They show only what was committed. */
+/**
+ * Counts the handled occurrences of schedules and deadlines of sagas, and counts and logs their
+ * refused sends. Metrics and log show only what was committed.
+ */
 @ApplicationScoped
 public class DueReports {
   // The category is released, so it differs from the name of the class.

@@ -5,8 +5,8 @@ import io.restante.engine.resource.ResourceKind;
 import java.util.List;
 
 /**
- * A kind of resource whose rows become due. Its table has the name of the kind, and the columns
- * that {@link DueRows} reads.
+ * Builds the commands for due schedules, or for sagas whose deadline has passed. The table of each
+ * kind of resource has the name of the kind, and the columns that {@link DueRows} reads.
  */
 public interface DueWork {
   /** The most rows, and the most messages of schedules, in one batch. */

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The sagas that a transaction has locked or begun. Later commands of the transaction see the
- * changes of earlier ones.
+ * Locks the sagas of one transaction, and writes the new and changed ones. Later commands of the
+ * transaction see the changes of earlier ones.
  */
 final class LockedSagas implements UnitOfWorkParticipant {
   private final SagaStore store;

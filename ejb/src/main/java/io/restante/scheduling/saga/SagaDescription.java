@@ -13,7 +13,10 @@ import io.restante.scheduling.due.DueReports;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
-/** The gauges and the overview of sagas. {@link SagaList} has their table and their states. */
+/**
+ * Defines the gauges of sagas, and reports to the overview the sagas that cannot send or have timed
+ * out. {@link SagaList} has their table and their states.
+ */
 @ApplicationScoped
 class SagaDescription implements OverviewPart {
 

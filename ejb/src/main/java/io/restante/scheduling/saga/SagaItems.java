@@ -10,7 +10,7 @@ import io.restante.error.RestanteException;
 import java.util.List;
 
 /**
- * The items that a transition sends, all or none.
+ * Sends the messages, events and envelopes of a saga's state change, all or none.
  *
  * @param refusal why they could not be prepared, or null
  */

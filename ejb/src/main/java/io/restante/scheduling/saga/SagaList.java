@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The list of sagas.
+ * Supplies the SQL that lists sagas.
  *
  * @param state null for all states
  * @param overdueAt only sagas whose deadline has passed at this time of the server; or null

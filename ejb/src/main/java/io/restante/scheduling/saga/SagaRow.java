@@ -17,7 +17,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 
 /**
- * A saga without its parts. It is immutable: each transition returns the changed row.
+ * The state and the deadline of a saga, without its data and its steps. It is immutable: each
+ * transition returns the changed row.
  *
  * @param id see {@link #idOf}
  * @param revision 0 if the saga is not stored yet

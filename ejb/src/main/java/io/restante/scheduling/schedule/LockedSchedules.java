@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The schedules that a transaction has locked to send for them, and the new entries of their
- * history.
+ * Locks the schedules for which one transaction sends, and writes their progress and their new
+ * history entries.
  */
 final class LockedSchedules implements UnitOfWorkParticipant {
   private final ScheduleStore store;

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** The rules by which a request changes the plan of a schedule. */
+/**
+ * Merges a request into the timing of a schedule (cron expression, period or single time), and
+ * validates the result.
+ */
 final class PlanChange {
   private static final Duration TEN_YEARS = Duration.ofDays(3_653);
 

@@ -13,7 +13,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
 /**
- * The gauges and the overview of schedules. {@link ScheduleList} has their table and their states.
+ * Defines the gauges of schedules, and reports to the overview the schedules that cannot send.
+ * {@link ScheduleList} has their table and their states.
  */
 @ApplicationScoped
 class ScheduleDescription implements OverviewPart {

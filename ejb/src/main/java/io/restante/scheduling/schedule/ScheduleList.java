@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The list of schedules.
+ * Supplies the SQL that lists schedules.
  *
  * @param state null for all states
  * @param now the time after which occurrences are shown

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The periodic work on schedules. Each batch is one transaction, and locks only the rows that it
- * changes.
+ * Deletes old history entries and ended schedules, and recalculates due times after an update of
+ * the time zone data. Each batch is one transaction, and locks only the rows that it changes.
  */
 @Stateless
 public class ScheduleMaintenance {

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The groups that a transaction has locked. Later commands of the transaction see the changes of
- * earlier ones.
+ * Locks the consumer groups of one transaction, reads the deliveries that its commands need, and
+ * writes their changes. Later commands of the transaction see the changes of earlier ones.
  */
 public final class LockedGroups implements UnitOfWorkParticipant {
   private final GroupStores stores;

@@ -20,7 +20,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A locked topic of a transaction, with the changes of its commands. */
+/**
+ * Applies publishes and purges to a topic that the transaction has locked. Checks the quotas,
+ * assigns the positions, and updates the counters.
+ */
 final class LockedTopic {
   private final Topic topic;
   private final TopicSettings settings;

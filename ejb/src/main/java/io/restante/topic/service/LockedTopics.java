@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * The topics that a transaction has locked, and the events that its commands publish. Later
- * commands of the transaction see the events of earlier ones.
+ * Locks the topics of one transaction, and deduplicates and writes the events that its commands
+ * publish. Later commands of the transaction see the events of earlier ones.
  */
 public final class LockedTopics implements UnitOfWorkParticipant {
 

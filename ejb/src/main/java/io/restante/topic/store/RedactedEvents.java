@@ -5,7 +5,7 @@ import io.restante.engine.body.ContentRedactor;
 import io.restante.engine.body.MessageBody;
 import io.restante.topic.PublishedEvent;
 
-/** Events without their protected parts. */
+/** Removes from events the protected fields and headers that a caller may not read. */
 public final class RedactedEvents {
   private RedactedEvents() {}
 

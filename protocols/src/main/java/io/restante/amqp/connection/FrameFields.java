@@ -14,7 +14,7 @@ import org.apache.qpid.proton.amqp.transport.Role;
 import org.apache.qpid.proton.amqp.transport.Transfer;
 
 /**
- * The rules of AMQP 2.7 for the fields of a single frame. Each is a MUST that the engine does not
+ * The rules of AMQP 2.7 for the fields of a single frame. Each is a MUST that proton-j does not
  * check.
  */
 final class FrameFields {

@@ -6,7 +6,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The received bytes that the engine has not got yet. It gets one frame at a time, so that each is
+ * Buffers received bytes for proton-j. That library gets one frame at a time, so that each is
  * checked and answered before the next one has an effect.
  */
 final class FrameInput {

@@ -29,7 +29,10 @@ import org.apache.qpid.proton.engine.impl.FrameHandler;
 import org.apache.qpid.proton.engine.impl.TransportImpl;
 import org.apache.qpid.proton.framing.TransportFrame;
 
-/** The rules of AMQP for frames that the engine does not check. It would ignore such frames. */
+/**
+ * Enforces the rules of AMQP for frames that proton-j does not check. That library would ignore
+ * such frames.
+ */
 final class FrameRules implements FrameHandler {
   private static final Symbol TRANSACTION = Symbol.valueOf("txn-id");
 

@@ -20,7 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** The events of a consumer group. It acknowledges those whose time to live has ended. */
+/**
+ * Leases and settles the events of a consumer group for one AMQP or JMS consumer. It acknowledges
+ * those whose time to live has ended.
+ */
 final class GroupFeed extends LeasedFeed {
   private final GroupService groups;
   private final GroupAddress group;

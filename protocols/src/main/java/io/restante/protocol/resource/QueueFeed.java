@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The messages of a queue. */
+/** Leases and settles the messages of a queue for one AMQP or JMS consumer. */
 final class QueueFeed extends LeasedFeed {
   private final FeedFactory.Services services;
   private final QueueAddress queue;

@@ -8,7 +8,10 @@ import org.mariadb.jdbc.message.client.PreparePacket;
 import org.mariadb.jdbc.message.client.QueryWithParametersRewritePacket;
 import org.mariadb.jdbc.message.client.RedoableWithPrepareClientMessage;
 
-/** What the driver reads from the text of a statement. */
+/**
+ * Classifies a statement by its SQL: its first keyword, whether it is Restante's, and whether it
+ * reads the row counts or warnings of the previous statement.
+ */
 final class SqlText {
   /** Restante begins its statements with this comment in the transaction of an application. */
   static final String RESTANTE_PREFIX = "/* restante */ ";

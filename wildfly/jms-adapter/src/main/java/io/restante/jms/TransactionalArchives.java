@@ -5,9 +5,10 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * The archives whose factories follow the transaction although they have {@code NoTransaction}, as
- * all factories did in release 4. WildFly does not show whether that value is a choice or a
- * default.
+ * Tells whether the connection factories of a deployment join the JTA transaction despite {@code
+ * NoTransaction}, as all factories did in release 4. The setting {@code
+ * restante.jms.transactional-archives} lists these deployments. WildFly does not show whether
+ * {@code NoTransaction} is a choice or a default.
  */
 final class TransactionalArchives {
   private static final Logger LOG = Logger.getLogger(TransactionalArchives.class);

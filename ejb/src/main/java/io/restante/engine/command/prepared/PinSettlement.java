@@ -3,7 +3,11 @@ package io.restante.engine.command.prepared;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 
-/** The settlement by which a prepared commit ends a pin, in a queue or a group. */
+/**
+ * Maps the outcome of a prepared commit to the acknowledgement, release or nack of a message that
+ * it has received. This ends the pin, the lease without expiry that has held the message in its
+ * queue or group.
+ */
 public record PinSettlement(Settlement how, DeliverySettlement delivery) {
   public static PinSettlement of(CommitOutcome ending) {
     return switch (ending.kind()) {

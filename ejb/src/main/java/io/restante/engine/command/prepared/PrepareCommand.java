@@ -21,8 +21,9 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * The command that prepares a commit: it checks all writes, reserves the room of the sends, pins
- * the leases, and stores the rows. If one write is refused, it changes nothing.
+ * Runs the first phase of a {@link PreparedCommit}: checks all writes, reserves quota for the
+ * sends, keeps the leases from expiring, and stores the rows. If one write is refused, it changes
+ * nothing.
  *
  * @param writer the commits of one writer finish in their order
  * @param numbers gives the commit its place among those of this node

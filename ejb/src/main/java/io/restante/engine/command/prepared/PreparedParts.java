@@ -6,7 +6,7 @@ import io.restante.engine.resource.ResourceId;
 import java.util.List;
 
 /**
- * The parts of a commit that is prepared.
+ * The sends and acknowledgements of a prepared commit.
  *
  * @param resources those of all its rows, the sources first
  * @param parts they may lack those of deleted resources

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-/** The list of the groups of one topic. */
+/** Supplies the SQL that lists the consumer groups of one topic. */
 record GroupList(TopicAddress topic, long topicId) implements ListedKind<StoredGroup> {
   @Override
   public String collection() {

@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
- * The periodic work for groups. It searches without locks, and changes groups by commands that do
- * not wait for a lock. If a command fails, the next run repeats it.
+ * Parks events as dead letters when their last lease has expired, and moves idle consumer groups
+ * past events that their filters exclude. It searches without locks, and changes groups by commands
+ * that do not wait for a lock. If a command fails, the next run repeats it.
  */
 @ApplicationScoped
 class GroupMaintenance {

@@ -9,7 +9,10 @@ import jakarta.persistence.PersistenceContext;
 import java.util.Collection;
 import java.util.List;
 
-/** Table {@code topic_busy_key}. It is written under the lock of the group. */
+/**
+ * Stores which event of each key a consumer group with FIFO order may deliver, in table {@code
+ * topic_busy_key}. It is written under the lock of the group.
+ */
 @ApplicationScoped
 public class BusyKeyStore {
 

@@ -10,14 +10,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The row of a group in table {@code topic_progress}: how far the group has come. It changes only
- * under the lock of its row, in the transaction that changes the unfinished events.
+ * The position of a consumer group in its topic, and its counters: a row of table {@code
+ * topic_progress}. It changes only under the lock of its row, in the transaction that changes the
+ * group's {@link UnfinishedEvent}s.
  *
  * @param unfinished the number of events in {@code topic_delivery}
  * @param firstDue no unfinished event is due earlier
  * @param arrivals rises when an event can be leased again
  * @param receivedAt the time of the last receive, or of the creation of the group
- * @param finishedEvents only rises, as does {@code parkedEvents}. Samples read both
+ * @param finishedEvents only rises, as does {@code parkedEvents}. The charts are computed from both
  */
 public record GroupProgress(
     long groupId,

@@ -20,8 +20,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Tables {@code topic_group} and {@code topic_progress}. Each transaction that changes a group or
- * its unfinished events locks the row in {@code topic_progress} first, by ascending id.
+ * Stores consumer groups: their settings in table {@code topic_group}, and their positions and
+ * counters in {@code topic_progress}. Each transaction that changes a group or its {@link
+ * UnfinishedEvent}s locks the row in {@code topic_progress} first, by ascending id.
  */
 @ApplicationScoped
 public class GroupStore {

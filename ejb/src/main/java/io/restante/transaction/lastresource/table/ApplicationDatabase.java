@@ -23,10 +23,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reads, probes and prunes the decision table behind one datasource. Each database has its own two
- * {@link DecisionConnection}s, so it delays no other database. Applications wait for the foreground
- * connection. The recovery uses the background connection, because its probes may wait for open
- * transactions.
+ * Looks up the outcomes of commits in the {@link DecisionTable} behind one datasource, and deletes
+ * old ones. Each database has its own two {@link DecisionConnection}s, so it delays no other
+ * database. Applications wait for the foreground connection. The recovery uses the background
+ * connection, because its probes may wait for open transactions.
  */
 public final class ApplicationDatabase implements DecisionLookup {
   private static final int READ_BATCH_SIZE = 200;

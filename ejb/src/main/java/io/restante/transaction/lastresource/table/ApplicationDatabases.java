@@ -32,7 +32,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** The databases that decide commits on this node. It finds them by a transaction, or by a name. */
+/**
+ * Keeps an {@link ApplicationDatabase} for each datasource that acts as logging last resource on
+ * this node. It finds them by a transaction, or by a name.
+ */
 @ApplicationScoped
 public class ApplicationDatabases {
   public static final String RESTANTE_DS = DecisionDatasource.OfRestante.NAME;

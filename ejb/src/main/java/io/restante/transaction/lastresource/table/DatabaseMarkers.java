@@ -8,11 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Tells a database from its copies, which have the same id (ADR 68).
+ * Keeps the recovery from reading the outcome of a commit in a copy of the application's database,
+ * which has the same id (ADR 68).
  *
- * <p>A marker is a row "aborted" with a new id. Each commit names a marker that was stored before
- * it, so a copy from before that marker cannot answer for the commit. The insert locks only its own
- * key, and commits by itself. Markers are deleted as decisions are, so they outlast their commits.
+ * <p>A marker is a row "aborted" with a new id in the {@link DecisionTable}. Each commit names a
+ * marker that was stored before it, so a copy from before that marker cannot answer for the commit.
+ * The insert locks only its own key, and commits by itself. Markers are deleted as decisions are,
+ * so they outlast their commits.
  */
 final class DatabaseMarkers {
   /** A commit names no older marker. */

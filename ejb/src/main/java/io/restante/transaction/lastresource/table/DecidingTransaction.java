@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Makes the transaction of an application decide a prepared commit. Inserts the decision row in
- * this transaction, and afterwards judges whether the outcome that the server reports is certain.
+ * Makes the transaction of an application the logging last resource: its prepared messages are
+ * committed only if it commits. Inserts the decision row in this transaction, and afterwards judges
+ * whether the outcome that the server reports is certain.
  */
 public final class DecidingTransaction {
   /** Explains a transaction that the database has aborted before its commit. */

@@ -5,8 +5,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Provides the connections to a database with a decision table, inside and outside the thread's
- * transaction.
+ * Provides the connections to a database that acts as logging last resource, and so has a {@link
+ * DecisionTable}. A connection is either that of the thread's transaction, or one outside it.
  */
 interface DecisionDatasource {
   /** Returns the JNDI name. */

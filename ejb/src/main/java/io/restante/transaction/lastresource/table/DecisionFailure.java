@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** A failure of the database that decides a commit. Its code is UNAVAILABLE in an outage. */
+/**
+ * A failure of the database that acts as logging last resource. Its code is UNAVAILABLE in an
+ * outage.
+ */
 public final class DecisionFailure extends RestanteException {
   /** The SQL state of a commit whose answer proves nothing. */
   static final String UNKNOWN_OUTCOME = "08007";

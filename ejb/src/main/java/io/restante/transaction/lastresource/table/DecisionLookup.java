@@ -4,8 +4,8 @@ import io.restante.engine.prepared.PreparedCommit;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Looks up in the deciding database whether a prepared commit was committed. A stage has true for a
- * commit, and fails if the commit stays in doubt.
+ * Looks up in the {@link DecisionTable} whether a prepared commit was committed. A stage has true
+ * for a commit, and fails if the commit stays in doubt.
  */
 public interface DecisionLookup {
   /** Returns the decision about a commit. If it has none yet, aborts it, unless it is restored. */

@@ -18,10 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The statements on the table {@code restante_decision}.
+ * Reads and writes table {@code restante_decision}, the transaction log of the logging last
+ * resource protocol.
  *
- * <p>A row is the decision about one commit. Its key lets only one of two inserts succeed: that of
- * the application's transaction, or that of a probe. One more row has the id of the database.
+ * <p>A row is the decision about one commit: committed or aborted. Its key lets only one of two
+ * inserts succeed: that of the application's transaction, or that of a probe. A probe resolves a
+ * commit in doubt by trying to insert "aborted". One more row has the id of the database.
  *
  * @param name the name of the table, usually with its schema
  */

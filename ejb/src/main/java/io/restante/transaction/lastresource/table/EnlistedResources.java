@@ -3,8 +3,9 @@ package io.restante.transaction.lastresource.table;
 import io.restante.engine.prepared.CommitId;
 
 /**
- * Classifies the resources of the thread's transaction just before its commit, by the datasource
- * that can decide.
+ * Tells whether the thread's JTA transaction has a datasource that can be the logging last
+ * resource: the one whose commit decides whether the messages are committed. The enlisted resources
+ * are classified just before the commit.
  */
 public sealed interface EnlistedResources {
 

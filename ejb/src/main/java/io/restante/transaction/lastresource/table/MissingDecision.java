@@ -3,7 +3,10 @@ package io.restante.transaction.lastresource.table;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 
-/** Says that this node cannot find a decision, although no database has failed to answer. */
+/**
+ * Says that this node cannot find the outcome of a prepared commit, although no database has failed
+ * to answer.
+ */
 public final class MissingDecision extends RestanteException {
   private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,10 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The place where the adapter and the EAR find each other. Each outlives the other. */
+/**
+ * Lets the resource adapter find the {@link Engine} of the EAR, and lets the EAR find the active
+ * MDBs and the temporary resources. Each side can outlive the other.
+ */
 public final class Registry {
 
   private static final AtomicReference<Engine> ENGINE = new AtomicReference<>();
