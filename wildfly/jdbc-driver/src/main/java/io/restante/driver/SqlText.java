@@ -62,7 +62,15 @@ final class SqlText {
 
   /** Returns true if a statement asks for the counts or the warnings of the one before it. */
   static boolean readsDiagnostics(String sql) {
-    return DIAGNOSTICS.matcher(sql).find();
+    // The pattern alone would take a tenth of the processor time of a delivery to an MDB.
+    String text = sql.toUpperCase(Locale.ROOT);
+    boolean hasKeyword =
+        text.contains("ROW_COUNT")
+            || text.contains("FOUND_ROWS")
+            || text.contains("SHOW")
+            || text.contains("DIAGNOSTICS")
+            || text.contains("@@");
+    return hasKeyword && DIAGNOSTICS.matcher(sql).find();
   }
 
   /** Returns the first word of a statement after its comments, in capitals. */
