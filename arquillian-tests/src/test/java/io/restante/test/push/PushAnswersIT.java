@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What the answers of an endpoint do to a real queue and group, with one answer of each kind.
- * {@code PushAnswersTest} and {@code PusherBackOffTest} have the others. The clock is stopped, so
+ * {@code PushAnswersTest} and {@code PushWorkerBackOffTest} have the others. The clock is stopped, so
  * that each probe begins when the test allows it.
  */
 @Tag("slow")

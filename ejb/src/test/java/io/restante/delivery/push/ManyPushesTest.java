@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** More pushes than one query reads. */
-class ManyPushesTest extends PusherCase {
+class ManyPushesTest extends PushWorkerCase {
   private final List<MemoryQueue> queues =
       Stream.generate(() -> rig.newQueue(1)).limit(510).toList();
 

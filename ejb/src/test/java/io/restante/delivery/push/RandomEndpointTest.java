@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * broken answers and outages. The seed of a failed test repeats it. {@code -Drestante.test.seeds}
  * sets their number.
  */
-class RandomEndpointTest extends PusherCase {
+class RandomEndpointTest extends PushWorkerCase {
   private static final int SECONDS = 1_800;
   private static final int BROKEN = -1;
   private static final int REFUSED = -2;

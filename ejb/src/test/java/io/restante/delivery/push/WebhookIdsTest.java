@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The header {@code webhook-id}. */
-class WebhookIdsTest extends PusherCase {
+class WebhookIdsTest extends PushWorkerCase {
   /** The id that {@code 448516b9} gives the message m0 of the queue main/q1. */
   private static final String RELEASED = "msg_1b0754b6b9b36f91e3681631dde30834";
 

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A push leases only as many messages as it can send at once. */
-class PusherSlotsTest extends PusherCase {
+class PushWorkerSlotsTest extends PushWorkerCase {
 
   @Test
   void eachSettledMessageMakesRoomForOneMore() {

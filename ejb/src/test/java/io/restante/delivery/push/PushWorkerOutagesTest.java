@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An outage costs no attempts, and failing messages neither hold up others nor stay for ever. */
-class PusherOutagesTest extends PusherCase {
+class PushWorkerOutagesTest extends PushWorkerCase {
   private final MemoryQueue source = rig.newQueue(5);
 
   @ParameterizedTest

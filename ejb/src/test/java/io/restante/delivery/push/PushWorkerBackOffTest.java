@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When a back-off begins, who sends its probe, and when it ends. */
-class PusherBackOffTest extends PusherCase {
+class PushWorkerBackOffTest extends PushWorkerCase {
 
   @Test
   void tenNacksInARowBeginABackOffWhoseProbesCostNoAttempt() {

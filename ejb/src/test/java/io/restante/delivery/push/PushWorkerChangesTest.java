@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stop, a change or a deletion of a push, at each moment of its receive and its calls. */
-class PusherChangesTest extends PusherCase {
+class PushWorkerChangesTest extends PushWorkerCase {
 
   /** The moments before the first call. */
   enum Moment {

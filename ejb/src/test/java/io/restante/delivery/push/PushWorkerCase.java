@@ -3,7 +3,7 @@ package io.restante.delivery.push;
 import org.junit.jupiter.api.AfterEach;
 
 /** A test with one node and one queue. It fails if it leaves a lease or a slot after a stop. */
-abstract class PusherCase {
+abstract class PushWorkerCase {
   static final String URL = "http://first.invalid/run";
   static final String OTHER_URL = "http://second.invalid/run";
 

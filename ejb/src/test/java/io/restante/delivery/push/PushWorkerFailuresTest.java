@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A failure of the database at each step of a push. */
-class PusherFailuresTest extends PusherCase {
+class PushWorkerFailuresTest extends PushWorkerCase {
   private final RestanteException unavailable =
       new RestanteException(ErrorCode.UNAVAILABLE, "The database is unavailable.");
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Two nodes whose tasks run in a random order, between sends, answers and changes of the push. The
  * seed of a failed test repeats its interleaving.
  */
-class PusherInterleavingsTest extends PusherCase {
+class PushWorkerInterleavingsTest extends PushWorkerCase {
   private static final int ACTIONS = 400;
   private static final List<Integer> STATUSES = List.of(204, 204, 204, 422, 429, 500, 503);
 
