@@ -367,7 +367,7 @@ final class ConsumerSource implements Source, LeaseOwner {
               && lease.filter(leases::isShorterThan).isPresent()) {
             ask(demand, result);
           } else if (refusal.code() == ErrorCode.DISPATCH_PAUSED) {
-            Duration wait = demand.patience();
+            Duration wait = demand.timeout();
             later(
                 wait.compareTo(RETRY_DELAY) < 0 ? wait : RETRY_DELAY,
                 () -> result.complete(List.of()));

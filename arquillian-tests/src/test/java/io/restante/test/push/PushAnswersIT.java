@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What the answers of an endpoint do to a real queue and group, with one answer of each kind.
- * {@code PushAnswersTest} and {@code PushWorkerBackOffTest} have the others. The clock is stopped, so
- * that each probe begins when the test allows it.
+ * {@code PushAnswersTest} and {@code PushWorkerBackOffTest} have the others. The clock is stopped,
+ * so that each probe begins when the test allows it.
  */
 @Tag("slow")
 class PushAnswersIT extends PushCase {

@@ -46,7 +46,7 @@ public class PushSupervisor {
   @Inject private Ticker ticker;
   @Resource private ManagedThreadFactory threadFactory;
 
-  private final Map<Long, PushWorker> pushers = new HashMap<>();
+  private final Map<Long, PushWorker> workers = new HashMap<>();
   private final AtomicLong failing = new AtomicLong();
 
   /** Null before the start and after the stop. */
@@ -114,7 +114,7 @@ public class PushSupervisor {
   }
 
   private synchronized Set<Long> runningIds() {
-    return new HashSet<>(pushers.keySet());
+    return new HashSet<>(workers.keySet());
   }
 
   private synchronized void follow(StoredPush push) {
@@ -122,22 +122,22 @@ public class PushSupervisor {
       return;
     }
     long id = push.row().id();
-    if (!pushers.containsKey(id) || !pushers.get(id).runs(push)) {
+    if (!workers.containsKey(id) || !workers.get(id).runs(push)) {
       end(id);
-      pushers.put(id, new PushWorker(node, sources.of(push.source()), push));
+      workers.put(id, new PushWorker(node, sources.of(push.source()), push));
     }
-    pushers.get(id).update(push);
+    workers.get(id).update(push);
   }
 
   private synchronized void end(long id) {
-    Optional.ofNullable(pushers.remove(id)).ifPresent(PushWorker::end);
+    Optional.ofNullable(workers.remove(id)).ifPresent(PushWorker::end);
   }
 
   /** Leases no more. Returns null if the node does not run. */
   synchronized PushWorker.NodeServices endAll() {
     PushWorker.NodeServices running = node;
     node = null;
-    pushers.values().forEach(PushWorker::end);
+    workers.values().forEach(PushWorker::end);
     return running;
   }
 

@@ -67,37 +67,38 @@ public class EnvelopeTtlReducer {
    *
    * @throws RestanteException RECOVERY_REQUIRED if the counters of the mailbox are inconsistent
    */
-  public Batch reduce(long mailboxId, TtlReduction cut, long after, long last, int limit) {
+  public Batch reduce(long mailboxId, TtlReduction reduction, long after, long last, int limit) {
     return transaction.runWithCaller(
         new MailboxChange<>(
             mailboxId,
             mailboxes ->
                 mailboxes.exists(mailboxId)
-                    ? reduce(mailboxes, mailboxId, cut, after, last, limit)
+                    ? reduce(mailboxes, mailboxId, reduction, after, last, limit)
                     : Batch.nothing(last)));
   }
 
   private Batch reduce(
       LockedMailboxes mailboxes,
       long mailboxId,
-      TtlReduction cut,
+      TtlReduction reduction,
       long after,
       long last,
       int limit) {
     Mailbox mailbox = mailboxes.mailbox(mailboxId);
     List<EnvelopeHead> found =
         pending.acceptedBy(
-            cut.fixedAt(),
+            reduction.fixedAt(),
             mailboxId,
             Math.max(after, mailbox.firstSequence() - 1),
             last,
             mailboxes.now(),
             limit);
-    List<EnvelopeHead> cuttable = found.stream().filter(cut::shortens).toList();
-    List<EnvelopeHead> removed = cuttable.stream().filter(cut::removes).toList();
-    List<EnvelopeHead> shortened = cuttable.stream().filter(head -> !cut.removes(head)).toList();
+    List<EnvelopeHead> affected = found.stream().filter(reduction::shortens).toList();
+    List<EnvelopeHead> removed = affected.stream().filter(reduction::removes).toList();
+    List<EnvelopeHead> shortened =
+        affected.stream().filter(head -> !reduction.removes(head)).toList();
     mailboxes.expire(removed);
-    envelopes.shorten(shortened, cut.ttl());
+    envelopes.shorten(shortened, reduction.ttl());
     boolean complete = found.size() < limit;
     return new Batch(
         removed.size(),

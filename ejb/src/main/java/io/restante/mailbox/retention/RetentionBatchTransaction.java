@@ -29,7 +29,7 @@ public class RetentionBatchTransaction {
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
   @Inject private RetentionChangeStore store;
-  @Inject private EnvelopeTtlReducer cutter;
+  @Inject private EnvelopeTtlReducer reducer;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -100,7 +100,7 @@ public class RetentionBatchTransaction {
 
   private void reduce(RetentionChange change, RetentionTarget target, int limit) {
     EnvelopeTtlReducer.Batch batch =
-        cutter.reduce(
+        reducer.reduce(
             target.mailboxId(),
             change.reduction(),
             target.doneSequence(),

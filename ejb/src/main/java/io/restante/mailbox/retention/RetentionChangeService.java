@@ -32,7 +32,7 @@ public class RetentionChangeService {
   @Inject private RetentionChangeStore store;
   @Inject private ConfirmationTokens confirmations;
   @Inject private RetentionRunner runner;
-  @Inject private EnvelopeTtlReducer cutter;
+  @Inject private EnvelopeTtlReducer reducer;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -66,15 +66,15 @@ public class RetentionChangeService {
       Identifiers.require("domain", domain);
       domains.requireId(domain);
     }
-    TtlReduction cut = cutter.newReduction(ttlSeconds);
+    TtlReduction reduction = reducer.newReduction(ttlSeconds);
     RetentionChange change =
         new RetentionChange(
             UuidCreator.getTimeOrderedEpoch().toString(),
             caller.principalId(),
             domain,
             pattern,
-            cut);
-    RetentionPreview found = store.add(change, pattern, cut);
+            reduction);
+    RetentionPreview found = store.add(change, pattern, reduction);
     change.preview(found);
     record(
         caller,

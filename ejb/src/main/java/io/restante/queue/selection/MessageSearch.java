@@ -41,14 +41,14 @@ public class MessageSearch {
    */
   public QueueCounterRow step(QueueEntry queue, Protection hidden, SelectorSearchState selection) {
     long id = queue.id();
-    QueueStore.Locked look = queues.readSnapshot(id).orElseThrow(NotFoundException::new);
+    QueueStore.Locked snapshot = queues.readSnapshot(id).orElseThrow(NotFoundException::new);
     SelectorSearchState.LastSeenMessage last =
         lists
             .last(id)
             .map(SelectorSearchState.LastSeenMessage::of)
             .orElse(SelectorSearchState.LastSeenMessage.NONE);
     selection.begin(
-        ByteBuffer.wrap(Sha256.of(look.queue().incarnation() + hidden.headers())).getLong(),
+        ByteBuffer.wrap(Sha256.of(snapshot.queue().incarnation() + hidden.headers())).getLong(),
         last.equals(selection.lastSeen()) || isStored(id, selection.lastSeen()),
         last);
     QueueSelector selector = new QueueSelector(selection.selector(), hidden);
@@ -57,7 +57,7 @@ public class MessageSearch {
     } else if (selection.room() > 0 && !findsById(id, selector, selection)) {
       search(new MessageKey(id, selection.place()), selector, selection);
     }
-    return look.counters();
+    return snapshot.counters();
   }
 
   private boolean isStored(long queueId, SelectorSearchState.LastSeenMessage witness) {

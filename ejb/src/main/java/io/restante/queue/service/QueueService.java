@@ -149,7 +149,7 @@ public class QueueService {
       QueueAddress queue,
       ReceiveRequest request,
       LongPoll time,
-      ConsumerIdleState lull) {}
+      ConsumerIdleState idleState) {}
 
   /** A receive, and what it has got. */
   public record Attempt(ReceiveCommand command, ReceiveCommand.Received received)
@@ -215,13 +215,13 @@ public class QueueService {
                       : CompletableFuture.completedStage(page(attempt)));
     }
     ArrivalNotifier.Waiter waiter = arrivals.listen(command.queue().resource());
-    return attempt(command, checked, poll.time().client(), poll.lull())
+    return attempt(command, checked, poll.time().client(), poll.idleState())
         .whenComplete(
             (attempt, failure) -> {
               if (attempt == null || attempt.hasMessages()) {
                 waiter.leave();
               }
-              poll.lull().setEmpty(attempt != null && attempt.received().tookLast());
+              poll.idleState().setEmpty(attempt != null && attempt.received().tookLast());
             })
         .thenCompose(
             attempt -> {

@@ -162,14 +162,14 @@ public class PreparedCommits {
     return recovery;
   }
 
-  private CompletableFuture<PreparedParts> run(PrepareCommand command, Deadline patience) {
+  private CompletableFuture<PreparedParts> run(PrepareCommand command, Deadline timeout) {
     return bus.run(command)
         .thenApply(WriteAnswer::outcome)
         .exceptionallyCompose(
             failure ->
-                failure.getCause() instanceof ReservedIdException && !patience.isOver()
+                failure.getCause() instanceof ReservedIdException && !timeout.isOver()
                     ? CompletableFuture.completedStage(command)
-                        .thenComposeAsync(same -> run(command, patience), RETRY_EXECUTOR)
+                        .thenComposeAsync(same -> run(command, timeout), RETRY_EXECUTOR)
                     : CompletableFuture.failedStage(failure))
         .toCompletableFuture();
   }

@@ -210,9 +210,9 @@ final class ConsumerLink extends AmqpLink {
     PendingReceive next = new PendingReceive();
     next.reserves = wanted > credit();
     // A drain asks only for the messages that are available now (section 2.6.7).
-    Duration patience =
+    Duration timeout =
         sender.getDrain() ? Duration.ZERO : next.reserves ? PREFETCH_HOLD_TIMEOUT : RECEIVE_TIMEOUT;
-    MessageFeed.Demand demand = new MessageFeed.Demand(wanted, patience, next);
+    MessageFeed.Demand demand = new MessageFeed.Demand(wanted, timeout, next);
     Optional<Duration> lease = feed.lease();
     receive = next;
     // The page is counted before it waits for the executor, so that other receives see its bytes.
@@ -319,7 +319,7 @@ final class ConsumerLink extends AmqpLink {
       return;
     }
     ended.count(page.result(), -1);
-    exhausted = complete && demand.patience().isZero() && page.result().isEmpty();
+    exhausted = complete && demand.timeout().isZero() && page.result().isEmpty();
     for (OutboundDelivery message : page.result()) {
       requireSmallEnough(message);
       boolean keeps = !hasEnded() && !ended.overtaken;

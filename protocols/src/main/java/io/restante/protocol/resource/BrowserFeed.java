@@ -65,7 +65,7 @@ final class BrowserFeed implements MessageFeed {
       CompletableFuture<List<OutboundDelivery>> nothing = new CompletableFuture<>();
       client.waits(() -> nothing.complete(List.of()));
       return nothing.completeOnTimeout(
-          List.of(), demand.patience().toMillis(), TimeUnit.MILLISECONDS);
+          List.of(), demand.timeout().toMillis(), TimeUnit.MILLISECONDS);
     }
     return services
         .large()

@@ -88,12 +88,12 @@ abstract class CursorFeed implements MessageFeed {
       return CompletableFuture.completedStage(page)
           .thenComposeAsync(same -> next(caller, demand), demand.client().executor(Runnable::run));
     }
-    if (page.hasMessages() || page.hasMore() || demand.patience().isZero()) {
+    if (page.hasMessages() || page.hasMore() || demand.timeout().isZero()) {
       return CompletableFuture.completedStage(page.messages());
     }
     endOfWait = waiter::complete;
     demand.client().waits(endOfWait);
-    return waiter.await(page.sequence(), demand.patience()).thenApply(nothing -> List.of());
+    return waiter.await(page.sequence(), demand.timeout()).thenApply(nothing -> List.of());
   }
 
   @Override

@@ -58,7 +58,7 @@ final class GroupFeed extends LeasedFeed {
 
   private CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand, int limit) {
     return groups
-        .receive(caller, group, request(limit), demand.patience(), demand.client())
+        .receive(caller, group, request(limit), demand.timeout(), demand.client())
         .thenApply(received -> received.page().deliveries().stream().map(this::outgoing).toList())
         .thenCompose(page -> withoutExpired(caller, demand, page));
   }
@@ -80,16 +80,16 @@ final class GroupFeed extends LeasedFeed {
     if (wanted.size() == page.size()) {
       return CompletableFuture.completedStage(page);
     }
-    Executor strand = demand.client().executor(Runnable::run);
+    Executor executor = demand.client().executor(Runnable::run);
     CompletionStage<?> settled =
         CompletableFuture.completedStage(page)
-            .thenComposeAsync(same -> settleAll(caller, Settlement.ACK, expired), strand)
+            .thenComposeAsync(same -> settleAll(caller, Settlement.ACK, expired), executor)
             .thenComposeAsync(
-                acknowledged -> settleAll(caller, Settlement.RELEASE, surplus), strand);
+                acknowledged -> settleAll(caller, Settlement.RELEASE, surplus), executor);
     // After a failure, the leases of the other events expire.
     return wanted.isEmpty()
         ? settled.thenComposeAsync(
-            done -> next(caller, demand, ReceiveRequest.MAX_MESSAGES), strand)
+            done -> next(caller, demand, ReceiveRequest.MAX_MESSAGES), executor)
         : settled.handle((done, failure) -> wanted);
   }
 

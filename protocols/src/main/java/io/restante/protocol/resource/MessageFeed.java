@@ -27,9 +27,9 @@ public interface MessageFeed {
   /**
    * The next messages that a link wants.
    *
-   * @param patience how long to wait if there are none
+   * @param timeout how long to wait if there are none
    */
-  record Demand(int messages, Duration patience, WaitingClient client) {}
+  record Demand(int messages, Duration timeout, WaitingClient client) {}
 
   Address address();
 

@@ -63,12 +63,12 @@ final class QueueFeed extends LeasedFeed {
         selection == null
             ? services
                 .queues()
-                .receive(caller, queue, request, demand.patience(), demand.client(), idleState)
+                .receive(caller, queue, request, demand.timeout(), demand.client(), idleState)
             : services
                 .selected()
                 .receive(
                     new SelectorReceiveService.SelectorRequest(caller, queue, request, selection),
-                    demand.patience(),
+                    demand.timeout(),
                     demand.client());
     return received.thenApply(page -> page.timed().stream().map(this::outgoing).toList());
   }

@@ -202,7 +202,7 @@ public final class FakeQueue {
 
     @Override
     public CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand) {
-      return poll(demand, lease().orElseThrow(), threads.now().plus(demand.patience()));
+      return poll(demand, lease().orElseThrow(), threads.now().plus(demand.timeout()));
     }
 
     @Override

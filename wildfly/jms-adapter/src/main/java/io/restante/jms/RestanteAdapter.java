@@ -105,10 +105,10 @@ public final class RestanteAdapter implements ResourceAdapter {
       return;
     }
     if (ServerState.isLeaving()) {
-      Duration patience =
+      Duration timeout =
           Integer.getInteger(DRAIN_SECONDS, 0) > 0 ? PRE_DRAIN_TIMEOUT : DEACTIVATION_TIMEOUT;
-      receiver.halt(patience);
-      receivers.values().forEach(other -> other.halt(patience));
+      receiver.halt(timeout);
+      receivers.values().forEach(other -> other.halt(timeout));
     }
     receiver.halt(DEACTIVATION_TIMEOUT);
     if (!receiver.awaitEnd()) {

@@ -37,10 +37,10 @@ final class DeliverySlots {
   /**
    * What the next receive should ask for.
    *
-   * @param patience how long the receive may wait, if the prefetch buffer limits that
+   * @param timeout how long the receive may wait, if the prefetch buffer limits that
    * @param failures the failed deliveries so far that its messages must not overtake
    */
-  record Demand(int messages, Optional<Duration> patience, long failures) {}
+  record Demand(int messages, Optional<Duration> timeout, long failures) {}
 
   DeliverySlots(int all, LongSupplier nanos) {
     this.all = all;

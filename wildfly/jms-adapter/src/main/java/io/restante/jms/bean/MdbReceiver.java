@@ -103,11 +103,11 @@ public final class MdbReceiver implements Registry.Bean {
   /**
    * Ends the wait for messages, and begins no further delivery. Only the first call counts.
    *
-   * @param patience the time from now for which {@link #awaitEnd} waits
+   * @param timeout the time from now for which {@link #awaitEnd} waits
    */
-  public synchronized void halt(Duration patience) {
+  public synchronized void halt(Duration timeout) {
     if (deadline == null) {
-      deadline = System.nanoTime() + patience.toNanos();
+      deadline = System.nanoTime() + timeout.toNanos();
       slots.stop();
       workers.cancel(this);
       closeReader();
@@ -183,7 +183,7 @@ public final class MdbReceiver implements Registry.Bean {
         found
             .reader()
             .receive(
-                Math.min(demand.messages(), PAGE_SIZE), demand.patience().orElse(RECEIVE_TIMEOUT))
+                Math.min(demand.messages(), PAGE_SIZE), demand.timeout().orElse(RECEIVE_TIMEOUT))
             .forEach(delivery -> dispatch(delivery, demand));
       }
     } catch (Refusal refusal) {

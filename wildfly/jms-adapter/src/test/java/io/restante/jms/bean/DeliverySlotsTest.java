@@ -43,7 +43,7 @@ class DeliverySlotsTest {
     assertThat(slots.next().orElseThrow()).hasToString("b");
 
     assertThat(demand().messages()).isEqualTo(8);
-    assertThat(demand().patience()).contains(DeliverySlots.PREFETCH_HOLD_TIMEOUT);
+    assertThat(demand().timeout()).contains(DeliverySlots.PREFETCH_HOLD_TIMEOUT);
     assertThat(slots.inUse()).isOne();
   }
 
