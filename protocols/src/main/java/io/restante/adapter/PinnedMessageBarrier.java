@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Preserves the message order for an MDB with one slot. At its start, and after a failed commit,
- * the MDB must not receive while a prepared commit pins an earlier message of its source. That
- * message comes first if its commit is aborted.
+ * the MDB must not receive while a {@linkplain io.restante.engine.prepared.PreparedCommit prepared
+ * commit} pins an earlier message of its source. That message comes first if its commit is aborted.
  */
 final class PinnedMessageBarrier {
   private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(5);

@@ -22,7 +22,8 @@ import java.util.function.Function;
  *
  * @param expiresAt null if the operation does not expire
  * @param atCommit the same for a queue, which may need no lock; or null for other resources
- * @param pending the same for a prepared commit
+ * @param pending the same for a {@linkplain io.restante.engine.prepared.PreparedCommit prepared
+ *     commit}
  * @param hasKey whether it is a send whose key or mailbox gives it an order
  */
 record TransactedOperation(

@@ -42,9 +42,12 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 
 /**
- * The task that publishes delayed events, every second on every node. One transaction leases a
- * batch, and locks only the queue. {@link PublishDelayedCommand} ends it. After a crash between
- * them, the leases expire, and any node continues.
+ * Publishes events to their topics when their delivery delay has passed. Until then they wait as
+ * messages in an internal queue of their domain. Runs every second on every node.
+ *
+ * <p>One transaction leases a batch, and locks only that queue. In a second transaction, {@link
+ * PublishDelayedCommand} publishes the events and settles their messages. After a crash between the
+ * transactions, the leases expire, and any node continues.
  */
 @ApplicationScoped
 class DelayedEventPublisher {

@@ -5,7 +5,8 @@ import io.restante.error.ValidationFailedException;
 import java.util.Map;
 
 /**
- * The settings of a push. An absent field has its default.
+ * The requested settings of a push subscription, which delivers messages to an HTTP endpoint. An
+ * absent field has its default.
  *
  * @param concurrency the most calls at the same time, on each node
  * @param newSecret whether a push that exists gets another secret

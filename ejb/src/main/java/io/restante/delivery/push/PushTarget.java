@@ -7,7 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The URL, the secrets and the headers of a push. They are stored encrypted.
+ * Holds the URL, the secrets and the headers of a push subscription, and signs its HTTP calls.
+ * These values are stored encrypted.
  *
  * @param former the secret before the last change, which also signs until {@code formerUntil}
  */

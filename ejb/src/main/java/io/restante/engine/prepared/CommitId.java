@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The id of a prepared commit and of its decision. Its text begins with the time, and sorts by it.
+ * The id of a {@linkplain PreparedCommit prepared commit} and of its decision. Its text begins with
+ * the time, and sorts by it.
  */
 public record CommitId(long millis, long nonce) {
   private static final int TIME_DIGITS = 14;

@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * Defines the pin, which holds a received message while its acknowledgement is prepared. A pin is a
  * lease that never expires. It has a new fence, which no token has. So only the finish or the abort
- * of its prepared commit can end it.
+ * of its {@linkplain PreparedCommit prepared commit} can end it.
  */
 public final class LeasePin {
   /** The end that the row of a pinned message has. */

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects the prepared commits that one transaction adds and ends, and writes their rows and
- * reservations. Without any, it sends no statement.
+ * Collects the {@linkplain PreparedCommit prepared commits} that one transaction adds and ends, and
+ * writes their rows and reservations. Without any, it sends no statement.
  */
 public final class PreparedCommitChanges {
   /** The SQL state of transactions that are repeated. */

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * One send or acknowledgement of a prepared commit, as it is stored.
+ * One send or acknowledgement of a {@linkplain PreparedCommit prepared commit}, as it is stored.
  *
  * @param pinned the sequence or position of an acknowledged message, or null for a send
  * @param itemId the id that a send takes in its resource, or null

@@ -15,8 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Holds the values of a prepared commit that only its recovery reads. They are stored as a JSON
- * array of texts. A value behind the last one is null, so a later release can append some.
+ * Holds the values of a {@linkplain PreparedCommit prepared commit} that only its recovery reads.
+ * They are stored as a JSON array of texts. A value behind the last one is null, so a later release
+ * can append some.
  */
 public final class RecoveryFacts {
   private static final JsonReaderFactory JSON = Json.createReaderFactory(Map.of());

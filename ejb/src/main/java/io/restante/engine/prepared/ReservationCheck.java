@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Compares the reservations of a resource with the rows of the prepared commits, and repairs them.
+ * Compares the reservations of a resource with the rows of the {@linkplain PreparedCommit prepared
+ * commits}, and repairs them.
  */
 @ApplicationScoped
 public class ReservationCheck {

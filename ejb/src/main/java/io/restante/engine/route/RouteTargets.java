@@ -5,8 +5,8 @@ import io.restante.queue.QueueAddress;
 import java.util.Optional;
 
 /**
- * Finds the queues to which routes lead, so that {@link DeadLetterRouting} need not know their
- * store.
+ * Looks up whether a dead-letter queue or expiry queue exists, and which fields and headers it
+ * protects. So {@link DeadLetterRouting} need not know how queues are stored.
  */
 public interface RouteTargets {
   /** Returns the protection of a queue, or nothing if the queue does not exist. */

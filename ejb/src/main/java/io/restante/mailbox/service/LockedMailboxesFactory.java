@@ -17,7 +17,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.jboss.logging.Logger;
 
-/** The factory that adds mailboxes to units of work. */
+/**
+ * Creates the {@link LockedMailboxes} of each transaction, through which commands read and change
+ * the mailboxes that it has locked.
+ */
 @ApplicationScoped
 class LockedMailboxesFactory implements ParticipantFactory {
   // The category is released, so it differs from the name of the class.

@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets envelopes take part in prepared commits. Checks a submit when it is prepared, converts the
- * envelope to a row and back, and stores it in the mailbox at the commit.
+ * Makes a send to a mailbox take effect only if the application's transaction commits (logging last
+ * resource). Checks the message (envelope) in the prepare phase, converts it to a row and back, and
+ * stores it in the mailbox after the decision to commit.
  */
 @ApplicationScoped
 public class PreparedEnvelopes implements CommitPart.Reader {

@@ -6,8 +6,8 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.Configuration;
 
 /**
- * Alters, creates and drops tables for the upgrade to format 2. Each statement commits by itself,
- * and is safe to repeat.
+ * Alters, creates and drops tables to upgrade a database from the old storage format 1 to format 2
+ * (Flyway version 15). Each statement commits by itself, and is safe to repeat.
  */
 record SchemaConverter(UpgradeConnection database, UpgradeProgress progress) {
   private static final String NEW_HISTORY = "format_1_new_history";

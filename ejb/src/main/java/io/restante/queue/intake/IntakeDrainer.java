@@ -15,11 +15,13 @@ import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 
 /**
- * Moves the messages of a locked queue from the staging table of {@link IntakeStore} into the
- * queue, in the order of their numbers. The messages are stored and their rows are deleted in one
- * transaction, so a crash leaves each in one place.
+ * Completes the sends that bypassed the lock of a queue: moves their messages from the staging
+ * table of {@link IntakeStore} into the locked queue, in the order of {@link IntakeRow#number}.
+ * Drops duplicates, and gives a message a new id if a different message has its id. The messages
+ * are stored and their rows are deleted in one transaction, so a crash leaves each message in one
+ * place.
  *
- * @param checksIds false if an id that is taken may fail the transaction, which is then repeated
+ * @param checksIds false if a duplicate id may fail the transaction, which is then retried
  */
 public record IntakeDrainer(
     IntakeStore store,

@@ -9,7 +9,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
 
-/** Reads the targets of routes from the table of queues, in the caller's transaction. */
+/**
+ * Reads the protected fields and headers of a dead-letter queue or expiry queue from the table of
+ * queues, in the caller's transaction.
+ */
 @ApplicationScoped
 class StoredRouteTargets implements RouteTargets {
   @Inject private QueueStore queues;

@@ -21,7 +21,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.security.SecureRandom;
 
-/** The factory that adds queues to units of work. */
+/**
+ * Creates the {@link LockedQueues} of each transaction, through which commands read and change the
+ * queues that it has locked.
+ */
 @ApplicationScoped
 class LockedQueuesFactory implements ParticipantFactory {
   @Inject private QueueStore queues;

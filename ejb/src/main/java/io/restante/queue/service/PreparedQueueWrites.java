@@ -30,8 +30,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets sends to queues and acknowledgements take part in prepared commits. Checks them, converts
- * them to and from stored rows, and applies them after the decision.
+ * Lets sends to queues and acknowledgements take part in {@linkplain
+ * io.restante.engine.prepared.PreparedCommit prepared commits}. Checks them, converts them to and
+ * from stored rows, and applies them after the decision.
  */
 @ApplicationScoped
 public class PreparedQueueWrites implements CommitPart.Reader {

@@ -15,7 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The properties that a schedule or saga adds to an item when it sends it.
+ * Builds the queue message, mailbox message (envelope) or topic event that a schedule or saga
+ * sends. Combines the configured {@link SendItem} with the values of one send.
  *
  * @param name the name of the schedule or saga
  * @param id the id of the message, envelope or event

@@ -17,7 +17,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.security.SecureRandom;
 
-/** The factory that adds groups to units of work. */
+/**
+ * Creates the {@link LockedGroups} of each transaction, through which commands read and change the
+ * consumer groups that it has locked.
+ */
 @ApplicationScoped
 class LockedGroupsFactory implements ParticipantFactory {
   @Inject private GroupStore groups;

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets the acknowledgements of consumer groups take part in prepared commits. Pins their leases,
- * and settles them after the decision.
+ * Makes an acknowledgement of a consumer group take effect only if the application's transaction
+ * commits (logging last resource). The prepare phase pins the lease, so that it cannot expire. The
+ * lease is settled after the decision to commit or abort.
  */
 @ApplicationScoped
 public class PreparedGroupWrites implements CommitPart.Reader {

@@ -9,7 +9,10 @@ import io.restante.topic.store.TopicStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** The factory that adds topics to units of work. */
+/**
+ * Creates the {@link LockedTopics} of each transaction, through which commands read and change the
+ * topics that it has locked.
+ */
 @ApplicationScoped
 class LockedTopicsFactory implements ParticipantFactory {
   @Inject private TopicStore topics;

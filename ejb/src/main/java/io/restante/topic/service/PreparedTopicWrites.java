@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets publishes take part in prepared commits. Checks the events, converts them to and from stored
- * rows, and publishes them after the decision to commit.
+ * Makes a publish to a topic take effect only if the application's transaction commits (logging
+ * last resource). Checks the events in the prepare phase, converts them to and from stored rows,
+ * and publishes them after the decision to commit.
  */
 @ApplicationScoped
 public class PreparedTopicWrites implements CommitPart.Reader {

@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads and ends prepared commits in Restante's database, for the {@link CommitFinisher} and the
- * {@link CommitRecovery}. A failed stage may have had its effect.
+ * Gives the {@link CommitFinisher} and the {@link CommitRecovery} the database access and the
+ * scheduling that they need to finish or abort a {@link PreparedCommit}. That is the second phase
+ * of the logging last resource protocol. If a returned future fails, its command may still have
+ * committed in Restante's database.
  */
 interface CommitBatches {
   CompletableFuture<EndCommitCommand.Result> end(EndCommitCommand command);

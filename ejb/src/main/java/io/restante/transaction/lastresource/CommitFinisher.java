@@ -17,10 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Finishes or aborts the prepared commits of this node once their outcome is known. Commits with
- * the same first resource are submitted together, in the order of their preparation, and usually
- * join its next command. A crash loses no waiting commit, because the {@link CommitRecovery} finds
- * its rows.
+ * Finishes or aborts the {@linkplain io.restante.engine.prepared.PreparedCommit prepared commits}
+ * of this node once their outcome is known. Commits with the same first resource are submitted
+ * together, in the order of their preparation, and usually join its next command. A crash loses no
+ * waiting commit, because the {@link CommitRecovery} finds its rows.
  *
  * <p>A commit that cannot end stays here, and does not wait for the recovery. Otherwise the later
  * commits with its key would never catch up.

@@ -28,10 +28,10 @@ import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 
 /**
- * Resolves the prepared commits that are left in doubt: those of dead nodes, and those whose
- * decision was unknown. Each node does this for all commits. A probe is harmless at any time, and
- * only one batch can end a commit, so the nodes need no agreement. One thread calls {@link #run},
- * each second.
+ * Resolves the {@linkplain PreparedCommit prepared commits} that are left in doubt: those of dead
+ * nodes, and those whose decision was unknown. Each node does this for all commits. A probe is
+ * harmless at any time, and only one batch can end a commit, so the nodes need no agreement. One
+ * thread calls {@link #run}, each second.
  */
 final class CommitRecovery {
   private static final Logger LOG = Logger.getLogger("io.restante.decision.Recovery");

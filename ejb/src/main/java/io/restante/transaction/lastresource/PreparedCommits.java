@@ -34,8 +34,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Starts the prepared commits of this node, and keeps those of each writer in order. Also provides
- * the tasks that recover commits and prune old decisions.
+ * Starts the {@linkplain PreparedCommit prepared commits} of this node, and keeps those of each
+ * writer in order. Also provides the tasks that recover commits and prune old decisions.
  */
 @ApplicationScoped
 public class PreparedCommits {

@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads prepared commits, on any thread and outside its transaction. */
+/**
+ * Reads each stored {@link PreparedCommit} with its sends and acknowledgements. Runs on any thread,
+ * outside the caller's transaction.
+ */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class PreparedReader {

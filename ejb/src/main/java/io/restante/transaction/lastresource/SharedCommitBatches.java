@@ -20,7 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
-/** Ends prepared commits in the shared batches of this node, and counts them. */
+/**
+ * Finishes or aborts each {@link PreparedCommit} in a group commit of this node, and counts the
+ * outcomes in metrics.
+ */
 @ApplicationScoped
 class SharedCommitBatches implements CommitBatches {
   private static final Logger LOG = Logger.getLogger("io.restante.decision.SharedBatches");

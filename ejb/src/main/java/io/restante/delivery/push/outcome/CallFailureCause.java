@@ -2,7 +2,11 @@ package io.restante.delivery.push.outcome;
 
 import io.restante.platform.backoff.BackOff;
 
-/** Classifies a failed call of a push by what it shows about the endpoint. */
+/**
+ * Classifies a failed HTTP call of a push subscription, to tell an outage of the endpoint from a
+ * poison message. The cause sets how many different messages must fail in a row before the
+ * subscription backs off.
+ */
 public enum CallFailureCause {
   /** The endpoint is unavailable or busy, or Restante may not call it. No message is at fault. */
   ENDPOINT(1),

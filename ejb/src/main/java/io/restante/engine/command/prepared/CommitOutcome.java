@@ -1,8 +1,8 @@
 package io.restante.engine.command.prepared;
 
 /**
- * The outcome of a prepared commit: it is finished, or it is aborted with a release or a nack of
- * its received messages.
+ * The outcome of a {@linkplain io.restante.engine.prepared.PreparedCommit prepared commit}: it is
+ * finished, or it is aborted with a release or a nack of its received messages.
  *
  * @param detail why the attempt has failed, for a dead letter; or null
  */

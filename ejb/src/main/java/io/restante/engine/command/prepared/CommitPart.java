@@ -9,8 +9,8 @@ import io.restante.platform.keys.KeyedDigest;
 import java.util.List;
 
 /**
- * One send or acknowledgement of a prepared commit. It has passed its checks, so nothing may refuse
- * it any more.
+ * One send or acknowledgement of a {@linkplain io.restante.engine.prepared.PreparedCommit prepared
+ * commit}. It has passed its checks, so nothing may refuse it any more.
  */
 public interface CommitPart {
   ResourceId resource();

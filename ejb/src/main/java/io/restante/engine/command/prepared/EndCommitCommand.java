@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finishes or aborts a prepared commit, and deletes its rows. Only a resource that needs a repair
- * refuses it. Then it has changed nothing.
+ * Finishes or aborts a {@linkplain io.restante.engine.prepared.PreparedCommit prepared commit}, and
+ * deletes its rows. Only a resource that needs a repair refuses it. Then it has changed nothing.
  *
  * @param isFirst false if another transaction may have ended the commit. True saves a statement
  * @param audit null, unless an administrator has decided

@@ -4,9 +4,9 @@ import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 
 /**
- * Maps the outcome of a prepared commit to the acknowledgement, release or nack of a message that
- * it has received. This ends the pin, the lease without expiry that has held the message in its
- * queue or group.
+ * Maps the outcome of a {@linkplain io.restante.engine.prepared.PreparedCommit prepared commit} to
+ * the acknowledgement, release or nack of a message that it has received. This ends the pin, the
+ * lease without expiry that has held the message in its queue or group.
  */
 public record PinSettlement(Settlement how, DeliverySettlement delivery) {
   public static PinSettlement of(CommitOutcome ending) {

@@ -6,7 +6,8 @@ import io.restante.engine.resource.ResourceId;
 import java.util.List;
 
 /**
- * The sends and acknowledgements of a prepared commit.
+ * The sends and acknowledgements of a {@linkplain io.restante.engine.prepared.PreparedCommit
+ * prepared commit}.
  *
  * @param resources those of all its rows, the sources first
  * @param parts they may lack those of deleted resources

@@ -8,9 +8,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * Looks up the outcome of a prepared commit in all databases behind one JNDI name. Each deployment
- * can have its own, and some may be copies of each other. So one answer "committed" decides, but
- * "aborted" needs the answer of each database that may have had the transaction.
+ * Looks up the outcome of a {@linkplain PreparedCommit prepared commit} in all databases behind one
+ * JNDI name. Each deployment can have its own, and some may be copies of each other. So one answer
+ * "committed" decides, but "aborted" needs the answer of each database that may have had the
+ * transaction.
  */
 record CandidateDatabases(String name, List<Candidate> candidates) implements DecisionLookup {
   /**

@@ -4,8 +4,9 @@ import io.restante.engine.prepared.PreparedCommit;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Looks up in the {@link DecisionTable} whether a prepared commit was committed. A stage has true
- * for a commit, and fails if the commit stays in doubt.
+ * Looks up in the {@link DecisionTable} whether the application's transaction of a {@link
+ * PreparedCommit} has committed. A returned future yields true for a commit, and fails if the
+ * outcome stays in doubt.
  */
 public interface DecisionLookup {
   /** Returns the decision about a commit. If it has none yet, aborts it, unless it is restored. */

@@ -4,8 +4,9 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 
 /**
- * Says that this node cannot find the outcome of a prepared commit, although no database has failed
- * to answer.
+ * Says that this node cannot find the outcome of a {@linkplain
+ * io.restante.engine.prepared.PreparedCommit prepared commit}, although no database has failed to
+ * answer.
  */
 public final class MissingDecision extends RestanteException {
   private static final long serialVersionUID = 1L;
