@@ -86,14 +86,7 @@ class ArchitectureTest {
           "^io\\.restante\\.((?:(?:platform|engine|monitoring|delivery|scheduling|transaction)\\.)?"
               + "\\w+).*");
 
-  private static final DescribedPredicate<JavaClass> IN_EJB =
-      DescribedPredicate.describe(
-          "are in the module ejb",
-          type ->
-              type.getName().startsWith("io.restante.")
-                  && !type.isArray()
-                  && type.getSource().isPresent()
-                  && module(type).matches(".*/(ejb/target/classes/|restante-ejb[^/]*/)"));
+  private static final DescribedPredicate<JavaClass> IN_EJB = inModule("ejb");
 
   private static final Set<Class<?>> DATES =
       Set.of(
@@ -103,9 +96,13 @@ class ArchitectureTest {
           OffsetDateTime.class,
           ZonedDateTime.class);
 
+  /** The module api is below all layers, although it has packages with their names. */
   @ArchTest
-  static final ArchRule topPackagesAreFreeOfCycles =
-      slices().matching("io.restante.(*)..").should().beFreeOfCycles();
+  static void topPackagesAreFreeOfCycles(JavaClasses all) {
+    ArchRule rule = slices().matching("io.restante.(*)..").should().beFreeOfCycles();
+    rule.check(all.that(inModule("api")));
+    rule.check(all.that(DescribedPredicate.not(inModule("api"))));
+  }
 
   @ArchTest
   static final ArchRule featuresOfALayerAreFreeOfCycles =
@@ -147,6 +144,16 @@ class ArchitectureTest {
                     JavaClass::getPackageName,
                     Collectors.mapping(ArchitectureTest::module, Collectors.toSet())));
     assertThat(modules).allSatisfy((name, found) -> assertThat(found).as(name).hasSize(1));
+  }
+
+  private static DescribedPredicate<JavaClass> inModule(String name) {
+    Pattern place = Pattern.compile("/(%s/target/classes|restante-%<s[^/]*)/$".formatted(name));
+    return DescribedPredicate.describe(
+        "are in the module " + name,
+        type ->
+            type.getName().startsWith("io.restante.")
+                && type.getSource().isPresent()
+                && place.matcher(module(type)).find());
   }
 
   /** Returns the jar or the directory from which a class was loaded. */
