@@ -80,11 +80,11 @@ class ArchitectureTest {
           "transaction",
           "keys");
 
-  /** A feature is a top package, or a subpackage of a layer that only groups features. */
+  /** A feature is a top package, any subpackage of a grouping layer, or a named subpackage. */
   private static final Pattern FEATURE =
       Pattern.compile(
           "^io\\.restante\\.((?:(?:platform|engine|monitoring|delivery|scheduling|transaction)\\.)?"
-              + "\\w+).*");
+              + "\\w+(?:\\.(?:audit|jwt|ratelimit|retention|health|consumer)\\b)?).*");
 
   private static final DescribedPredicate<JavaClass> IN_EJB = inModule("ejb");
 
