@@ -1,5 +1,7 @@
 package io.restante.installation;
 
+import io.restante.platform.change.NotificationSwitch;
+
 /**
  * A feature flag for a storage format that earlier builds cannot read, and that no request asks
  * for. So an operator switches it on after an upgrade. New installations have all features.
@@ -12,7 +14,10 @@ public enum StorageFeature {
   QUEUE_INTAKE("queue-intake", 27),
 
   /** The commit of an application's own datasource decides about its messages. */
-  PREPARED_COMMITS("prepared-commits", 32);
+  PREPARED_COMMITS("prepared-commits", 32),
+
+  /** Nodes report their changes and arrivals, so that caches and waiting consumers do not poll. */
+  CHANGE_NOTIFICATIONS(NotificationSwitch.FEATURE, NotificationSwitch.MIGRATION);
 
   private final String label;
   private final int migration;

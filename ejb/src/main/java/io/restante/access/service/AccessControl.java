@@ -112,6 +112,10 @@ public class AccessControl {
     return caller;
   }
 
+  Optional<Instant> expiry(String token) {
+    return owner(token, TokenHash.of(token)).map(TokenOwner::expiresAt);
+  }
+
   /**
    * Returns the owner of a token. A token of the identity provider is verified before the cache
    * loads its owner, because this may wait for the provider. So the cache has only valid ones.

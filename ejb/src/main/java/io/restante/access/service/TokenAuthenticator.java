@@ -6,6 +6,7 @@ import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.platform.dispatch.DispatchGate;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -47,6 +48,14 @@ public class TokenAuthenticator {
   /** Returns the caller of a token that was valid before. Does not count for a rate limit. */
   public Optional<Caller> reauthenticate(String token) {
     return access.authenticate(token).map(this::requireServed);
+  }
+
+  /**
+   * Returns when a valid token must be checked again because it may have expired, by the clock of
+   * the application. Returns nothing if the token never expires, or is unknown.
+   */
+  public Optional<Instant> expiry(String token) {
+    return access.expiry(token);
   }
 
   /** Returns the token in the value of a header {@code Authorization}. The value may be null. */
