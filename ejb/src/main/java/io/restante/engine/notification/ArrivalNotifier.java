@@ -1,5 +1,6 @@
 package io.restante.engine.notification;
 
+import io.restante.access.Caller;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.platform.database.DatabaseErrors;
@@ -10,7 +11,10 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -24,8 +28,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -47,6 +55,17 @@ public class ArrivalNotifier {
   /** The greatest number of one kind in a comparison. The next comparisons read the others. */
   private static final int MAX_RESOURCES_PER_POLL = 1_000;
 
+  private static final Duration MIN_IDLE_WAIT = Duration.ofHours(2);
+
+  private final AtomicInteger readers = new AtomicInteger();
+  private final NotificationPacer pacer =
+      new NotificationPacer(
+          readers::get,
+          CompletableFuture.delayedExecutor(40, TimeUnit.MILLISECONDS, Runnable::run));
+  private final AccessChecks checks = new AccessChecks(System::nanoTime);
+  private final BooleanSupplier isSwitchedOn = () -> false;
+
+  @Inject private Clock clock;
   @Resource private ManagedThreadFactory threadFactory;
 
   private ArrivalReader reader;
@@ -97,9 +116,50 @@ public class ArrivalNotifier {
     return waiter;
   }
 
+  /**
+   * Begins to listen for a caller. During the wait, the check runs on another thread: once a
+   * minute, and after each change of the caller's access. If it throws, the waiter is notified.
+   *
+   * @param check requires the token, the grants and the resource. It must take no lock
+   */
+  public Waiter listen(ResourceId resource, Caller caller, Runnable check) {
+    Waiter waiter = listen(resource);
+    if (notifiesOfAllChanges()) {
+      waiter.removeCheck = checks.add(caller.principalId(), check, waiter::complete);
+    }
+    return waiter;
+  }
+
+  /** Returns true if a consumer that was not notified has no reason to read again. */
+  public boolean notifiesOfAllChanges() {
+    return isSwitchedOn.getAsBoolean();
+  }
+
+  /**
+   * Returns how long a consumer without a timeout of its own should wait: two to four hours, so
+   * that consumers that began together do not return together.
+   *
+   * @param pollInterval the result unless this {@link #notifiesOfAllChanges}
+   */
+  public Duration idleWait(Duration pollInterval) {
+    return notifiesOfAllChanges()
+        ? MIN_IDLE_WAIT.plusMillis(ThreadLocalRandom.current().nextLong(MIN_IDLE_WAIT.toMillis()))
+        : pollInterval;
+  }
+
+  private void notifyEach(Iterable<Waiter> waiters) {
+    List<Runnable> notifications = new ArrayList<>();
+    for (Waiter waiter : waiters) {
+      if (!waiter.notified.getAndSet(true)) {
+        notifications.add(waiter::complete);
+      }
+    }
+    pacer.run(notifications);
+  }
+
   /** Notifies the consumers of this node after a commit. Does not block. */
   public void committed(ResourceId resource) {
-    waiting(resource.kind()).getOrDefault(resource, Set.of()).forEach(Waiter::complete);
+    notifyEach(waiting(resource.kind()).getOrDefault(resource, Set.of()));
   }
 
   /** Returns true if a consumer on this node has found nothing in the resource, and waits. */
@@ -210,33 +270,55 @@ public class ArrivalNotifier {
     return waiting.computeIfAbsent(kind, key -> new ConcurrentHashMap<>());
   }
 
-  /** One consumer that waits. */
+  /** One wait of one consumer. */
   public final class Waiter {
     private final ResourceId resource;
-    private final CompletableFuture<Void> arrival = new CompletableFuture<>();
+    private final CompletableFuture<Void> end = new CompletableFuture<>();
+    private final AtomicBoolean notified = new AtomicBoolean();
+    private final AtomicBoolean reading = new AtomicBoolean(true);
+    private volatile Runnable removeCheck = () -> {};
 
     /** The sequence when the consumer last read, or the highest number before that. */
     private volatile long seen = Long.MAX_VALUE;
 
     private Waiter(ResourceId resource) {
       this.resource = resource;
+      readers.incrementAndGet();
     }
 
     /**
-     * Completes when there may be something to read, when the resource was deleted, or after the
-     * time limit.
+     * Waits, and then stops listening. Completes with true if the consumer was notified and must
+     * read again, and with false if the time is over. Dependent stages must not block.
      *
      * @param sequence the sequence of the resource when the consumer found nothing
      */
-    public CompletionStage<Void> await(long sequence, Duration limit) {
+    public CompletionStage<Boolean> await(long sequence, Duration limit) {
       seen = sequence;
-      return arrival
-          .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
-          .whenComplete((nothing, failure) -> leave());
+      endReading();
+      // Any completion cancels the timer, and removes it from its queue.
+      return end.completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+          .thenApply(
+              nothing -> {
+                leave();
+                return notified.get();
+              });
     }
 
-    /** Stops listening. */
+    /**
+     * Waits as {@link #await(long, Duration)} does. A due time counts as a notification.
+     *
+     * @param nextDue null if there is none
+     */
+    public CompletionStage<Boolean> await(long sequence, Duration limit, Instant nextDue) {
+      Duration pause = LongPoll.pause(clock.instant(), nextDue, limit);
+      boolean endsWhenDue = pause.compareTo(limit) < 0;
+      return await(sequence, pause).thenApply(wasNotified -> wasNotified || endsWhenDue);
+    }
+
+    /** Stops listening. A wait ends as if its time were over. */
     public void leave() {
+      endReading();
+      removeCheck.run();
       waiting(resource.kind())
           .computeIfPresent(
               resource,
@@ -244,11 +326,19 @@ public class ArrivalNotifier {
                 waiters.remove(this);
                 return waiters.isEmpty() ? null : waiters;
               });
+      end.complete(null);
     }
 
-    /** Ends the wait. */
+    /** Ends the wait as notified. */
     public void complete() {
-      arrival.complete(null);
+      notified.set(true);
+      end.complete(null);
+    }
+
+    private void endReading() {
+      if (reading.getAndSet(false)) {
+        readers.decrementAndGet();
+      }
     }
   }
 }

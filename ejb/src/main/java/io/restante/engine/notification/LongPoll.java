@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -13,8 +14,17 @@ import java.util.function.Supplier;
  * rounds, it holds no thread and no connection.
  */
 public final class LongPoll {
+  /**
+   * Each round adds stages to the result, which stay in memory until the request ends. So after
+   * this many rounds, a long wait is shortened, and its consumer begins a new one.
+   */
+  static final int MAX_ROUNDS_OF_LONG_WAIT = 100;
 
-  private final long end;
+  /** Longer than any wait that a client of the REST API may ask for. */
+  static final Duration SHORTENED_WAIT = Duration.ofSeconds(30);
+
+  private final AtomicInteger rounds = new AtomicInteger();
+  private volatile long end;
   private final WaitingClient client;
   private final Executor usual;
   private final ArrivalNotifier arrivals;
@@ -63,6 +73,7 @@ public final class LongPoll {
   /** Runs the next round of a request that does not know yet whether there is something to read. */
   public <S, T> CompletionStage<T> continueAfter(
       CompletionStage<S> signal, Function<S, CompletionStage<T>> round) {
+    countRound();
     return signal
         .thenComposeAsync(round, client.executor(usual))
         .exceptionallyCompose(LongPollRunner::unavailableIfStopping);
@@ -74,6 +85,7 @@ public final class LongPoll {
    */
   public <S, T> CompletionStage<T> repeatAfter(
       CompletionStage<S> arrival, Function<S, CompletionStage<T>> round, Supplier<T> empty) {
+    countRound();
     return arrival
         .thenComposeAsync(round, client.executor(usual))
         .exceptionallyCompose(
@@ -81,5 +93,33 @@ public final class LongPoll {
                 LongPollRunner.isStopping(failure)
                     ? CompletableFuture.completedStage(empty.get())
                     : CompletableFuture.failedStage(failure));
+  }
+
+  /**
+   * Runs the next round after a notification. If the time ends without one, the request only runs
+   * its check, and returns the empty result of its last round.
+   */
+  public <T> CompletionStage<T> repeatIfNotified(
+      CompletionStage<Boolean> wait,
+      Runnable check,
+      Supplier<CompletionStage<T>> round,
+      Supplier<T> empty) {
+    return repeatAfter(
+        wait,
+        notified -> {
+          if (notified || !arrivals.notifiesOfAllChanges()) {
+            return round.get();
+          }
+          check.run();
+          return CompletableFuture.completedStage(empty.get());
+        },
+        empty);
+  }
+
+  private void countRound() {
+    if (rounds.incrementAndGet() == MAX_ROUNDS_OF_LONG_WAIT
+        && left().compareTo(SHORTENED_WAIT) > 0) {
+      end = System.nanoTime() + SHORTENED_WAIT.toNanos();
+    }
   }
 }

@@ -11,7 +11,9 @@ public interface WaitingClient {
    */
   boolean isThere();
 
-  /** Fails if the client's token became invalid while the request waited. */
+  /**
+   * Fails if the client's token became invalid while the request waited. Any thread may call this.
+   */
   default void authenticate() {}
 
   /** Returns the holder of the next leases, if it is not the principal: see {@code HolderStore}. */

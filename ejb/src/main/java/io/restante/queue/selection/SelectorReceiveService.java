@@ -23,8 +23,8 @@ import io.restante.queue.service.QueueService;
 import io.restante.queue.service.ReceiveCommand;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -44,7 +44,6 @@ public class SelectorReceiveService {
   @Inject private TransactionRetry retry;
   @Inject private MixedVersionGuard wide;
   @Inject private ArrivalNotifier arrivals;
-  @Inject private Clock clock;
   @Inject private LongPollRunner polls;
 
   /** One consumer's request, and what the consumer knows. */
@@ -179,7 +178,8 @@ public class SelectorReceiveService {
           return next(longSearches.idleTurn());
         }
       }
-      ArrivalNotifier.Waiter waiter = arrivals.listen(command.queue().resource());
+      ArrivalNotifier.Waiter waiter =
+          arrivals.listen(command.queue().resource(), asked.caller(), this::check);
       return CompletableFuture.completedStage(command)
           .thenCompose(checked -> searchAndLease(checked, waiter))
           .whenComplete((page, failure) -> waiter.leave());
@@ -190,7 +190,7 @@ public class SelectorReceiveService {
       QueueCounterRow before = step(command, selection, true);
       if (hasRunCommand && !selection.hasMatches()) {
         // Only a new message can match, and each one that becomes ready is an arrival.
-        return proceed(waiter, before, time.left(), ReceivedPage.EMPTY);
+        return proceed(waiter, before, null, ReceivedPage.EMPTY);
       }
       // The first command may take in messages that applications had committed before this receive.
       boolean searchesAgain = !hasRunCommand && before.hasGate();
@@ -212,23 +212,25 @@ public class SelectorReceiveService {
                 if (received.postponed() || searchesAgain) {
                   return again(waiter);
                 }
-                Duration pause = LongPoll.pause(clock.instant(), received.nextDue(), time.left());
                 return received.isTooLarge()
-                    ? afterArrival(waiter, before, pause)
-                    : proceed(waiter, before, pause, queues.page(attempt));
+                    ? afterArrival(waiter, before, received.nextDue(), queues.page(attempt))
+                    : proceed(waiter, before, received.nextDue(), queues.page(attempt));
               });
     }
 
     /** Continues the search, waits for an arrival, or returns the empty page. */
     private CompletionStage<ReceivedPage> proceed(
-        ArrivalNotifier.Waiter waiter, QueueCounterRow before, Duration pause, ReceivedPage empty) {
+        ArrivalNotifier.Waiter waiter,
+        QueueCounterRow before,
+        Instant nextDue,
+        ReceivedPage empty) {
       if (!selection.isComplete() && !isOver()) {
         waiter.leave();
         return next(searchInTurns());
       }
       return !time.waits()
           ? CompletableFuture.completedStage(empty)
-          : afterArrival(waiter, before, pause);
+          : afterArrival(waiter, before, nextDue, empty);
     }
 
     /** Runs the steps of a long search until a round has work: new matches, or the end. */
@@ -261,10 +263,22 @@ public class SelectorReceiveService {
     }
 
     private CompletionStage<ReceivedPage> afterArrival(
-        ArrivalNotifier.Waiter waiter, QueueCounterRow before, Duration pause) {
+        ArrivalNotifier.Waiter waiter,
+        QueueCounterRow before,
+        Instant nextDue,
+        ReceivedPage empty) {
       client.waits(waiter::complete);
-      return time.repeatAfter(
-          waiter.await(before.arrivals(), pause), nothing -> round(), () -> ReceivedPage.EMPTY);
+      return time.repeatIfNotified(
+          waiter.await(before.arrivals(), time.left(), nextDue),
+          this::check,
+          this::round,
+          () -> empty);
+    }
+
+    /** Runs the part of a round that needs no lock. */
+    private void check() {
+      client.authenticate();
+      commands.receive(asked.caller(), asked.queue(), asked.request(), true);
     }
 
     private CompletionStage<ReceivedPage> next(CompletionStage<Void> signal) {

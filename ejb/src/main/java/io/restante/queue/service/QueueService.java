@@ -24,7 +24,6 @@ import io.restante.queue.message.MessageBusyException;
 import io.restante.queue.message.ReceivedPage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +51,6 @@ public class QueueService {
   @Inject private CommandBus bus;
   @Inject private ArrivalNotifier arrivals;
   @Inject private LargeReceiveRetry large;
-  @Inject private Clock clock;
 
   @Inject private LongPollRunner polls;
 
@@ -214,7 +212,8 @@ public class QueueService {
                       ? repeatNow(poll)
                       : CompletableFuture.completedStage(page(attempt)));
     }
-    ArrivalNotifier.Waiter waiter = arrivals.listen(command.queue().resource());
+    ArrivalNotifier.Waiter waiter =
+        arrivals.listen(command.queue().resource(), poll.caller(), () -> check(poll));
     return attempt(command, checked, poll.time().client(), poll.idleState())
         .whenComplete(
             (attempt, failure) -> {
@@ -231,7 +230,7 @@ public class QueueService {
               }
               return attempt.hasMessages()
                   ? CompletableFuture.completedStage(page(attempt))
-                  : repeatAfterArrival(poll, waiter, attempt.received());
+                  : repeatAfterArrival(poll, waiter, attempt);
             });
   }
 
@@ -244,14 +243,20 @@ public class QueueService {
   }
 
   private CompletionStage<ReceivedPage> repeatAfterArrival(
-      Poll poll, ArrivalNotifier.Waiter waiter, ReceiveCommand.Received received) {
-    poll.time().client().waits(waiter::complete);
-    Duration pause = LongPoll.pause(clock.instant(), received.nextDue(), poll.time().left());
-    return poll.time()
-        .repeatAfter(
-            waiter.await(received.arrivals(), pause),
-            nothing -> poll(poll),
-            () -> ReceivedPage.EMPTY);
+      Poll poll, ArrivalNotifier.Waiter waiter, Attempt empty) {
+    LongPoll time = poll.time();
+    time.client().waits(waiter::complete);
+    return time.repeatIfNotified(
+        waiter.await(empty.received().arrivals(), time.left(), empty.received().nextDue()),
+        () -> check(poll),
+        () -> poll(poll),
+        () -> page(empty));
+  }
+
+  /** Runs the part of a round that needs no lock. */
+  private void check(Poll poll) {
+    poll.time().client().authenticate();
+    commands.receive(poll.caller(), poll.queue(), poll.request(), true);
   }
 
   private static String resource(List<RequestDecision<OutgoingMessage>> messages) {

@@ -26,11 +26,9 @@ class FilterMatchNotifier {
 
   private static final Logger LOG = Logger.getLogger("io.restante.topic.group.SelectedArrivals");
 
-  /** If there are more events, {@link ArrivalNotifier} notices this within 50 ms. */
   private static final int FETCH_SIZE = 2_000;
 
-  /** A watch without consumers ends after this time. */
-  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   private final Map<Long, Watch> watches = new ConcurrentHashMap<>();
 
@@ -39,19 +37,34 @@ class FilterMatchNotifier {
   @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
   /** A consumer that waits. */
-  static final class WaitingConsumer {
+  final class WaitingConsumer {
+    private final long topicId;
+    private final Runnable onMatch;
+    private volatile ExcludedEventRange excluded;
 
-    /** Completes when there may be an event. The consumer completes it to stop waiting. */
-    final CompletableFuture<Void> arrival = new CompletableFuture<>();
+    private WaitingConsumer(long topicId, ExcludedEventRange examined, Runnable onMatch) {
+      this.topicId = topicId;
+      this.excluded = examined;
+      this.onMatch = onMatch;
+    }
 
-    /** The events that were published since the wait began, up to the first selected one. */
-    volatile ExcludedEventRange excluded;
+    /** Stops waiting. Returns the events since the wait began, up to the first selected one. */
+    ExcludedEventRange leave() {
+      Watch watch = watches.get(topicId);
+      if (watch != null && watch.waits.remove(this) && watch.waits.isEmpty()) {
+        watch.joined.complete(null);
+      }
+      return excluded;
+    }
   }
 
-  /** Begins to wait for a selected event after the examined ones. */
-  WaitingConsumer await(long topicId, ExcludedEventRange examined) {
-    WaitingConsumer wait = new WaitingConsumer();
-    wait.excluded = examined;
+  /**
+   * Begins to wait for a selected event after the examined ones.
+   *
+   * @param onMatch runs when there may be such an event. It must not block
+   */
+  WaitingConsumer await(long topicId, ExcludedEventRange examined, Runnable onMatch) {
+    WaitingConsumer wait = new WaitingConsumer(topicId, examined, onMatch);
     watches
         .compute(
             topicId,
@@ -71,7 +84,10 @@ class FilterMatchNotifier {
     private final long topicId;
     private final Set<WaitingConsumer> waits = ConcurrentHashMap.newKeySet();
 
-    /** Starts the next comparison, because a new consumer may have missed events. */
+    /**
+     * Starts the next comparison, because a new consumer may have missed events, or the last one
+     * has left.
+     */
     private volatile CompletableFuture<Void> joined = new CompletableFuture<>();
 
     private Watch(long topicId) {
@@ -85,14 +101,15 @@ class FilterMatchNotifier {
 
     private void compare() {
       joined = new CompletableFuture<>();
-      waits.removeIf(wait -> wait.arrival.isDone());
       if (watches.compute(topicId, (id, watch) -> waits.isEmpty() ? null : watch) == null) {
         return;
       }
       ArrivalNotifier.Waiter waiter = arrivals.listen(ResourceKind.TOPIC.resource(topicId));
       try {
         compareAfter(
-            waiter.await(notifySelected(), IDLE_TIMEOUT).runAfterEither(joined, waiter::leave));
+            waiter
+                .await(notifySelected(waiter), arrivals.idleWait(POLL_INTERVAL))
+                .runAfterEither(joined, waiter::leave));
       } catch (RuntimeException failure) {
         waiter.leave();
         throw failure;
@@ -100,16 +117,23 @@ class FilterMatchNotifier {
     }
 
     /** Returns the position after the last event that it has compared. */
-    private long notifySelected() {
+    private long notifySelected(ArrivalNotifier.Waiter waiter) {
       List<WaitingConsumer> present = List.copyOf(waits);
+      if (present.isEmpty()) {
+        return 0;
+      }
       long after = present.stream().mapToLong(wait -> wait.excluded.through()).min().orElseThrow();
       TopicSegment events = reader.eventsFrom(topicId, after, FETCH_SIZE);
       for (WaitingConsumer wait : present) {
         ExcludedEventRange excluded = wait.excluded.extend(events);
         wait.excluded = excluded;
         if (!excluded.covers(events)) {
-          wait.arrival.complete(null);
+          wait.onMatch.run();
         }
+      }
+      if (events.events().size() >= FETCH_SIZE) {
+        // The topic may have more events, and their notification is over.
+        waiter.complete();
       }
       return events.end();
     }
@@ -118,7 +142,7 @@ class FilterMatchNotifier {
     private Void stop(Throwable failure) {
       LOG.debugf("Cannot compare new events with filters: %s", failure.getClass().getName());
       watches.remove(topicId, this);
-      waits.forEach(wait -> wait.arrival.complete(null));
+      waits.forEach(wait -> wait.onMatch.run());
       return null;
     }
   }

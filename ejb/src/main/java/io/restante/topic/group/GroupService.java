@@ -26,7 +26,6 @@ import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.GroupEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +47,6 @@ public class GroupService {
   @Inject private LargeReceiveRetry large;
   @Inject private FilterMatchNotifier selected;
   @Inject private CommandTransaction transaction;
-  @Inject private Clock clock;
 
   @Inject private LongPollRunner polls;
 
@@ -193,7 +191,7 @@ public class GroupService {
                     excluded)
                 .heldBy(poll.time().client().holder().orElse(poll.caller().principalId()));
     ReceiveEventsCommand first = checked.get().withMemory(0);
-    Listeners listeners = new Listeners(first.group());
+    Listeners listeners = new Listeners(first.group(), poll);
     return CompletableFuture.completedStage(first)
         .thenCompose(this::run)
         .thenCompose(
@@ -213,17 +211,19 @@ public class GroupService {
                 return CompletableFuture.completedStage(answer.get());
               }
               poll.time().client().waits(listeners.group::complete);
-              // If there are more events to examine, the receive does not wait.
-              Duration pause =
-                  received.page().hasMore()
-                      ? Duration.ZERO
-                      : LongPoll.pause(clock.instant(), received.nextDue(), poll.time().left());
-              CompletionStage<ExcludedEventRange> arrival = listeners.await(received, pause);
+              CompletionStage<Boolean> arrival = listeners.await(received, poll.time().left());
+              Supplier<CompletionStage<Deliveries>> round = () -> poll(poll, listeners.excluded);
               return poll.continuesAfter(received)
-                  ? poll.time().continueAfter(arrival, examined -> poll(poll, examined))
-                  : poll.time().repeatAfter(arrival, examined -> poll(poll, examined), answer);
+                  ? poll.time().continueAfter(arrival, notified -> round.get())
+                  : poll.time().repeatIfNotified(arrival, () -> check(poll), round, answer);
             })
         .whenComplete((deliveries, failure) -> listeners.leave());
+  }
+
+  /** Runs the part of a round that needs no lock. */
+  private void check(Poll poll) {
+    poll.time().client().authenticate();
+    commands.receive(poll.caller(), poll.group(), poll.request(), true, () -> true, null);
   }
 
   private CompletionStage<Attempt> run(ReceiveEventsCommand command) {
@@ -236,33 +236,41 @@ public class GroupService {
     private final ArrivalNotifier.Waiter topic;
     private final ArrivalNotifier.Waiter group;
 
-    private Listeners(GroupEntry entry) {
+    /** The events that the next receive can skip, or null. */
+    private volatile ExcludedEventRange excluded;
+
+    private Listeners(GroupEntry entry, Poll poll) {
       topic = arrivals.listen(entry.topic());
-      group = arrivals.listen(entry.resource());
+      group = arrivals.listen(entry.resource(), poll.caller(), () -> check(poll));
     }
 
-    /** Completes when another receive may get events, with the events that it can skip. */
-    private CompletionStage<ExcludedEventRange> await(
-        ReceiveEventsCommand.Received received, Duration pause) {
-      CompletionStage<Void> changed = group.await(received.progress().arrivals(), pause);
+    /** Completes with true if another receive may get events, or can skip some. */
+    private CompletionStage<Boolean> await(ReceiveEventsCommand.Received received, Duration limit) {
+      if (received.page().hasMore()) {
+        leave();
+        return CompletableFuture.completedStage(true);
+      }
+      CompletionStage<Boolean> changed =
+          group.await(received.progress().arrivals(), limit, received.nextDue());
       ExcludedEventRange examined = received.examined();
       if (examined != null && examined.filter().selectsAll()) {
-        return changed
-            .runAfterEither(topic.await(examined.through() + 1, pause), this::leave)
-            .thenApply(nothing -> null);
+        // The end of each wait ends the other one.
+        return topic
+            .await(examined.through() + 1, limit)
+            .whenComplete((notified, failure) -> group.leave())
+            .thenCombine(
+                changed.whenComplete((notified, failure) -> topic.leave()), Boolean::logicalOr);
       }
       topic.leave();
       if (examined == null) {
-        return changed.thenApply(nothing -> null);
+        return changed;
       }
       FilterMatchNotifier.WaitingConsumer wait =
-          selected.await(received.progress().topicId(), examined);
-      return changed.applyToEither(
-          wait.arrival,
-          nothing -> {
-            wait.arrival.complete(null);
-            leave();
-            return wait.excluded;
+          selected.await(received.progress().topicId(), examined, group::complete);
+      return changed.thenApply(
+          notified -> {
+            excluded = wait.leave();
+            return notified || excluded.last() != null;
           });
     }
 

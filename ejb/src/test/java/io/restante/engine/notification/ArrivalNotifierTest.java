@@ -27,7 +27,8 @@ class ArrivalNotifierTest {
   @Test
   void suspensionEndsThePollsThatHaveBegun() {
     LongPoll earlier = new LongPoll(LONG, () -> true, Runnable::run, arrivals);
-    CompletableFuture<Void> arrival = arrivals.listen(QUEUE).await(1, LONG).toCompletableFuture();
+    CompletableFuture<Boolean> arrival =
+        arrivals.listen(QUEUE).await(1, LONG).toCompletableFuture();
 
     arrivals.endWaits();
 
@@ -40,9 +41,9 @@ class ArrivalNotifierTest {
 
   @Test
   void consumersThatHaveSeenAnEarlierSequenceAreNotified() {
-    CompletableFuture<Void> behind = await(MAILBOX, 4);
-    CompletableFuture<Void> upToDate = await(MAILBOX, 5);
-    CompletableFuture<Void> ofTheQueue = await(QUEUE, 1);
+    CompletableFuture<Boolean> behind = await(MAILBOX, 4);
+    CompletableFuture<Boolean> upToDate = await(MAILBOX, 5);
+    CompletableFuture<Boolean> ofTheQueue = await(QUEUE, 1);
     database.sequences.putAll(Map.of(MAILBOX, 5L, QUEUE, 1L));
 
     arrivals.notifyOfOtherNodes();
@@ -54,8 +55,8 @@ class ArrivalNotifierTest {
 
   @Test
   void commitOfThisNodeNotifiesWithoutAQuery() {
-    CompletableFuture<Void> ofTheMailbox = await(MAILBOX, 1);
-    CompletableFuture<Void> ofTheQueue = await(QUEUE, 1);
+    CompletableFuture<Boolean> ofTheMailbox = await(MAILBOX, 1);
+    CompletableFuture<Boolean> ofTheQueue = await(QUEUE, 1);
 
     arrivals.committed(QUEUE);
 
@@ -107,7 +108,7 @@ class ArrivalNotifierTest {
     assertThat(database.queries).extracting(Collection::size).containsExactly(1, 1_000, 1, 500);
   }
 
-  private CompletableFuture<Void> await(ResourceId resource, long seen) {
+  private CompletableFuture<Boolean> await(ResourceId resource, long seen) {
     return arrivals.listen(resource).await(seen, LONG).toCompletableFuture();
   }
 
