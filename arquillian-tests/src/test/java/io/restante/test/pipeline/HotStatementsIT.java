@@ -317,6 +317,7 @@ class HotStatementsIT {
     submit(fixture, mailbox, 1_000);
     mailbox.pull("limit=100").expect(200);
     mailbox.pull("limit=10&sender=" + sender.id()).expect(200);
+    mailbox.pull("after=200").expect(200);
     mailbox.count();
     mailbox.acknowledge(sender.id(), "message-1", "message-2");
     mailbox.discard(sender.id(), "message-3", "OTHER").expect(200);

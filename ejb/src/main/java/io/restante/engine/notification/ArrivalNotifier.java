@@ -130,6 +130,13 @@ public class ArrivalNotifier {
     return waiter;
   }
 
+  /**
+   * Runs the checks of a caller that shares the waiter of others. Returns the task that ends them.
+   */
+  public Runnable checkAccess(Caller caller, Runnable check, Runnable onFailure) {
+    return notifiesOfAllChanges() ? checks.add(caller.principalId(), check, onFailure) : () -> {};
+  }
+
   /** Returns true if a consumer that was not notified has no reason to read again. */
   public boolean notifiesOfAllChanges() {
     return isSwitchedOn.getAsBoolean();

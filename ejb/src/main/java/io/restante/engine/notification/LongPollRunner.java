@@ -1,5 +1,6 @@
 package io.restante.engine.notification;
 
+import io.restante.access.Caller;
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -8,9 +9,11 @@ import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 /**
  * Runs long polls: repeats a read after each arrival, until it finds something or its time is over.
@@ -23,10 +26,16 @@ public class LongPollRunner {
 
   /** A read that is repeated until it finds something. */
   public interface Poll<T> {
-    /** Returns the resource, after a check that the caller may still read it. */
+    /** Returns the caller, or nothing if the read is shared and its users check their access. */
+    Optional<Caller> caller();
+
+    /**
+     * Returns the resource, after a check that the caller may still read it. Any thread may call
+     * this.
+     */
     ResourceId resource();
 
-    Attempt<T> read(ResourceId resource);
+    CompletionStage<Attempt<T>> read(ResourceId resource);
   }
 
   /**
@@ -42,28 +51,69 @@ public class LongPollRunner {
     return new LongPoll(wait, client, executor, arrivals);
   }
 
-  /** Returns the first result that was found, or the last one when the time is over. */
-  public <T> CompletionStage<T> run(Poll<T> poll, Duration wait) {
-    return run(poll, begin(wait, () -> true));
+  /**
+   * Returns the first result that was found, or the last one when the time is over.
+   *
+   * @param authentication fails if the caller's token is no longer valid
+   */
+  public <T> CompletionStage<T> run(Poll<T> poll, Duration wait, Runnable authentication) {
+    if (wait.isZero()) {
+      return read(poll);
+    }
+    return repeat(poll, begin(wait, new StreamClient(authentication)))
+        .thenApply(
+            result -> {
+              authentication.run();
+              return result;
+            });
   }
 
-  private <T> CompletionStage<T> run(Poll<T> poll, LongPoll time) {
+  /**
+   * Reads for an event stream. If it finds nothing, waits for one notification, and returns the
+   * result of another read, which may also be empty.
+   *
+   * @param pollInterval see {@link ArrivalNotifier#idleWait}
+   */
+  public <T> CompletionStage<T> watch(Poll<T> poll, Duration pollInterval, WaitingClient client) {
+    return round(poll, begin(arrivals.idleWait(pollInterval), client), () -> read(poll));
+  }
+
+  private <T> CompletionStage<T> repeat(Poll<T> poll, LongPoll time) {
+    return round(poll, time, () -> repeat(poll, time));
+  }
+
+  private static <T> CompletionStage<T> read(Poll<T> poll) {
+    return poll.read(poll.resource()).thenApply(Attempt::result);
+  }
+
+  private <T> CompletionStage<T> round(
+      Poll<T> poll, LongPoll time, Supplier<CompletionStage<T>> nextRound) {
     ResourceId resource = poll.resource();
-    ArrivalNotifier.Waiter waiter = arrivals.listen(resource);
-    Duration left = time.left();
-    Attempt<T> attempt;
-    try {
-      attempt = poll.read(resource);
-    } catch (RuntimeException failure) {
-      waiter.leave();
-      throw failure;
-    }
-    if (attempt.found() || left.isZero()) {
-      waiter.leave();
-      return CompletableFuture.completedStage(attempt.result());
-    }
-    return time.repeatAfter(
-        waiter.await(attempt.sequence(), left), nothing -> run(poll, time), attempt::result);
+    Runnable check =
+        () -> {
+          time.client().authenticate();
+          poll.resource();
+        };
+    ArrivalNotifier.Waiter waiter =
+        poll.caller()
+            .map(caller -> arrivals.listen(resource, caller, check))
+            .orElseGet(() -> arrivals.listen(resource));
+    time.client().waits(waiter::leave);
+    return CompletableFuture.completedStage(resource)
+        .thenCompose(poll::read)
+        .thenCompose(
+            attempt ->
+                attempt.found() || !time.waits()
+                    ? CompletableFuture.completedStage(attempt.result())
+                    : time.repeatIfNotified(
+                        waiter.await(attempt.sequence(), time.left()),
+                        check,
+                        () ->
+                            time.isAbandoned()
+                                ? CompletableFuture.completedStage(attempt.result())
+                                : nextRound.get(),
+                        attempt::result))
+        .whenComplete((result, failure) -> waiter.leave());
   }
 
   /**

@@ -3,10 +3,7 @@ package io.restante.mailbox.service;
 import io.restante.engine.body.PageMemory;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.EnvelopePage;
-import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
-import io.restante.mailbox.store.EnvelopeDecryption;
-import io.restante.mailbox.store.PageByteLimit;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.platform.database.SqlStatement;
@@ -42,10 +39,8 @@ public class EnvelopeReader {
               + " FROM mailbox m WHERE m.id = ?");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private EnvelopeDecryption decryption;
+  @Inject private EnvelopePages pages;
   @Inject private PendingEnvelopeStore pending;
-  @Inject private PageMemory memory;
-  @Inject private ReceiverActivity receivers;
   @Inject private Clock clock;
 
   /** Returns a page of the pending envelopes. */
@@ -60,22 +55,12 @@ public class EnvelopeReader {
    * @param range the result of an earlier read
    */
   public EnvelopePage page(long mailboxId, PullQuery query, SequenceRange range) {
-    List<StoredEnvelope> found = stored(mailboxId, query, range);
-    receivers.note(mailboxId);
-    List<StoredEnvelope> taken =
-        PageByteLimit.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
-    if (taken.isEmpty()) {
-      return new EnvelopePage(List.of(), query.after(), false);
-    }
-    List<PendingEnvelope> envelopes =
-        memory.read(
-            taken.stream()
-                .filter(envelope -> envelope.body() == null)
-                .mapToLong(envelope -> envelope.head().bodyBytes())
-                .sum(),
-            () -> decryption.open(query.mailbox(), taken));
-    long position = taken.get(taken.size() - 1).head().sequence();
-    return new EnvelopePage(envelopes, position, found.size() > taken.size());
+    return open(mailboxId, query, stored(mailboxId, query, range));
+  }
+
+  /** Returns the page of envelopes that were read before. Reads their large bodies. */
+  public EnvelopePage open(long mailboxId, PullQuery query, List<StoredEnvelope> found) {
+    return pages.open(mailboxId, query, found);
   }
 
   /** Returns the envelopes of a page and one more, not decrypted, and without large bodies. */
@@ -107,15 +92,6 @@ public class EnvelopeReader {
 
   public Set<Long> mailboxesWithExpired(int limit) {
     return pending.mailboxesWithExpired(clock.instant(), limit);
-  }
-
-  /**
-   * Returns the sequence that the next envelope of the mailbox gets.
-   *
-   * @throws NotFoundException if the mailbox was deleted
-   */
-  public long nextSequence(long mailboxId) {
-    return range(mailboxId).end();
   }
 
   /**

@@ -40,6 +40,8 @@ import org.jboss.logging.MDC;
 public class EnvelopeService {
   @Inject private CommandBus bus;
   @Inject private EnvelopeReader reader;
+  @Inject private SharedPulls pulls;
+  @Inject private ReceiverActivity receivers;
   @Inject private LongPollRunner polls;
   @Inject private EnvelopeCommands commands;
 
@@ -118,9 +120,12 @@ public class EnvelopeService {
   /**
    * Returns a page. If the page is empty, the request waits up to {@code wait}, without a thread or
    * a connection.
+   *
+   * @param authentication fails if the caller's token is no longer valid
    */
-  public CompletionStage<EnvelopePage> pull(Caller caller, PullQuery query, Duration wait) {
-    return polls.run(new Pull(caller, query), wait);
+  public CompletionStage<EnvelopePage> pull(
+      Caller caller, PullQuery query, Duration wait, Runnable authentication) {
+    return polls.run(new Pull(caller, query), wait, authentication);
   }
 
   /**
@@ -130,6 +135,13 @@ public class EnvelopeService {
    */
   public long requireReceiver(Caller caller, MailboxAddress mailbox) {
     return commands.requireReceiver(caller, mailbox);
+  }
+
+  /** Does the same for a link that waits, and notes that the receiver is alive. */
+  public long requireWaitingReceiver(Caller caller, MailboxAddress mailbox) {
+    long id = commands.requireReceiver(caller, mailbox);
+    receivers.noteWaiting(id);
+    return id;
   }
 
   public long count(Caller caller, MailboxAddress mailbox, String sender) {
@@ -147,15 +159,18 @@ public class EnvelopeService {
     }
 
     @Override
+    public Optional<Caller> caller() {
+      return Optional.of(caller);
+    }
+
+    @Override
     public ResourceId resource() {
       return ResourceKind.MAILBOX.resource(commands.requireReceiver(caller, query.mailbox()));
     }
 
     @Override
-    public LongPollRunner.Attempt<EnvelopePage> read(ResourceId mailbox) {
-      SequenceRange range = reader.range(mailbox.id());
-      EnvelopePage page = reader.page(mailbox.id(), query, range);
-      return new LongPollRunner.Attempt<>(page, !page.envelopes().isEmpty(), range.end());
+    public CompletionStage<LongPollRunner.Attempt<EnvelopePage>> read(ResourceId mailbox) {
+      return pulls.pull(mailbox.id(), query);
     }
   }
 

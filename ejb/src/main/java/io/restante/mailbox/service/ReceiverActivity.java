@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks when the receiver of each mailbox last pulled or finalized envelopes. A request changes
- * only the memory of its node, so a pull stays a read. A timer stores at most one time a minute for
- * each mailbox. A crash loses the times of the last seconds.
+ * Tracks when the receiver of each mailbox last pulled, awaited or finalized envelopes. A request
+ * changes only the memory of its node, so a pull stays a read. A timer stores about one time a
+ * minute for each mailbox. A crash loses the times of the last seconds.
  */
 @ApplicationScoped
 public class ReceiverActivity {
   private static final Duration UPDATE_INTERVAL = Duration.ofMinutes(1);
-  private static final int MAX_MAILBOXES = 50_000;
+  private static final int MAX_MAILBOXES = 200_000;
 
   private final Map<Long, Instant> noted =
       Caffeine.newBuilder()
@@ -34,10 +34,18 @@ public class ReceiverActivity {
   @Inject private Clock clock;
 
   void note(long mailboxId) {
+    note(mailboxId, UPDATE_INTERVAL);
+  }
+
+  /** Notes a receiver whose wait is checked about once a minute. An early check counts too. */
+  void noteWaiting(long mailboxId) {
+    note(mailboxId, UPDATE_INTERVAL.dividedBy(2));
+  }
+
+  private void note(long mailboxId, Duration interval) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Instant last = noted.get(mailboxId);
-    boolean isNews =
-        last == null || Duration.between(last, now).abs().compareTo(UPDATE_INTERVAL) >= 0;
+    boolean isNews = last == null || Duration.between(last, now).abs().compareTo(interval) >= 0;
     if (isNews && unsaved.size() < MAX_MAILBOXES) {
       noted.put(mailboxId, now);
       unsaved.put(mailboxId, now);

@@ -44,13 +44,13 @@ public class EnvelopeStore {
                 WHERE e.sequence IS NOT NULL OR t.sequence IS NOT NULL
               """;
 
-  private static final String KEYS =
+  static final String KEYS =
       """
       JSON_TABLE(?, '$[*]' COLUMNS (
         mailbox_id BIGINT PATH '$[0]', sequence BIGINT PATH '$[1]')) k
       """;
 
-  private static final String OF_KEYS =
+  static final String OF_KEYS =
       " STRAIGHT_JOIN %s e FORCE INDEX (PRIMARY)"
           + " ON e.mailbox_id = k.mailbox_id AND e.sequence = k.sequence";
 

@@ -12,8 +12,10 @@ import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -42,6 +44,14 @@ public class PendingEnvelopeStore {
           + " WHERE (? IS NULL OR e.sender = ?)"
           + NOT_EXPIRED
           + " LIMIT ?";
+
+  private static final String AT_PLACES =
+      "SELECT "
+          + StoredEnvelope.COLUMNS
+          + " FROM "
+          + EnvelopeStore.KEYS
+          + EnvelopeStore.OF_KEYS.formatted(EnvelopeTable.PENDING.sqlName())
+          + NOT_EXPIRED;
 
   private static final String IN_RANGE = inRange(" FORCE INDEX (PRIMARY)", "");
 
@@ -144,6 +154,22 @@ public class PendingEnvelopeStore {
             now,
             sender,
             range.limit());
+  }
+
+  /**
+   * Returns the pending envelopes with the given keys, of any mailboxes.
+   *
+   * @param largest larger bodies are not read
+   */
+  public Map<StoredEnvelope.Place, StoredEnvelope> pendingAt(
+      Set<StoredEnvelope.Place> places, long largest, Instant now) {
+    String keys =
+        JsonList.of(
+            places,
+            (place, json) ->
+                json.writeStartArray().write(place.mailboxId()).write(place.sequence()).writeEnd());
+    return StoredEnvelope.ROWS.list(entities, AT_PLACES, largest, keys, now).stream()
+        .collect(Collectors.toMap(StoredEnvelope::place, envelope -> envelope));
   }
 
   /**

@@ -109,6 +109,10 @@ public class StoredEnvelope {
     return ROWS.list(entities, sql, parameters).stream().map(StoredEnvelope::head).toList();
   }
 
+  Place place() {
+    return place;
+  }
+
   public EnvelopeHead head() {
     return new EnvelopeHead(
         place.mailboxId(),

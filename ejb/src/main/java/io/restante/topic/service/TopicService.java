@@ -53,10 +53,12 @@ public class TopicService {
   /**
    * Returns a page of events. If there are none after the given position, the request waits up to
    * {@code wait}, without a thread or a connection.
+   *
+   * @param authentication fails if the caller's token is no longer valid
    */
   public CompletionStage<EventPage> read(
-      Caller caller, TopicAddress topic, EventQuery query, Duration wait) {
-    return polls.run(new Read(caller, topic, query), wait);
+      Caller caller, TopicAddress topic, EventQuery query, Duration wait, Runnable authentication) {
+    return polls.run(new Read(caller, topic, query), wait, authentication);
   }
 
   public PublishedEvent event(Caller caller, TopicAddress topic, long position) {
@@ -85,12 +87,17 @@ public class TopicService {
     private final Caller caller;
     private final TopicAddress address;
     private EventQuery query;
-    private TopicEntry topic;
+    private volatile TopicEntry topic;
 
     private Read(Caller caller, TopicAddress address, EventQuery query) {
       this.caller = caller;
       this.address = address;
       this.query = query;
+    }
+
+    @Override
+    public Optional<Caller> caller() {
+      return Optional.of(caller);
     }
 
     @Override
@@ -101,13 +108,15 @@ public class TopicService {
 
     /** Reads after the events that earlier attempts have examined, unless they began at a time. */
     @Override
-    public LongPollRunner.Attempt<EventPage> read(ResourceId resource) {
-      EventPage page = commands.shownTo(caller, topic, reader.page(topic, query));
+    public CompletionStage<LongPollRunner.Attempt<EventPage>> read(ResourceId resource) {
+      TopicEntry entry = topic;
+      EventPage page = commands.shownTo(caller, entry, reader.page(entry, query));
       if (query.from() == null) {
         query = query.continueAfter(page.position());
       }
-      return new LongPollRunner.Attempt<>(
-          page, !page.events().isEmpty() || page.hasMore(), page.lastPosition() + 1);
+      return CompletableFuture.completedStage(
+          new LongPollRunner.Attempt<>(
+              page, !page.events().isEmpty() || page.hasMore(), page.lastPosition() + 1));
     }
   }
 

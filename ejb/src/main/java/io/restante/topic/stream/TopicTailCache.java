@@ -1,25 +1,29 @@
 package io.restante.topic.stream;
 
-import com.github.benmanes.caffeine.cache.AsyncCache;
+import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.restante.access.Caller;
 import io.restante.engine.notification.LongPollRunner;
+import io.restante.engine.notification.StreamClient;
 import io.restante.engine.notification.StreamLimits;
 import io.restante.engine.resource.ResourceId;
-import io.restante.platform.config.DedicatedExecutor;
 import io.restante.platform.config.HeapShare;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.service.TopicReader;
 import io.restante.topic.store.TopicEntry;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Caches the pages at the ends of topics, so that a node reads each page once for all its event
@@ -46,34 +50,72 @@ class TopicTailCache {
   @Inject private LongPollRunner polls;
   @Inject private StreamLimits limits;
 
-  @Inject @DedicatedExecutor private ManagedExecutorService executor;
-
   private record PageKey(TopicEntry topic, long after) {}
 
-  private final AsyncCache<PageKey, EventPage> pages =
+  private final Cache<PageKey, EventPage> pages =
       Caffeine.newBuilder()
           .expireAfterWrite(CACHE_TIMEOUT)
           .maximumWeight(MAX_CACHED_CHARACTERS)
           .weigher((PageKey place, EventPage page) -> weight(page))
-          .buildAsync();
+          .build();
 
-  /**
-   * Waits for the page after a position. Completes with null if no event arrives in time, or if the
-   * read fails. The stream then reads by itself, because its filter may exclude the cause of the
-   * failure.
-   */
-  CompletionStage<EventPage> after(TopicEntry topic, long position, Duration wait) {
-    return pages
-        .get(new PageKey(topic, position), (place, unused) -> poll(place))
-        .copy()
-        .completeOnTimeout(null, wait.toNanos(), TimeUnit.NANOSECONDS);
+  /** Each of these polls has a waiting stream, so the limit of streams is also theirs. */
+  private final Map<PageKey, SharedPoll> running = new HashMap<>();
+
+  private static final class SharedPoll {
+    final StreamClient client = new StreamClient(() -> {});
+    final Set<CompletableFuture<EventPage>> streams = new HashSet<>();
   }
 
-  /** Reads on another thread, because the cache holds a lock. The cache does not keep null. */
-  private CompletableFuture<EventPage> poll(PageKey place) {
-    return CompletableFuture.completedFuture(new Read(reader, place))
-        .thenComposeAsync(read -> polls.run(read, limits.config().heartbeat()), executor)
-        .exceptionally(failure -> null);
+  /**
+   * Waits for the page after a position. The page is empty if the wait ends without an event.
+   * Completes with null if the read fails. The stream then reads by itself, because its filter may
+   * exclude the cause of the failure. To stop waiting, the stream completes the future.
+   */
+  CompletableFuture<EventPage> after(TopicEntry topic, long position) {
+    PageKey place = new PageKey(topic, position);
+    CompletableFuture<EventPage> stream = new CompletableFuture<>();
+    SharedPoll poll;
+    boolean isFirst;
+    synchronized (running) {
+      EventPage cached = pages.getIfPresent(place);
+      if (cached != null) {
+        return CompletableFuture.completedFuture(cached);
+      }
+      isFirst = !running.containsKey(place);
+      poll = running.computeIfAbsent(place, key -> new SharedPoll());
+      poll.streams.add(stream);
+    }
+    var unused = stream.thenRun(() -> leave(place, poll, stream));
+    if (isFirst) {
+      CompletableFuture.completedStage(new Read(reader, place))
+          .thenCompose(read -> polls.watch(read, limits.config().heartbeat(), poll.client))
+          .whenComplete((page, failure) -> finish(place, poll, page));
+    }
+    return stream;
+  }
+
+  private void finish(PageKey place, SharedPoll poll, EventPage page) {
+    List<CompletableFuture<EventPage>> streams;
+    synchronized (running) {
+      if (page != null && page.position() > place.after()) {
+        pages.put(place, page);
+      }
+      running.remove(place, poll);
+      streams = List.copyOf(poll.streams);
+    }
+    streams.forEach(stream -> stream.complete(page));
+  }
+
+  /** The last stream ends the poll. */
+  private void leave(PageKey place, SharedPoll poll, CompletableFuture<EventPage> stream) {
+    synchronized (running) {
+      poll.streams.remove(stream);
+      if (!poll.streams.isEmpty() || !running.remove(place, poll)) {
+        return;
+      }
+    }
+    poll.client.disconnect();
   }
 
   private static int weight(EventPage page) {
@@ -91,15 +133,21 @@ class TopicTailCache {
   /** A read without a caller. Each stream checks its own grant. */
   private record Read(TopicReader reader, PageKey place) implements LongPollRunner.Poll<EventPage> {
     @Override
+    public Optional<Caller> caller() {
+      return Optional.empty();
+    }
+
+    @Override
     public ResourceId resource() {
       return place.topic().resource();
     }
 
     @Override
-    public LongPollRunner.Attempt<EventPage> read(ResourceId resource) {
+    public CompletionStage<LongPollRunner.Attempt<EventPage>> read(ResourceId resource) {
       EventPage page = reader.page(place.topic(), EventQuery.after(place.after()), PAGE_BYTES);
       boolean found = page.position() > place.after();
-      return new LongPollRunner.Attempt<>(found ? page : null, found, page.lastPosition() + 1);
+      return CompletableFuture.completedStage(
+          new LongPollRunner.Attempt<>(page, found, page.lastPosition() + 1));
     }
   }
 }

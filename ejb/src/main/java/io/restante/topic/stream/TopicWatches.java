@@ -1,7 +1,8 @@
 package io.restante.topic.stream;
 
 import io.restante.access.Caller;
-import io.restante.engine.notification.StreamLimits;
+import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.WaitingClient;
 import io.restante.error.NotFoundException;
 import io.restante.platform.config.DedicatedExecutor;
 import io.restante.topic.EventPage;
@@ -14,7 +15,6 @@ import io.restante.topic.store.TopicEntry;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,7 +32,7 @@ public class TopicWatches {
   @Inject private TopicService topics;
   @Inject private TopicReader reader;
   @Inject private TopicTailCache shared;
-  @Inject private StreamLimits limits;
+  @Inject private ArrivalNotifier arrivals;
 
   @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
@@ -49,9 +49,8 @@ public class TopicWatches {
    *
    * @param events the next events that match, if any
    * @param position the watch has examined all events up to this position
-   * @param heartbeat whether a heartbeat is due
    */
-  public record Step(List<PublishedEvent> events, long position, boolean heartbeat) {}
+  public record Step(List<PublishedEvent> events, long position) {}
 
   /** A caller that follows a topic. Only one thread at a time may use this. */
   public final class Watch {
@@ -59,7 +58,6 @@ public class TopicWatches {
     private final TopicEntry topic;
     private EventQuery query;
     private boolean atEnd;
-    private long lastHeartbeat = System.nanoTime();
 
     private Watch(Caller caller, TopicEntry topic, EventQuery query) {
       this.caller = caller;
@@ -68,15 +66,26 @@ public class TopicWatches {
     }
 
     /**
-     * Waits for the next page or heartbeat. Fails like a read, for example if the next event was
-     * removed or the grant has ended.
+     * Waits for the next page, which may be empty. Fails like a read, for example if the next event
+     * was removed or the grant has ended.
      */
-    public CompletionStage<Step> next() {
-      return atEnd
-          ? shared
-              .after(topic, query.after(), untilHeartbeat())
-              .thenApplyAsync(page -> page == null ? read() : share(page), executor)
-          : CompletableFuture.completedStage(read());
+    public CompletionStage<Step> next(WaitingClient client) {
+      if (!atEnd) {
+        return CompletableFuture.completedStage(read());
+      }
+      CompletableFuture<EventPage> tail = shared.after(topic, query.after());
+      Runnable endWait = () -> tail.complete(null);
+      client.waits(endWait);
+      Runnable endChecks =
+          arrivals.checkAccess(
+              caller,
+              () -> {
+                client.authenticate();
+                requireTopic();
+              },
+              endWait);
+      return tail.whenComplete((page, failure) -> endChecks.run())
+          .thenApplyAsync(page -> page == null ? read() : share(page), executor);
     }
 
     private Step read() {
@@ -96,21 +105,18 @@ public class TopicWatches {
     }
 
     private Step advance(List<PublishedEvent> events, long position) {
-      // The rows of a deleted topic stay for a while, and a new topic may have its name.
-      TopicEntry present = topics.requireReader(caller, topic.address());
-      if (present.id() != topic.id()) {
-        throw new NotFoundException();
-      }
+      TopicEntry current = requireTopic();
       query = query.continueAfter(position);
-      boolean heartbeat = untilHeartbeat().isNegative();
-      if (heartbeat) {
-        lastHeartbeat = System.nanoTime();
-      }
-      return new Step(topics.shownTo(caller, present, events), position, heartbeat);
+      return new Step(topics.shownTo(caller, current, events), position);
     }
 
-    private Duration untilHeartbeat() {
-      return limits.config().heartbeat().minusNanos(System.nanoTime() - lastHeartbeat);
+    /** The rows of a deleted topic stay for a while, and a new topic may have its name. */
+    private TopicEntry requireTopic() {
+      TopicEntry current = topics.requireReader(caller, topic.address());
+      if (current.id() != topic.id()) {
+        throw new NotFoundException();
+      }
+      return current;
     }
   }
 }

@@ -33,6 +33,14 @@ public final class SlowClients implements ServletExtension {
   @Override
   public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
     ClientMemory memory = new ClientMemory(HeapShare.HTTP.bytes());
+    // A later wrapper runs before an earlier one. So a request has arrived before it takes a turn.
+    deployment.addInitialHandlerChainWrapper(ConnectingReceivers::new);
+    deployment.addOuterHandlerChainWrapper(
+        next ->
+            exchange -> {
+              ConnectingReceivers.endTurn(exchange);
+              next.handleRequest(exchange);
+            });
     deployment.addInitialHandlerChainWrapper(
         next ->
             new LargeRequests(

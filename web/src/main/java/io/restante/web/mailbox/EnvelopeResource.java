@@ -43,7 +43,7 @@ public class EnvelopeResource {
   @Inject private Authentication authentication;
 
   @GET
-  @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED")
+  @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED OVERLOADED")
   @Operation(
       operationId = "pullEnvelopes",
       summary = "Pull a page of pending envelopes, oldest first",
@@ -95,14 +95,8 @@ public class EnvelopeResource {
         Duration.ofSeconds(QueryNumbers.parse("waitSeconds", waitSeconds, 0, 0, MAX_WAIT_SECONDS));
     String authorization = call.header(HttpHeaders.AUTHORIZATION);
     return envelopes
-        .pull(caller, query, wait)
-        .thenApply(
-            page -> {
-              if (!wait.isZero()) {
-                authentication.caller(authorization);
-              }
-              return EnvelopeView.Page.of(page, cursors.encrypt(list, page.position()));
-            });
+        .pull(caller, query, wait, () -> authentication.caller(authorization))
+        .thenApply(page -> EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));
   }
 
   @GET

@@ -9,6 +9,8 @@ import io.restante.error.RestanteException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The authentication of requests by their tokens. A request that waits is authenticated again
@@ -43,6 +45,11 @@ public class Authentication {
     return TokenAuthenticator.bearer(authorization)
         .flatMap(authenticator::reauthenticate)
         .orElseThrow(Authentication::unauthenticated);
+  }
+
+  /** Returns when the token in this value of the header must be checked again, if ever. */
+  public Optional<Instant> expiry(String authorization) {
+    return TokenAuthenticator.bearer(authorization).flatMap(authenticator::expiry);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.restante.web.request;
 
 import io.restante.platform.database.StartupGate;
+import io.restante.web.connection.ConnectingReceivers;
 import io.restante.web.route.HealthRoutes;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
@@ -11,8 +12,8 @@ import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.ext.Provider;
 
 /**
- * The filter that refuses requests before the application has started. Only health routes respond
- * earlier.
+ * The filter that refuses requests before the application has started, and receivers that have
+ * waited too long to connect. It refuses no health route.
  */
 @Provider
 @PreMatching
@@ -24,6 +25,7 @@ public class StartFilter implements ContainerRequestFilter {
   public void filter(ContainerRequestContext request) {
     if (!HealthRoutes.contain(request)) {
       start.require();
+      ConnectingReceivers.requireAdmitted();
     }
   }
 }

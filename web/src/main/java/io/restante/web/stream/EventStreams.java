@@ -1,7 +1,9 @@
 package io.restante.web.stream;
 
 import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.StreamClient;
 import io.restante.engine.notification.StreamLimits;
+import io.restante.engine.notification.WaitingClient;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.config.DedicatedExecutor;
@@ -10,7 +12,9 @@ import io.restante.web.request.Authentication;
 import io.restante.web.request.RequestFacts;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.AsyncContext;
@@ -20,13 +24,17 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
@@ -35,32 +43,43 @@ import org.jboss.logging.Logger;
  * The open event streams. A stream holds no thread while it waits for events or for its client. It
  * asks for more events only after the client has accepted the previous ones. If that takes longer
  * than {@code restante.stream.write-timeout}, the stream ends.
+ *
+ * <p>One thread writes the heartbeats of all streams. A heartbeat does not end the stream's wait.
  */
 @ApplicationScoped
 public class EventStreams {
 
   private static final Logger LOG = Logger.getLogger(EventStreams.class);
 
+  private static final Duration HEARTBEAT_RESOLUTION = Duration.ofMillis(500);
+
+  /** Otherwise each stream would hold 16 KiB of Undertow's pool. Larger events pass the buffer. */
+  private static final int BUFFER_BYTES = 256;
+
+  @Inject private Clock clock;
   @Inject private Authentication authentication;
   @Inject private StreamLimits limits;
   @Inject private ArrivalNotifier arrivals;
 
   @Inject @DedicatedExecutor private ManagedExecutorService executor;
+  @Resource private ManagedThreadFactory threadFactory;
 
   private final Set<Stream> open = ConcurrentHashMap.newKeySet();
+  private ScheduledExecutorService heartbeats;
 
   /** The events of one stream. */
   public interface Source {
-    /**
-     * Waits for the next events or a heartbeat. The list may be empty. A failure ends the stream.
-     */
-    CompletionStage<List<OutboundSseEvent>> next();
-
-    /** Returns the time to wait before the next call of {@link #next}. */
-    default Duration pause() {
-      return Duration.ZERO;
-    }
+    /** Waits for the next page, which may take hours. A failure ends the stream. */
+    CompletionStage<Page> next(WaitingClient client);
   }
+
+  /**
+   * The next events of a stream, if any.
+   *
+   * @param heartbeat is repeated after the events, until the next page
+   * @param pause the time before the source is asked for the next page
+   */
+  public record Page(List<OutboundSseEvent> events, Heartbeat heartbeat, Duration pause) {}
 
   /**
    * Starts a stream. It ends when the client disconnects, its token ends, or the source fails.
@@ -74,20 +93,54 @@ public class EventStreams {
           ErrorCode.NOT_ALLOWED, "An event stream does not support HEAD. Send GET.");
     }
     Stream stream = new Stream(opening.get(), sink, http);
+    stream.readTokenExpiry();
+    stream.request.getResponse().setBufferSize(BUFFER_BYTES);
     limits.enter(stream.principalId);
     open.add(stream);
-    stream.send(List.of(sse.newEventBuilder().comment("restante").build()));
+    OutboundSseEvent greeting = sse.newEventBuilder().comment("restante").build();
+    stream.send(new Page(List.of(greeting), Heartbeat.WITHOUT_ID, Duration.ZERO));
   }
 
+  /** A managed executor would log an error for each run while the server is suspended. */
   @PostConstruct
   void start() {
-    arrivals.whileSuspended(this::stop);
+    arrivals.whileSuspended(this::endAll);
+    heartbeats = Executors.newSingleThreadScheduledExecutor(threadFactory);
+    long millis = HEARTBEAT_RESOLUTION.toMillis();
+    var unused =
+        heartbeats.scheduleWithFixedDelay(
+            this::sendHeartbeats, millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  @PreDestroy
+  void stop() {
+    heartbeats.shutdown();
+    endAll();
   }
 
   /** Ends all streams. The clients reconnect, to this node or another one. */
-  @PreDestroy
-  void stop() {
+  private void endAll() {
     open.forEach(Stream::end);
+  }
+
+  private void sendHeartbeats() {
+    try {
+      long nanos = System.nanoTime();
+      long interval =
+          limits.config().heartbeat().minus(HEARTBEAT_RESOLUTION.dividedBy(2)).toNanos();
+      Instant now = clock.instant();
+      for (Stream stream : open) {
+        if (nanos - stream.lastHeartbeat >= interval) {
+          stream.sendHeartbeat(nanos);
+        }
+        if (now.getEpochSecond() > stream.tokenExpirySecond) {
+          stream.client.endWait();
+        }
+      }
+    } catch (RuntimeException failure) {
+      // During an undeployment, other beans stop first. A task that throws would not run again.
+      LOG.debug("No heartbeats were sent.", failure);
+    }
   }
 
   private final class Stream {
@@ -97,6 +150,12 @@ public class EventStreams {
     private final String principalId;
     private final String authorization;
     private final Supplier<CompletionStage<Void>> sent = SlowClients.whenSent();
+    private final StreamClient client = new StreamClient(this::authenticate);
+    private long lastHeartbeat = System.nanoTime();
+    private volatile long tokenExpirySecond;
+
+    /** Null while events are written, because the id of a heartbeat must follow their ids. */
+    private Heartbeat heartbeat;
 
     Stream(Source source, SseEventSink sink, HttpServletRequest http) {
       this.source = source;
@@ -106,35 +165,60 @@ public class EventStreams {
       this.authorization = http.getHeader(HttpHeaders.AUTHORIZATION);
     }
 
-    void send(List<OutboundSseEvent> events) {
+    private void authenticate() {
+      authentication.caller(authorization);
+    }
+
+    void readTokenExpiry() {
+      tokenExpirySecond = authentication.expiry(authorization).orElse(Instant.MAX).getEpochSecond();
+    }
+
+    void send(Page page) {
+      Heartbeat next = page.heartbeat();
+      setHeartbeat(page.events().isEmpty() ? next : null);
+      endIfFails(write(page.events()).thenRunAsync(() -> await(next), after(page.pause())));
+    }
+
+    synchronized void sendHeartbeat(long nanos) {
+      if (heartbeat != null) {
+        lastHeartbeat = nanos;
+        endIfFails(write(List.of(heartbeat)));
+      }
+    }
+
+    private synchronized void setHeartbeat(Heartbeat next) {
+      heartbeat = next;
+    }
+
+    /** Does not block. Completes when the connection has accepted the events. */
+    private CompletionStage<Void> write(List<OutboundSseEvent> events) {
       CompletableFuture<?> written = CompletableFuture.completedFuture(null);
       for (OutboundSseEvent event : events) {
         written = written.thenCompose(previous -> sink.send(event));
       }
-      endIfFails(
-          written
-              .thenCompose(last -> sent.get())
-              .orTimeout(limits.config().writeTimeout().toMillis(), TimeUnit.MILLISECONDS)
-              .thenRunAsync(this::await, afterPause()));
+      return written
+          .thenCompose(last -> sent.get())
+          .orTimeout(limits.config().writeTimeout().toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private Executor afterPause() {
-      long millis = source.pause().toMillis();
-      return millis == 0
+    private Executor after(Duration pause) {
+      return pause.isZero()
           ? executor
-          : CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, executor);
+          : CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, executor);
     }
 
     /** Sends on the thread that has read the events, so that pages do not queue up in memory. */
-    private void await() {
+    private void await(Heartbeat next) {
+      setHeartbeat(next);
       endIfFails(
           source
-              .next()
+              .next(client)
               .thenAccept(
-                  events -> {
-                    if (open.contains(this)) {
-                      authentication.caller(authorization);
-                      send(events);
+                  page -> {
+                    if (client.isThere()) {
+                      authenticate();
+                      readTokenExpiry();
+                      send(page);
                     }
                   }));
     }
@@ -157,6 +241,7 @@ public class EventStreams {
     private void end() {
       if (open.remove(this)) {
         limits.leave(principalId);
+        client.disconnect();
         try {
           request.complete();
         } catch (RuntimeException failure) {

@@ -5,10 +5,13 @@ import jakarta.ws.rs.sse.OutboundSseEvent;
 import java.lang.reflect.Type;
 
 /**
- * A heartbeat with an id. A client remembers the id, but dispatches no event, because there is no
- * data. RESTEasy writes an id only if the event has a type, which its builder sets only with data.
+ * A heartbeat, which may have an id. A client remembers the id, but dispatches no event, because
+ * there is no data. RESTEasy writes an id only if the event has a type, which its builder sets only
+ * with data.
  */
 public record Heartbeat(String id) implements OutboundSseEvent {
+  public static final Heartbeat WITHOUT_ID = new Heartbeat(null);
+
   @Override
   public String getId() {
     return id;

@@ -95,12 +95,9 @@ public class EventResource {
         "%s/v1/domains/%s/%s/events?"
             .formatted(call.http().getContextPath(), call.domain(), address.resource());
     return topics
-        .read(caller, address, query, wait)
+        .read(caller, address, query, wait, () -> authentication.caller(authorization))
         .thenApply(
             page -> {
-              if (!wait.isZero()) {
-                authentication.caller(authorization);
-              }
               String next = cursors.encrypt(list, page.position());
               return cloudEvents
                   ? CloudEventPage.response(address, page, path + parameters.continueAt(next))

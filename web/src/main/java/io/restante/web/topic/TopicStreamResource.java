@@ -25,6 +25,7 @@ import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -104,20 +105,18 @@ public class TopicStreamResource {
   }
 
   private static EventStreams.Source source(TopicWatches.Watch watch, Sse sse) {
-    return () -> watch.next().thenApply(step -> events(step, sse));
+    return client -> watch.next(client).thenApply(step -> page(step, sse));
   }
 
-  private static List<OutboundSseEvent> events(TopicWatches.Step step, Sse sse) {
+  private static EventStreams.Page page(TopicWatches.Step step, Sse sse) {
     List<OutboundSseEvent> events = new ArrayList<>();
     for (PublishedEvent event : step.events()) {
       events.add(
           sse.newEventBuilder().id(Long.toString(event.position())).data(line(event)).build());
     }
-    if (step.heartbeat()) {
-      // With the id, a client resumes after the events that its filter has excluded.
-      events.add(new Heartbeat(Long.toString(step.position())));
-    }
-    return events;
+    // With the id, a client resumes after the events that its filter has excluded.
+    return new EventStreams.Page(
+        events, new Heartbeat(Long.toString(step.position())), Duration.ZERO);
   }
 
   /**

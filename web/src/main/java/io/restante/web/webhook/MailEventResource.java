@@ -1,11 +1,11 @@
 package io.restante.web.webhook;
 
 import io.restante.access.Caller;
-import io.restante.delivery.webhook.MailWatch;
 import io.restante.delivery.webhook.MailWatchService;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.stream.EventStreams;
+import io.restante.web.stream.Heartbeat;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -19,7 +19,6 @@ import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -32,12 +31,18 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Tag(name = "Webhooks")
 public class MailEventResource {
+  /** The time after which a client reconnects if its connection broke. */
+  private static final long RETRY_MILLIS = 3_000;
+
+  /** The time between two events. One event announces all mail that arrived in this time. */
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
   @Inject private MailWatchService watches;
   @Inject private EventStreams streams;
 
   @GET
   @Produces(MediaType.SERVER_SENT_EVENTS)
-  @Extension(name = OpenApiRefusals.ALSO, value = "RESOURCE_EXHAUSTED")
+  @Extension(name = OpenApiRefusals.ALSO, value = "RESOURCE_EXHAUSTED OVERLOADED")
   @Operation(
       operationId = "streamMailNotifications",
       summary = "Stream an event whenever a mailbox may have new envelopes",
@@ -54,44 +59,19 @@ public class MailEventResource {
               schema = @Schema(implementation = String.class)))
   public void listen(@BeanParam MailboxCall call, @Context SseEventSink sink, @Context Sse sse) {
     Caller caller = call.caller();
-    streams.begin(
-        call.http(), sink, sse, () -> new MailEvents(watches.open(caller, call.address()), sse));
+    streams.begin(call.http(), sink, sse, () -> source(watches.open(caller, call.address()), sse));
   }
 
-  private static final class MailEvents implements EventStreams.Source {
-    /** The time after which a client reconnects if its connection broke. */
-    private static final long RETRY_MILLIS = 3_000;
+  private static EventStreams.Source source(MailWatchService.Watch watch, Sse sse) {
+    return client -> watch.next(client).thenApply(hasNewMail -> page(hasNewMail, sse));
+  }
 
-    /** The time between two events. One event announces all mail that arrived in this time. */
-    private static final Duration PAUSE = Duration.ofMillis(100);
-
-    private final MailWatch watch;
-    private final Sse sse;
-    private boolean announced;
-
-    MailEvents(MailWatch watch, Sse sse) {
-      this.watch = watch;
-      this.sse = sse;
+  private static EventStreams.Page page(boolean hasNewMail, Sse sse) {
+    if (!hasNewMail) {
+      return new EventStreams.Page(List.of(), Heartbeat.WITHOUT_ID, Duration.ZERO);
     }
-
-    @Override
-    public CompletionStage<List<OutboundSseEvent>> next() {
-      return watch
-          .next()
-          .thenApply(
-              mail -> {
-                announced = mail;
-                return List.of(mail ? mailEvent() : sse.newEventBuilder().comment("").build());
-              });
-    }
-
-    @Override
-    public Duration pause() {
-      return announced ? PAUSE : Duration.ZERO;
-    }
-
-    private OutboundSseEvent mailEvent() {
-      return sse.newEventBuilder().name("mail").reconnectDelay(RETRY_MILLIS).data("{}").build();
-    }
+    OutboundSseEvent mail =
+        sse.newEventBuilder().name("mail").reconnectDelay(RETRY_MILLIS).data("{}").build();
+    return new EventStreams.Page(List.of(mail), Heartbeat.WITHOUT_ID, PAUSE);
   }
 }
