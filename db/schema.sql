@@ -36,6 +36,15 @@ CREATE TABLE `amqp_client` (
   PRIMARY KEY (`client_hash`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `announcement` (
+  `announcer` bigint(20) NOT NULL,
+  `slot` int(11) NOT NULL,
+  `number` bigint(20) NOT NULL,
+  `resources` mediumtext CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  PRIMARY KEY (`announcer`,`slot`),
+  KEY `announcement_number` (`announcer`,`number`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `audit_record` (
   `id` bigint(20) NOT NULL AUTO_INCREMENT,
   `at` datetime(3) NOT NULL,

@@ -2,6 +2,7 @@ package io.restante.node;
 
 import io.restante.access.service.AdministratorBootstrap;
 import io.restante.engine.encryption.EncryptionKeys;
+import io.restante.engine.notification.NotificationThreads;
 import io.restante.installation.RestoreDetector;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.StartupGate;
@@ -67,6 +68,7 @@ public class NodeStart {
   @Inject private StopReport stopReport;
   @Inject private MaintenanceTimers timers;
   @Inject private DueTimer due;
+  @Inject private NotificationThreads notifications;
   @Resource private ManagedThreadFactory threads;
 
   /** The current run of the migrations, on a thread of its own. */
@@ -159,6 +161,7 @@ public class NodeStart {
     keys.confirm();
     administrator.makeAdministrator();
     reporter.report();
+    notifications.start();
     start.complete();
     timers.start();
     due.start();

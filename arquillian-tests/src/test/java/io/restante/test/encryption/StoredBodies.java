@@ -31,7 +31,7 @@ public final class StoredBodies {
   }
 
   /** A source of connections. */
-  interface Database {
+  public interface Database {
     Connection open() throws SQLException;
   }
 
@@ -40,7 +40,7 @@ public final class StoredBodies {
     return of(mailbox, TestServer::openDatabase);
   }
 
-  static StoredBodies of(RestMailbox mailbox, Database database) {
+  public static StoredBodies of(RestMailbox mailbox, Database database) {
     return new StoredBodies(database, mailbox);
   }
 

@@ -142,6 +142,7 @@ final class StoredRows {
 
   private String condition(String table) {
     return switch (table) {
+      case "announcement" -> "TRUE";
       case "domain" -> "id = " + domainId;
       case "prepared_part" -> "millis = 1";
       case "restante_decision" -> "id = '1'";

@@ -4,17 +4,21 @@ import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
+import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.prepared.PreparedStore;
 import io.restante.engine.prepared.ReservationCheck;
 import io.restante.engine.resource.NameRange;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.NotFoundException;
+import io.restante.platform.database.AfterCommitAction;
+import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -37,6 +41,10 @@ public class ConsistencyTransaction {
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
+  @Inject private ArrivalNotifier arrivals;
+
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry transaction;
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> ids(
@@ -87,6 +95,7 @@ public class ConsistencyTransaction {
     CounterComparison<F> found = resources.compare(id).orElseThrow(NotFoundException::new);
     F counters = found.rows().notBelow(found.counters());
     resources.repair(id, counters);
+    notifyConsumers(resources.kind(), id);
     reservations.repair(resources.kind().resource(id));
     audit.record(
         AuditEntry.of(caller.principalId(), action)
@@ -120,6 +129,7 @@ public class ConsistencyTransaction {
       CountStore<F> resources, long id, CounterComparison<F> found) {
     Instant now = clock.instant();
     resources.mark(id, now);
+    notifyConsumers(resources.kind(), id);
     audit.record(
         AuditEntry.of(null, resources.kind().label() + ".inconsistent")
             .in(found.domain())
@@ -128,5 +138,10 @@ public class ConsistencyTransaction {
                 "counters: %s; rows: %s, misplaced %d"
                     .formatted(found.counters().text(), found.rows().text(), found.misplaced())));
     return found.markedAt(now);
+  }
+
+  private void notifyConsumers(ResourceKind kind, long id) {
+    transaction.registerInterposedSynchronization(
+        new AfterCommitAction(() -> arrivals.resourceChanged(kind.name(), id)));
   }
 }

@@ -4,7 +4,7 @@ import io.restante.engine.resource.ResourceKind;
 
 /**
  * Names the column that rises when a resource has something new for its consumers. {@link
- * ArrivalNotifier} polls it for commits of other nodes. Each kind of resource provides its own.
+ * ArrivalComparison} reads it for commits of other nodes. Each kind of resource provides its own.
  *
  * @param table the table
  * @param id its primary key

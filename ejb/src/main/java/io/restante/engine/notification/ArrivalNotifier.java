@@ -3,22 +3,14 @@ package io.restante.engine.notification;
 import io.restante.access.Caller;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
-import io.restante.platform.database.DatabaseErrors;
-import io.restante.platform.database.FailureLog;
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import io.restante.platform.change.ChangeListener;
+import io.restante.platform.change.NotificationSwitch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,77 +18,49 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import org.jboss.logging.Logger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Notifies consumers that wait for mail or for messages. A consumer that waits holds no thread and
  * no connection.
  *
- * <p>A commit on this node notifies at once. For commits of other nodes, this node reads the
- * sequences of all resources that consumers wait for, every 40 ms, and notifies those consumers
- * that have seen an earlier one. So each transaction that makes something available must raise the
- * sequence of its resource. Nothing is read while no consumer waits.
+ * <p>A commit on this node notifies at once. The {@link Announcer} passes it to the {@link
+ * ArrivalPoller} of each other node. So each transaction that makes something available must call
+ * {@link #committed}. It must also raise the sequence of its resource, in case the announcement is
+ * lost.
  */
 @ApplicationScoped
-public class ArrivalNotifier {
-  private static final Logger LOG = Logger.getLogger("io.restante.notification.Arrivals");
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-  private static final Duration SUSPENSION_CHECK_INTERVAL = Duration.ofMillis(500);
-
-  /** The greatest number of one kind in a comparison. The next comparisons read the others. */
-  private static final int MAX_RESOURCES_PER_POLL = 1_000;
-
+public class ArrivalNotifier implements ChangeListener {
   private static final Duration MIN_IDLE_WAIT = Duration.ofHours(2);
 
+  private final Map<ResourceKind, Map<ResourceId, Set<Waiter>>> waiting = new ConcurrentHashMap<>();
+  private final AtomicLong endsOfWaits = new AtomicLong();
+  private final List<Runnable> otherWaits = new CopyOnWriteArrayList<>();
   private final AtomicInteger readers = new AtomicInteger();
   private final NotificationPacer pacer =
       new NotificationPacer(
           readers::get,
           CompletableFuture.delayedExecutor(40, TimeUnit.MILLISECONDS, Runnable::run));
   private final AccessChecks checks = new AccessChecks(System::nanoTime);
-  private final BooleanSupplier isSwitchedOn = () -> false;
+  private final Announcer announcer = new Announcer(new SecureRandom().nextLong());
 
-  @Inject private Clock clock;
-  @Resource private ManagedThreadFactory threadFactory;
-
-  private ArrivalReader reader;
-  private final Map<ResourceKind, Map<ResourceId, Set<Waiter>>> waiting = new ConcurrentHashMap<>();
-  private final Map<ResourceKind, Iterator<ResourceId>> unread = new EnumMap<>(ResourceKind.class);
-  private ExecutorService thread;
-  private long suspensionChecked = System.nanoTime();
-  private final AtomicLong endsOfWaits = new AtomicLong();
-  private final List<Runnable> otherWaits = new CopyOnWriteArrayList<>();
+  private NotificationSwitch feature;
+  private Clock clock;
 
   /** For the container. */
   protected ArrivalNotifier() {}
 
   @Inject
-  ArrivalNotifier(ArrivalReader reader) {
-    this.reader = reader;
-  }
-
-  /**
-   * Starts a thread for the queries. A managed executor would log an error for each query while the
-   * server is suspended.
-   */
-  @PostConstruct
-  void start() {
-    thread = Executors.newSingleThreadExecutor(threadFactory);
-    compareIn(POLL_INTERVAL);
-  }
-
-  @PreDestroy
-  void stop() {
-    thread.shutdownNow();
+  public ArrivalNotifier(NotificationSwitch feature, Clock clock) {
+    this.feature = feature;
+    this.clock = clock;
   }
 
   /**
@@ -139,7 +103,7 @@ public class ArrivalNotifier {
 
   /** Returns true if a consumer that was not notified has no reason to read again. */
   public boolean notifiesOfAllChanges() {
-    return isSwitchedOn.getAsBoolean();
+    return feature.isOn();
   }
 
   /**
@@ -154,19 +118,38 @@ public class ArrivalNotifier {
         : pollInterval;
   }
 
-  private void notifyEach(Iterable<Waiter> waiters) {
-    List<Runnable> notifications = new ArrayList<>();
-    for (Waiter waiter : waiters) {
-      if (!waiter.notified.getAndSet(true)) {
-        notifications.add(waiter::complete);
-      }
+  /** Notifies the consumers of all nodes after a commit. Does not block. */
+  public void committed(ResourceId resource) {
+    announcer.add(resource);
+    Set<Waiter> waiters = waiting(resource.kind()).get(resource);
+    if (waiters != null) {
+      notifyEach(waiters.stream());
     }
-    pacer.run(notifications);
   }
 
-  /** Notifies the consumers of this node after a commit. Does not block. */
-  public void committed(ResourceId resource) {
-    notifyEach(waiting(resource.kind()).getOrDefault(resource, Set.of()));
+  /** Also announces the change, because other nodes read the change log only once a second. */
+  @Override
+  public void resourceChanged(String kind, long id) {
+    ResourceId resource = ResourceKind.valueOf(kind).resource(id);
+    committed(resource);
+    if (resource.kind() == ResourceKind.TOPIC) {
+      notifyEach(waitersOf(ResourceKind.GROUP).filter(waiter -> resource.equals(waiter.topic)));
+    }
+  }
+
+  @Override
+  public void principalChanged(String principalId) {
+    checks.principalChanged(principalId);
+  }
+
+  @Override
+  public void accessChanged() {
+    checks.allChanged();
+  }
+
+  @Override
+  public void dispatchChanged() {
+    notifyEach(allWaiters());
   }
 
   /** Returns true if a consumer on this node has found nothing in the resource, and waits. */
@@ -190,87 +173,80 @@ public class ArrivalNotifier {
     return endsOfWaits.get();
   }
 
-  private void compareIn(Duration delay) {
-    CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, thread)
-        .execute(this::compare);
-  }
-
-  private void compare() {
-    Duration pause = RETRY_DELAY;
-    long begun = System.nanoTime();
-    try {
-      noticeSuspension(begun);
-      notifyOfOtherNodes();
-      // Slow queries get at least half of the interval between them.
-      pause =
-          POLL_INTERVAL.minusNanos(
-              Math.min(System.nanoTime() - begun, POLL_INTERVAL.toNanos() / 2));
-    } catch (RuntimeException failure) {
-      // During an undeployment, the reader stops before this bean. This is no error.
-      if (DatabaseErrors.isOfDatabase(failure)) {
-        FailureLog.failed("The query for commits of other nodes", failure);
-      } else {
-        LOG.debug("No query for commits of other nodes", failure);
-      }
-    } finally {
-      compareIn(pause);
-    }
-  }
-
-  /**
-   * Ends all waits during a suspension, because the stop of a node waits for its requests. Each
-   * check does so, because the server takes new requests until its message-driven beans have
-   * stopped.
-   */
-  private void noticeSuspension(long now) {
-    if (now - suspensionChecked < SUSPENSION_CHECK_INTERVAL.toNanos()) {
-      return;
-    }
-    suspensionChecked = now;
-    if (ServerSuspension.hasBegun()) {
-      endWaits();
-    }
-  }
-
   void endWaits() {
     endsOfWaits.incrementAndGet();
-    waiting.values().forEach(ofKind -> ofKind.keySet().forEach(this::committed));
+    notifyEach(allWaiters());
     otherWaits.forEach(Runnable::run);
   }
 
+  Announcer announcer() {
+    return announcer;
+  }
+
+  void runDueChecks() {
+    checks.runDue();
+  }
+
+  boolean hasWaiters() {
+    return waiting.values().stream().anyMatch(ofKind -> !ofKind.isEmpty());
+  }
+
+  Set<ResourceId> awaited(ResourceKind kind) {
+    return waiting(kind).keySet();
+  }
+
+  /** Notifies the consumers of this node only. */
+  void notifyOf(Set<ResourceId> resources) {
+    notifyEach(resources.stream().flatMap(this::waitersOf));
+  }
+
+  /** Notifies the consumers that have seen an earlier sequence. */
+  void notifyOfSequences(Map<ResourceId, Long> sequences) {
+    notifyEach(
+        sequences.keySet().stream()
+            .flatMap(this::waitersOf)
+            .filter(waiter -> waiter.compareWith(sequences.get(waiter.resource))));
+  }
+
+  /** Notifies by the wall clock, which may jump ahead of the timers. */
+  void notifyOfDueTimes() {
+    Instant now = clock.instant();
+    notifyEach(allWaiters().filter(waiter -> waiter.due.get().isBefore(now)));
+  }
+
   /**
-   * Notifies consumers of commits on other nodes. Each kind has its own query, the smallest first.
-   * So many waiting groups do not delay the news of their topic.
+   * Counts a second of each wait, and passes on the resources whose comparison is due. The early
+   * comparisons find a commit that became visible only after its notification.
    */
-  void notifyOfOtherNodes() {
-    waiting.keySet().stream()
-        .map(this::next)
-        .filter(resources -> !resources.isEmpty())
-        .sorted(Comparator.comparingInt(Set::size))
-        .forEach(this::notifyOfChanges);
-  }
-
-  private void notifyOfChanges(Set<ResourceId> resources) {
-    reader
-        .sequences(resources)
+  void countSecond(Consumer<ResourceId> toCompare) {
+    allWaiters()
         .forEach(
-            (resource, sequence) ->
-                waiting(resource.kind()).getOrDefault(resource, Set.of()).stream()
-                    .filter(waiter -> waiter.seen < sequence)
-                    .forEach(Waiter::complete));
+            waiter -> {
+              int seconds = ++waiter.seconds;
+              if (seconds == 2 || seconds == 5 || seconds % 60 == 0) {
+                toCompare.accept(waiter.resource);
+              }
+            });
   }
 
-  private Set<ResourceId> next(ResourceKind kind) {
-    Iterator<ResourceId> rest =
-        unread.compute(
-            kind,
-            (key, left) ->
-                left != null && left.hasNext() ? left : waiting(kind).keySet().iterator());
-    Set<ResourceId> next = new HashSet<>();
-    while (next.size() < MAX_RESOURCES_PER_POLL && rest.hasNext()) {
-      next.add(rest.next());
-    }
-    return next;
+  private void notifyEach(Stream<Waiter> waiters) {
+    pacer.run(
+        waiters
+            .filter(waiter -> !waiter.notified.getAndSet(true))
+            .<Runnable>map(waiter -> waiter::complete)
+            .toList());
+  }
+
+  private Stream<Waiter> allWaiters() {
+    return waiting.keySet().stream().flatMap(this::waitersOf);
+  }
+
+  private Stream<Waiter> waitersOf(ResourceKind kind) {
+    return waiting(kind).values().stream().flatMap(Set::stream);
+  }
+
+  private Stream<Waiter> waitersOf(ResourceId resource) {
+    return waiting(resource.kind()).getOrDefault(resource, Set.of()).stream();
   }
 
   private Map<ResourceId, Set<Waiter>> waiting(ResourceKind kind) {
@@ -288,6 +264,13 @@ public class ArrivalNotifier {
     /** The sequence when the consumer last read, or the highest number before that. */
     private volatile long seen = Long.MAX_VALUE;
 
+    /** The sequence at the last comparison, which may have run while the consumer was reading. */
+    private volatile long compared = Long.MIN_VALUE;
+
+    private final AtomicReference<Instant> due = new AtomicReference<>(Instant.MAX);
+    private volatile ResourceId topic;
+    private int seconds;
+
     private Waiter(ResourceId resource) {
       this.resource = resource;
       readers.incrementAndGet();
@@ -301,6 +284,9 @@ public class ArrivalNotifier {
      */
     public CompletionStage<Boolean> await(long sequence, Duration limit) {
       seen = sequence;
+      if (sequence < compared) {
+        complete();
+      }
       endReading();
       // Any completion cancels the timer, and removes it from its queue.
       return end.completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
@@ -317,9 +303,32 @@ public class ArrivalNotifier {
      * @param nextDue null if there is none
      */
     public CompletionStage<Boolean> await(long sequence, Duration limit, Instant nextDue) {
+      if (nextDue != null) {
+        notifyAt(nextDue);
+      }
       Duration pause = LongPoll.pause(clock.instant(), nextDue, limit);
       boolean endsWhenDue = pause.compareTo(limit) < 0;
       return await(sequence, pause).thenApply(wasNotified -> wasNotified || endsWhenDue);
+    }
+
+    /** Lets a wait for a group also end when its topic is changed or deleted. */
+    public void followChangesOf(ResourceId ofGroup) {
+      topic = ofGroup;
+    }
+
+    /** Limits a long wait, because a cause has no notification. The limit is exact to a second. */
+    public void notifyWithin(Duration limit) {
+      notifyAt(clock.instant().plus(limit));
+    }
+
+    private void notifyAt(Instant time) {
+      due.updateAndGet(earlier -> earlier.isBefore(time) ? earlier : time);
+    }
+
+    /** Returns true if the consumer has seen an earlier sequence. */
+    private boolean compareWith(long sequence) {
+      compared = sequence;
+      return seen < sequence;
     }
 
     /** Stops listening. A wait ends as if its time were over. */

@@ -23,12 +23,19 @@ public final class LongPoll {
   /** Longer than any wait that a client of the REST API may ask for. */
   static final Duration SHORTENED_WAIT = Duration.ofSeconds(30);
 
+  /**
+   * How soon a receive is repeated if the size of the next message has stopped it. Nothing notifies
+   * it when that message leaves, and a smaller one follows.
+   */
+  public static final Duration BLOCKED_RETRY_DELAY = Duration.ofSeconds(10);
+
   private final AtomicInteger rounds = new AtomicInteger();
   private volatile long end;
   private final WaitingClient client;
   private final Executor usual;
   private final ArrivalNotifier arrivals;
   private final long endsBefore;
+  private final boolean reliesOnNotifications;
 
   LongPoll(Duration wait, WaitingClient client, Executor usual, ArrivalNotifier arrivals) {
     this.end = System.nanoTime() + wait.toNanos();
@@ -36,6 +43,7 @@ public final class LongPoll {
     this.usual = usual;
     this.arrivals = arrivals;
     this.endsBefore = arrivals.endsOfWaits();
+    this.reliesOnNotifications = arrivals.notifiesOfAllChanges();
   }
 
   public WaitingClient client() {
@@ -52,9 +60,13 @@ public final class LongPoll {
     return !left().isZero();
   }
 
-  /** Returns the remaining time. A suspension of the server ends it. */
+  /**
+   * Returns the remaining time. A suspension of the server ends it, and so does the end of
+   * notifications.
+   */
   public Duration left() {
     return arrivals.endsOfWaits() != endsBefore
+            || (reliesOnNotifications && !arrivals.notifiesOfAllChanges())
         ? Duration.ZERO
         : Duration.ofNanos(Math.max(0, end - System.nanoTime()));
   }
@@ -97,7 +109,8 @@ public final class LongPoll {
 
   /**
    * Runs the next round after a notification. If the time ends without one, the request only runs
-   * its check, and returns the empty result of its last round.
+   * its check, and returns the empty result of its last round. If the check fails, a round reports
+   * the refusal.
    */
   public <T> CompletionStage<T> repeatIfNotified(
       CompletionStage<Boolean> wait,
@@ -106,14 +119,20 @@ public final class LongPoll {
       Supplier<T> empty) {
     return repeatAfter(
         wait,
-        notified -> {
-          if (notified || !arrivals.notifiesOfAllChanges()) {
-            return round.get();
-          }
-          check.run();
-          return CompletableFuture.completedStage(empty.get());
-        },
+        notified ->
+            !notified && arrivals.notifiesOfAllChanges() && passes(check)
+                ? CompletableFuture.completedStage(empty.get())
+                : round.get(),
         empty);
+  }
+
+  private static boolean passes(Runnable check) {
+    try {
+      check.run();
+      return true;
+    } catch (RuntimeException refusal) {
+      return false;
+    }
   }
 
   private void countRound() {

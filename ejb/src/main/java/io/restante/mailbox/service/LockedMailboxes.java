@@ -331,6 +331,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     mailbox(envelope.mailboxId()).readmit(envelope);
     senders.add(mailbox(envelope.mailboxId()), envelope);
     changed.add(envelope.mailboxId());
+    work.notifyConsumers(ResourceKind.MAILBOX.resource(envelope.mailboxId()));
   }
 
   /** Returns the oldest pending envelopes, with the changes of this transaction. */

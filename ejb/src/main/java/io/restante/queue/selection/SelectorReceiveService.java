@@ -35,6 +35,9 @@ import java.util.concurrent.CompletionStage;
  */
 @ApplicationScoped
 public class SelectorReceiveService {
+  /** A dropped match may have become ready during a long search, while nothing listened. */
+  private static final Duration DROPPED_MATCHES_DELAY = Duration.ofSeconds(10);
+
   @Inject private QueueCommands commands;
   @Inject private QueueService queues;
   @Inject private MessageSearch search;
@@ -267,6 +270,9 @@ public class SelectorReceiveService {
         QueueCounterRow before,
         Instant nextDue,
         ReceivedPage empty) {
+      if (selection.hasDropped()) {
+        waiter.notifyWithin(DROPPED_MATCHES_DELAY);
+      }
       client.waits(waiter::complete);
       return time.repeatIfNotified(
           waiter.await(before.arrivals(), time.left(), nextDue),
@@ -278,7 +284,7 @@ public class SelectorReceiveService {
     /** Runs the part of a round that needs no lock. */
     private void check() {
       client.authenticate();
-      commands.receive(asked.caller(), asked.queue(), asked.request(), true);
+      commands.checkWaiting(asked.caller(), asked.queue(), asked.request());
     }
 
     private CompletionStage<ReceivedPage> next(CompletionStage<Void> signal) {

@@ -188,6 +188,16 @@ public class QueueCommands {
     return new ReceiveCommand(entry, caller.principalId(), request, waits, hidden);
   }
 
+  /** Throws if {@link #receive} would refuse a waiting caller now. Audits nothing. */
+  public void checkWaiting(Caller caller, QueueAddress queue, ReceiveRequest request) {
+    QueueEntry entry = directory.require(queue);
+    if (!access.allows(caller, Capability.QUEUE_CONSUME, queue)
+        || (request.complete() && !protectedContent.mayRead(caller, queue, entry.protection()))) {
+      throw new NotFoundException();
+    }
+    receives.note(queue, entry.resource());
+  }
+
   /** Returns a command that settles one delivery. */
   public ItemsCommand<MessageState> settle(
       Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {

@@ -41,6 +41,7 @@ final class QueueReceiveBatch {
   private final ReadyMessageCursor plain;
   private final RoundRobinCursor ready;
   private boolean hasWritten;
+  private boolean blockedBySize;
 
   /**
    * The result of a receive.
@@ -98,6 +99,12 @@ final class QueueReceiveBatch {
   /** Begins a receive that was announced. */
   void begin(ReceiveRequest request) {
     plain.begin(request);
+    blockedBySize = false;
+  }
+
+  /** Returns true if the last receive has ended at a message because of its size. */
+  boolean isBlockedBySize() {
+    return blockedBySize;
   }
 
   /**
@@ -182,6 +189,9 @@ final class QueueReceiveBatch {
      * @throws MissingKeyException if this node lacks the key of the first message
      */
     Optional<MessageBody> admit(QueueMessage message, Supplier<Optional<EncryptedBody>> body) {
+      blockedBySize =
+          !limit.fits(0, message.bytes())
+              || message.bytes() > counters.freeBytesInFlight(queue.policy());
       if (leased.isEmpty() && !limit.fits(0, message.bytes())) {
         ended = Page.needing(message.bytes(), limit);
       } else if (!limit.fits(bytes, message.bytes())

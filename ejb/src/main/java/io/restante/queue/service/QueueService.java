@@ -214,7 +214,8 @@ public class QueueService {
     }
     ArrivalNotifier.Waiter waiter =
         arrivals.listen(command.queue().resource(), poll.caller(), () -> check(poll));
-    return attempt(command, checked, poll.time().client(), poll.idleState())
+    return CompletableFuture.completedStage(command)
+        .thenCompose(first -> attempt(first, checked, poll.time().client(), poll.idleState()))
         .whenComplete(
             (attempt, failure) -> {
               if (attempt == null || attempt.hasMessages()) {
@@ -256,7 +257,7 @@ public class QueueService {
   /** Runs the part of a round that needs no lock. */
   private void check(Poll poll) {
     poll.time().client().authenticate();
-    commands.receive(poll.caller(), poll.queue(), poll.request(), true);
+    commands.checkWaiting(poll.caller(), poll.queue(), poll.request());
   }
 
   private static String resource(List<RequestDecision<OutgoingMessage>> messages) {

@@ -6,6 +6,7 @@ import io.restante.engine.body.PageLimit;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.idempotency.StoredReceive;
 import io.restante.engine.notification.ArrivalNotifier;
+import io.restante.engine.notification.LongPoll;
 import io.restante.engine.pipeline.RequestSize;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.LeasedMessage;
@@ -191,10 +192,11 @@ public record ReceiveCommand(
     QueueReceiveBatch receives = queues.receives(locked);
     receives.begin(request);
     if (!present.getAsBoolean()) {
+      // The client may only lack memory for a moment, so it must not wait for the next arrival.
       return new Received(
           current,
           QueueReceiveBatch.Page.of(List.of()),
-          null,
+          locked.now(),
           locked.counters().arrivals(),
           limit,
           false);
@@ -208,7 +210,7 @@ public record ReceiveCommand(
       return new Received(current, page, null, 0, limit, false);
     }
     if (page.leased().isEmpty()) {
-      Instant nextDue = waits ? next(locked, page) : null;
+      Instant nextDue = waits ? next(locked, page, receives.isBlockedBySize()) : null;
       return new Received(current, page, nextDue, locked.counters().arrivals(), limit, false);
     }
     if (earlier.isEmpty()) {
@@ -225,8 +227,13 @@ public record ReceiveCommand(
         : queues.selectedLeases(locked).receive(candidates, page);
   }
 
-  private static Instant next(LockedQueue locked, QueueReceiveBatch.Page page) {
-    return page.unfinished() ? locked.now() : locked.timers().nextDue().orElse(null);
+  private static Instant next(LockedQueue locked, QueueReceiveBatch.Page page, boolean isBlocked) {
+    if (page.unfinished()) {
+      return locked.now();
+    }
+    Optional<Instant> due = locked.timers().nextDue();
+    Instant retry = locked.now().plus(LongPoll.BLOCKED_RETRY_DELAY);
+    return isBlocked ? due.filter(retry::isAfter).orElse(retry) : due.orElse(null);
   }
 
   private StoredReceive stored(StoredReceive.Key key, QueueReceiveBatch.Page page, Instant now) {

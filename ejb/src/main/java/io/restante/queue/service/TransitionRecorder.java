@@ -44,9 +44,11 @@ final class TransitionRecorder {
   private final Instant now;
   private final List<OutboxIntent> intents = new ArrayList<>();
   private final long inFlightBefore;
+  private final long freeBytesBefore;
   private final boolean wasAtLimit;
   private boolean modified;
   private boolean hasNewMessages;
+  private boolean isDueEarlier;
   private boolean receiving;
 
   TransitionRecorder(
@@ -71,6 +73,7 @@ final class TransitionRecorder {
     this.retention =
         new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);
     this.inFlightBefore = counters.inFlightMessages();
+    this.freeBytesBefore = counters.freeBytesInFlight(policy);
     this.wasAtLimit = !counters.hasRoomInFlight(policy.payloadLimitBytes(), policy);
   }
 
@@ -86,6 +89,7 @@ final class TransitionRecorder {
 
     changes.add(message, body);
     counters.count(null, message.state());
+    noteDueTime(null, message);
     if (index.add(message)) {
       hasNewMessages = true;
       memory.add(message, body);
@@ -111,6 +115,7 @@ final class TransitionRecorder {
         || index.isUnread(after)) {
       memory.forgetUnread();
     }
+    noteDueTime(before.state(), after);
     hasNewMessages |= index.change(before, after);
     modified = true;
     if (after.state() == MessageState.DEAD_LETTERED) {
@@ -119,6 +124,19 @@ final class TransitionRecorder {
       retention.finished(after);
     }
     return before.isReplaceable() == after.isReplaceable() ? after : followKey(after);
+  }
+
+  /**
+   * Notes a delay or a shortened lease that ends before the first timer, which waiting consumers
+   * know. A new lease needs no notification: the arrival of its message has made them receive
+   * again.
+   */
+  private void noteDueTime(MessageState before, QueueMessage after) {
+    if (after.state() == MessageState.SCHEDULED
+        || (after.state() == MessageState.LEASED && before == MessageState.LEASED)) {
+      Instant first = counters.starts().firstTimer();
+      isDueEarlier |= after.dueAt() != null && (first == null || after.dueAt().isBefore(first));
+    }
   }
 
   /** Returns the waiting messages that a new one would replace. An expired one replaces none. */
@@ -192,10 +210,15 @@ final class TransitionRecorder {
   }
 
   /**
-   * Returns true if the queue can lease messages that it could not lease before the transaction.
+   * Returns true if the queue can lease messages that it could not lease before the transaction, or
+   * can lease them sooner.
    */
   boolean canLeaseMore() {
-    return hasNewMessages || (wasAtLimit && counters.inFlightMessages() < inFlightBefore);
+    boolean hasMoreRoom =
+        counters.inFlightMessages() < inFlightBefore
+            || (counters.freeInFlight(policy) > 0
+                && counters.freeBytesInFlight(policy) > freeBytesBefore);
+    return hasNewMessages || isDueEarlier || (wasAtLimit && hasMoreRoom);
   }
 
   /** Returns true if the queue has timers, and it is known that none of them is needed. */

@@ -237,8 +237,8 @@ public class QueueStore {
   }
 
   /**
-   * Notifies consumers that wait for a locked queue ({@link ArrivalNotifier}), and makes nodes
-   * forget what they remember of it.
+   * Raises the arrivals of a locked queue for {@link ArrivalNotifier}, and makes nodes forget what
+   * they remember of it.
    */
   public void notifyConsumers(long id) {
     // A later flush of changed counters would overwrite the stamp.

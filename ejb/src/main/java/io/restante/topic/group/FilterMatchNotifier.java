@@ -30,6 +30,9 @@ class FilterMatchNotifier {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
+  /** Only a receive moves a group past excluded events, so that the topic need not keep them. */
+  private static final Duration SKIP_DELAY = Duration.ofSeconds(10);
+
   private final Map<Long, Watch> watches = new ConcurrentHashMap<>();
 
   @Inject private ArrivalNotifier arrivals;
@@ -39,13 +42,14 @@ class FilterMatchNotifier {
   /** A consumer that waits. */
   final class WaitingConsumer {
     private final long topicId;
-    private final Runnable onMatch;
+    private final ArrivalNotifier.Waiter waiter;
     private volatile ExcludedEventRange excluded;
 
-    private WaitingConsumer(long topicId, ExcludedEventRange examined, Runnable onMatch) {
+    private WaitingConsumer(
+        long topicId, ExcludedEventRange examined, ArrivalNotifier.Waiter waiter) {
       this.topicId = topicId;
       this.excluded = examined;
-      this.onMatch = onMatch;
+      this.waiter = waiter;
     }
 
     /** Stops waiting. Returns the events since the wait began, up to the first selected one. */
@@ -61,10 +65,10 @@ class FilterMatchNotifier {
   /**
    * Begins to wait for a selected event after the examined ones.
    *
-   * @param onMatch runs when there may be such an event. It must not block
+   * @param waiter is notified when there may be such an event
    */
-  WaitingConsumer await(long topicId, ExcludedEventRange examined, Runnable onMatch) {
-    WaitingConsumer wait = new WaitingConsumer(topicId, examined, onMatch);
+  WaitingConsumer await(long topicId, ExcludedEventRange examined, ArrivalNotifier.Waiter waiter) {
+    WaitingConsumer wait = new WaitingConsumer(topicId, examined, waiter);
     watches
         .compute(
             topicId,
@@ -126,9 +130,12 @@ class FilterMatchNotifier {
       TopicSegment events = reader.eventsFrom(topicId, after, FETCH_SIZE);
       for (WaitingConsumer wait : present) {
         ExcludedEventRange excluded = wait.excluded.extend(events);
+        boolean isFirst = wait.excluded.last() == null;
         wait.excluded = excluded;
         if (!excluded.covers(events)) {
-          wait.onMatch.run();
+          wait.waiter.complete();
+        } else if (isFirst && excluded.last() != null) {
+          wait.waiter.notifyWithin(SKIP_DELAY);
         }
       }
       if (events.events().size() >= FETCH_SIZE) {
@@ -142,7 +149,7 @@ class FilterMatchNotifier {
     private Void stop(Throwable failure) {
       LOG.debugf("Cannot compare new events with filters: %s", failure.getClass().getName());
       watches.remove(topicId, this);
-      waits.forEach(wait -> wait.onMatch.run());
+      waits.forEach(wait -> wait.waiter.complete());
       return null;
     }
   }

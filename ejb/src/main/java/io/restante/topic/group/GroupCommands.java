@@ -11,6 +11,7 @@ import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.notification.LastReceiveTimes;
 import io.restante.engine.pipeline.RequestDecision;
+import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.platform.list.ListChunks;
 import io.restante.queue.DeliveryPage;
@@ -117,6 +118,17 @@ public class GroupCommands {
         excluded,
         PageLimit.OWN_MEMORY,
         caller.principalId());
+  }
+
+  /** Throws if {@link #receive} would refuse a waiting caller now. Audits nothing. */
+  void checkWaiting(Caller caller, GroupAddress address, ReceiveRequest request) {
+    GroupEntry group = directory.require(address);
+    Protection protection = topics.require(address.topic()).protection();
+    if (!access.allows(caller, Capability.GROUP_CONSUME, address)
+        || (request.complete() && !protectedContent.mayRead(caller, address.topic(), protection))) {
+      throw new NotFoundException();
+    }
+    receives.note(address, group.resource());
   }
 
   /** Returns commands that end the leases of a dead holder, each as a failed attempt. */

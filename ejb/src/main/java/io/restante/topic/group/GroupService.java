@@ -223,7 +223,7 @@ public class GroupService {
   /** Runs the part of a round that needs no lock. */
   private void check(Poll poll) {
     poll.time().client().authenticate();
-    commands.receive(poll.caller(), poll.group(), poll.request(), true, () -> true, null);
+    commands.checkWaiting(poll.caller(), poll.group(), poll.request());
   }
 
   private CompletionStage<Attempt> run(ReceiveEventsCommand command) {
@@ -242,6 +242,7 @@ public class GroupService {
     private Listeners(GroupEntry entry, Poll poll) {
       topic = arrivals.listen(entry.topic());
       group = arrivals.listen(entry.resource(), poll.caller(), () -> check(poll));
+      group.followChangesOf(entry.topic());
     }
 
     /** Completes with true if another receive may get events, or can skip some. */
@@ -266,7 +267,7 @@ public class GroupService {
         return changed;
       }
       FilterMatchNotifier.WaitingConsumer wait =
-          selected.await(received.progress().topicId(), examined, group::complete);
+          selected.await(received.progress().topicId(), examined, group);
       return changed.thenApply(
           notified -> {
             excluded = wait.leave();

@@ -304,6 +304,10 @@ public final class LockedGroup {
       change(event.hold(UnfinishedEvent.State.PAUSING));
       // A move ends the pause of a dead letter, and must not end that of an administrator.
       pause = pause != null && settings.deadLetterQueue() != null ? pause : Pause.DEAD_LETTER;
+      if (settings.deadLetterQueue() == null) {
+        // Only an administrator ends this pause, so waiting consumers must get their refusal.
+        notifyConsumers();
+      }
     } else if (settings.parkedHead() == ParkedEvent.BLOCK) {
       change(event.hold(UnfinishedEvent.State.BLOCKING));
     } else {

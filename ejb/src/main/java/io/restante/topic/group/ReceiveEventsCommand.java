@@ -5,6 +5,7 @@ import io.restante.engine.body.PageLimit;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.idempotency.StoredReceive;
+import io.restante.engine.notification.LongPoll;
 import io.restante.engine.pipeline.RequestSize;
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
@@ -102,7 +103,14 @@ record ReceiveEventsCommand(
     LockedGroups groups = LockedGroups.of(work);
     LockedGroup locked = groups.group(group);
     if (!present.getAsBoolean()) {
-      return received(groups, locked, EventReceive.Page.of(List.of()));
+      // The client may only lack memory for a moment, so it must not wait for the next arrival.
+      return new Received(
+          EventReceive.Page.of(List.of()),
+          locked.progress(),
+          locked.now(),
+          null,
+          locked.settings().maxLeaseSeconds(),
+          false);
     }
     if (locked.selection().reads(hidden)) {
       throw new RestanteException(
@@ -128,10 +136,19 @@ record ReceiveEventsCommand(
   private Received received(LockedGroups groups, LockedGroup locked, EventReceive.Page page) {
     GroupProgress progress = locked.progress();
     boolean atEnd = progress.window().issued() + 1 >= locked.topicEnd();
+    Instant nextDue = null;
+    if (page.leased().isEmpty() && waits) {
+      // With room in the window, a receive also ends before an event that a replica does not show
+      // yet.
+      boolean isBlocked = page.neededBytes() != null || (!atEnd && locked.hasRoom());
+      Optional<Instant> due = groups.nextDue(locked);
+      Instant retry = locked.now().plus(LongPoll.BLOCKED_RETRY_DELAY);
+      nextDue = isBlocked ? due.filter(retry::isAfter).orElse(retry) : due.orElse(null);
+    }
     return new Received(
         page,
         progress,
-        page.leased().isEmpty() && waits ? groups.nextDue(locked).orElse(null) : null,
+        nextDue,
         atEnd ? ExcludedEventRange.none(progress, locked.settings().filter()) : null,
         locked.settings().maxLeaseSeconds(),
         locked.selection().hasSelector());

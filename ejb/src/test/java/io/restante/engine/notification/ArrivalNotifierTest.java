@@ -1,68 +1,63 @@
 package io.restante.engine.notification;
 
+import static io.restante.engine.notification.SimulatedNode.LONG;
+import static io.restante.engine.notification.SimulatedNode.STEP;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.restante.access.Caller;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
+import io.restante.error.NotFoundException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
+import java.util.concurrent.CompletionStage;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class ArrivalNotifierTest {
-  private static final Duration LONG = Duration.ofHours(1);
-  private static final ResourceId MAILBOX = ResourceKind.MAILBOX.resource(7);
+  private static final ResourceId TOPIC = ResourceKind.TOPIC.resource(7);
   private static final ResourceId QUEUE = ResourceKind.QUEUE.resource(7);
 
-  private final Database database = new Database();
-  private final ArrivalNotifier arrivals = new ArrivalNotifier(database);
+  private final SimulatedNode node = new SimulatedNode(new SimulatedNode.Tables());
+  private final ArrivalNotifier arrivals = node.arrivals;
 
   @Test
   void suspensionEndsThePollsThatHaveBegun() {
-    LongPoll earlier = new LongPoll(LONG, () -> true, Runnable::run, arrivals);
-    CompletableFuture<Boolean> arrival =
-        arrivals.listen(QUEUE).await(1, LONG).toCompletableFuture();
+    LongPoll earlier = poll();
+    CompletableFuture<Boolean> arrival = node.await(QUEUE);
 
     arrivals.endWaits();
 
     assertThat(arrival).isCompleted();
     assertThat(earlier.waits()).isFalse();
-    assertThat(new LongPoll(LONG, () -> true, Runnable::run, arrivals).waits())
-        .as("a client that polls again does not spin")
-        .isTrue();
+    assertThat(poll().waits()).as("a client that polls again does not spin").isTrue();
   }
 
   @Test
-  void consumersThatHaveSeenAnEarlierSequenceAreNotified() {
-    CompletableFuture<Boolean> behind = await(MAILBOX, 4);
-    CompletableFuture<Boolean> upToDate = await(MAILBOX, 5);
-    CompletableFuture<Boolean> ofTheQueue = await(QUEUE, 1);
-    database.sequences.putAll(Map.of(MAILBOX, 5L, QUEUE, 1L));
+  void longWaitsEndWithTheSwitch() {
+    assertThat(arrivals.idleWait(STEP)).isGreaterThan(LONG);
+    LongPoll earlier = poll();
+    CompletableFuture<Boolean> arrival = node.await(QUEUE);
 
-    arrivals.notifyOfOtherNodes();
+    node.switchedOn = false;
+    arrivals.dispatchChanged();
 
-    assertThat(behind).isCompleted();
-    assertThat(upToDate).isNotDone();
-    assertThat(ofTheQueue).isNotDone();
+    assertThat(arrival).isCompletedWithValue(true);
+    assertThat(earlier.waits()).isFalse();
+    assertThat(arrivals.idleWait(STEP)).isEqualTo(STEP);
   }
 
   @Test
-  void commitOfThisNodeNotifiesWithoutAQuery() {
-    CompletableFuture<Boolean> ofTheMailbox = await(MAILBOX, 1);
-    CompletableFuture<Boolean> ofTheQueue = await(QUEUE, 1);
+  void commitNotifiesOnlyTheConsumersOfItsResource() {
+    CompletableFuture<Boolean> ofTheTopic = node.await(TOPIC);
+    CompletableFuture<Boolean> ofTheQueue = node.await(QUEUE);
 
     arrivals.committed(QUEUE);
 
-    assertThat(ofTheQueue).isCompleted();
-    assertThat(ofTheMailbox).isNotDone();
-    assertThat(database.queries).isEmpty();
+    assertThat(ofTheQueue).isCompletedWithValue(true);
+    assertThat(ofTheTopic).isNotDone();
   }
 
   @Test
@@ -70,56 +65,77 @@ class ArrivalNotifierTest {
     ArrivalNotifier.Waiter waiter = arrivals.listen(QUEUE);
     arrivals.committed(QUEUE);
 
-    assertThat(waiter.await(1, LONG).toCompletableFuture()).isCompleted();
+    assertThat(waiter.await(1, LONG)).isCompletedWithValue(true);
   }
 
   @Test
-  void oneQueryServesAllConsumersOfAKindAndNoneIsSentWithoutThem() {
-    List<ArrivalNotifier.Waiter> waiters =
-        IntStream.range(0, 300)
-            .mapToObj(i -> arrivals.listen(i % 2 == 0 ? MAILBOX : QUEUE))
-            .toList();
-
-    arrivals.notifyOfOtherNodes();
-    waiters.forEach(ArrivalNotifier.Waiter::leave);
-    arrivals.notifyOfOtherNodes();
-
-    assertThat(database.queries).containsExactlyInAnyOrder(Set.of(MAILBOX), Set.of(QUEUE));
+  void dueTimeIsANotificationAndATimeoutIsNone() {
+    assertThat(arrivals.listen(QUEUE).await(1, LONG, Instant.EPOCH).toCompletableFuture().join())
+        .isTrue();
+    assertThat(arrivals.listen(QUEUE).await(1, Duration.ZERO).toCompletableFuture().join())
+        .isFalse();
+    assertThat(arrivals.hasWaiters()).isFalse();
   }
 
   @Test
-  void manyResourcesAreReadInTurns() {
-    IntStream.range(0, 2_500).forEach(i -> arrivals.listen(ResourceKind.MAILBOX.resource(i)));
+  void waiterThatLeavesIsKeptByNoTimerAndNoCheck() {
+    WeakReference<ArrivalNotifier.Waiter> left = waitAndLeave();
 
-    IntStream.range(0, 3).forEach(query -> arrivals.notifyOfOtherNodes());
+    Awaitility.await()
+        .until(
+            () -> {
+              System.gc();
+              return left.refersTo(null);
+            });
 
-    assertThat(database.queries).extracting(Collection::size).containsExactly(1_000, 1_000, 500);
-    assertThat(database.queries.stream().flatMap(Collection::stream)).doesNotHaveDuplicates();
+    assertThat(arrivals.hasWaiters()).isFalse();
+  }
+
+  private WeakReference<ArrivalNotifier.Waiter> waitAndLeave() {
+    ArrivalNotifier.Waiter waiter = arrivals.listen(QUEUE, new Caller("p"), () -> {});
+    CompletionStage<Boolean> end = waiter.await(1, LONG);
+    waiter.leave();
+    assertThat(end).isCompletedWithValue(false);
+    return new WeakReference<>(waiter);
   }
 
   @Test
-  void topicIsReadFirstInEachComparisonBesideManyGroups() {
-    ResourceId topic = ResourceKind.TOPIC.resource(7);
-    IntStream.range(0, 1_500).forEach(i -> arrivals.listen(ResourceKind.GROUP.resource(i)));
-    arrivals.listen(topic);
+  void pollReadsAtTheEndOfItsTimeOnlyForARefusalOrWithoutTheSwitch() {
+    assertThat(repeat(poll(), false, () -> {})).isEqualTo("empty");
+    assertThat(repeat(poll(), true, () -> {})).isEqualTo("read");
+    assertThat(repeat(poll(), false, ArrivalNotifierTest::refuse)).isEqualTo("read");
 
-    IntStream.range(0, 2).forEach(comparison -> arrivals.notifyOfOtherNodes());
+    node.switchedOn = false;
 
-    assertThat(database.queries).extracting(Collection::size).containsExactly(1, 1_000, 1, 500);
+    assertThat(repeat(poll(), false, () -> {})).isEqualTo("read");
   }
 
-  private CompletableFuture<Boolean> await(ResourceId resource, long seen) {
-    return arrivals.listen(resource).await(seen, LONG).toCompletableFuture();
-  }
-
-  private static final class Database extends ArrivalReader {
-    private final Map<ResourceId, Long> sequences = new HashMap<>();
-    private final List<Collection<ResourceId>> queries = new ArrayList<>();
-
-    @Override
-    public Map<ResourceId, Long> sequences(Collection<ResourceId> resources) {
-      queries.add(resources);
-      return sequences;
+  @Test
+  void manyEmptyRoundsShortenALongWait() {
+    LongPoll poll = poll();
+    for (int round = 0; round < LongPoll.MAX_ROUNDS_OF_LONG_WAIT; round++) {
+      assertThat(poll.left()).isGreaterThan(LongPoll.SHORTENED_WAIT);
+      repeat(poll, true, () -> {});
     }
+
+    assertThat(poll.left()).isLessThanOrEqualTo(LongPoll.SHORTENED_WAIT);
+  }
+
+  private static void refuse() {
+    throw new NotFoundException();
+  }
+
+  private static String repeat(LongPoll poll, boolean notified, Runnable check) {
+    return poll.repeatIfNotified(
+            CompletableFuture.completedStage(notified),
+            check,
+            () -> CompletableFuture.completedStage("read"),
+            () -> "empty")
+        .toCompletableFuture()
+        .join();
+  }
+
+  private LongPoll poll() {
+    return new LongPoll(LONG, () -> true, Runnable::run, arrivals);
   }
 }
