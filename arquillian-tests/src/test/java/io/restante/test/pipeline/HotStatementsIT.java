@@ -55,6 +55,8 @@ class HotStatementsIT {
   private static final List<String> OF_ALL_RESOURCES =
       List.of(
           "compare counters with rows",
+          "compare the counters of older resources",
+          "examine new grants",
           "store samples",
           // Each second, it looks for one queue in each domain.
           "publish delayed events",

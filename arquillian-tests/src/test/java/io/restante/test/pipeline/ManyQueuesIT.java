@@ -38,7 +38,11 @@ class ManyQueuesIT {
 
   /** These tasks lock queues, which a batch would then leave out. */
   static final List<String> LOCKING_TASKS =
-      List.of(TIMER, "count the backlogs of queues", "compare counters with rows");
+      List.of(
+          TIMER,
+          "count the backlogs of queues",
+          "compare counters with rows",
+          "compare the counters of older resources");
 
   private static OwnServer own;
   private static Management management;

@@ -19,6 +19,8 @@ class TimersIT {
     "delete old audit records, 30",
     "refresh known resources, */2",
     "compare counters with rows, 45",
+    "compare the counters of older resources, 1/10",
+    "examine new grants, 12",
     "count inconsistent resources, 7/10",
     "apply retention changes, 3/5",
     "confirm the encryption key, 5",

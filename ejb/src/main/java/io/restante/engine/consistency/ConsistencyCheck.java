@@ -55,14 +55,25 @@ public class ConsistencyCheck {
       }
       Optional<CounterComparison<F>> compared = transaction.compare(resources, id);
       rows += compared.map(CounterComparison::rowsRead).orElse(0L);
-      if (compared.filter(CounterComparison::needsRepair).isPresent()) {
-        compared = confirm(resources, id);
-      }
-      compared.filter(each -> each.needsRepair() || each.missingBodies() > 0).ifPresent(found::add);
+      compared.flatMap(first -> finding(resources, id, first)).ifPresent(found::add);
       position = id;
       checked++;
     }
     return new Batch<>(checked, found, position, ids.size() == MAX_RESOURCES);
+  }
+
+  /** Compares one resource as a batch does. Returns true if the batch would list it. */
+  <F extends ResourceTotals<F>> boolean findsFault(CountStore<F> resources, long id) {
+    return transaction
+        .compare(resources, id)
+        .flatMap(first -> finding(resources, id, first))
+        .isPresent();
+  }
+
+  private <F extends ResourceTotals<F>> Optional<CounterComparison<F>> finding(
+      CountStore<F> resources, long id, CounterComparison<F> unlocked) {
+    return (unlocked.needsRepair() ? confirm(resources, id) : Optional.of(unlocked))
+        .filter(each -> each.needsRepair() || each.missingBodies() > 0);
   }
 
   /** Compares one resource under its lock, and marks it if it is inconsistent. */

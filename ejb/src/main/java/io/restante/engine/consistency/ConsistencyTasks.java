@@ -1,6 +1,5 @@
 package io.restante.engine.consistency;
 
-import io.restante.engine.resource.NameRange;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.platform.job.MaintenanceTask;
 import io.restante.platform.metrics.MeterFactory;
@@ -12,25 +11,21 @@ import jakarta.enterprise.inject.Produces;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jboss.logging.Logger;
 
 /** The periodic tasks that check the counters of all resources, and count the inconsistent ones. */
 @ApplicationScoped
 class ConsistencyTasks {
-  private static final Logger LOG = Logger.getLogger("io.restante.consistency.ConsistencyTasks");
-
   private final Map<ResourceKind, AtomicLong> marked = new EnumMap<>(ResourceKind.class);
 
   @Produces
-  MaintenanceTask check(ConsistencyCheck check, @Any Instance<CountStore<?>> kinds) {
-    return MaintenanceTask.hourly(
-            "17",
-            "45",
-            "compare counters with rows",
-            () -> {
-              kinds.forEach(kind -> check(check, kind));
-              check.noteEnd();
-            })
+  MaintenanceTask check(PeriodicCheck check) {
+    return MaintenanceTask.hourly("17", "45", "compare counters with rows", check::begin)
+        .alsoInAPause();
+  }
+
+  @Produces
+  MaintenanceTask checkOlder(PeriodicCheck check) {
+    return MaintenanceTask.at("1/10", "compare the counters of older resources", check::step)
         .alsoInAPause();
   }
 
@@ -56,21 +51,5 @@ class ConsistencyTasks {
             "count inconsistent resources",
             () -> kinds.forEach(kind -> marked.get(kind.kind()).set(transaction.countMarked(kind))))
         .alsoInAPause();
-  }
-
-  private static <F extends ResourceTotals<F>> void check(
-      ConsistencyCheck check, CountStore<F> resources) {
-    ConsistencyCheck.Batch<F> batch;
-    long position = 0;
-    do {
-      batch = check.run(resources, null, NameRange.ALL, position);
-      position = batch.position();
-      if (!batch.found().isEmpty()) {
-        LOG.errorf(
-            "The %s check found %d resources whose counters do not match their rows, or that miss"
-                + " bodies. POST /admin/check lists them, and shows which need a repair.",
-            resources.kind().label(), batch.found().size());
-      }
-    } while (batch.hasMore());
   }
 }

@@ -54,6 +54,14 @@ public abstract class CountStore<F extends ResourceTotals<F>> implements Sequenc
 
   protected abstract Tables tables();
 
+  /**
+   * Returns a condition for the counters {@code c} that holds only if a comparison would find
+   * nothing. With such a condition, one statement checks many resources.
+   */
+  protected Optional<String> provenConsistent() {
+    return Optional.empty();
+  }
+
   public abstract Optional<Long> find(String domain, String name);
 
   /** Locks a resource. Returns false if it does not exist. */

@@ -41,6 +41,28 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
           """
               .formatted(SenderStore.MISCOUNTED));
 
+  /**
+   * Has the rules of {@link #COUNT} for a usual mailbox: one without quarantine and prepared
+   * commits. It has no {@code EXISTS}, for which MariaDB may read a whole table.
+   */
+  private static final String CONSISTENT =
+      """
+      c.inconsistent_since IS NULL AND c.prepared IS NULL AND c.quarantined_count = 0
+      AND c.id NOT IN (SELECT resource_id FROM prepared_part WHERE kind = 'MAILBOX' AND item_id IS NOT NULL)
+      AND 0 = (SELECT COUNT(*) FROM quarantined_envelope q WHERE q.mailbox_id = c.id)
+      AND 0 = (SELECT COUNT(*) FROM tombstone t WHERE t.mailbox_id = c.id AND t.sequence >= c.next_sequence)
+      AND (SELECT COUNT(*) = c.pending_count AND COALESCE(SUM(e.body_bytes), 0) = c.pending_bytes
+          AND COALESCE(MIN(e.sequence) >= c.first_sequence AND MAX(e.sequence) < c.next_sequence, TRUE)
+        FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = c.id)
+      AND 0 = (SELECT COUNT(*) FROM mailbox_sender s WHERE s.mailbox_id = c.id
+        AND (s.pending_count, s.pending_bytes) <> (SELECT COUNT(*), COALESCE(SUM(e.body_bytes), 0)
+          FROM envelope e FORCE INDEX (envelope_identity)
+          WHERE e.mailbox_id = s.mailbox_id AND e.sender = s.sender AND e.kind = 0))
+      AND (SELECT COALESCE(SUM(s.pending_count), 0) FROM mailbox_sender s WHERE s.mailbox_id = c.id)
+        = IF(COALESCE(c.max_pending_count_per_sender, c.max_pending_bytes_per_sender) IS NULL, 0,
+          (SELECT COUNT(*) FROM envelope e FORCE INDEX (PRIMARY) WHERE e.mailbox_id = c.id AND e.kind = 0))
+      """;
+
   private static final SqlStatement REPAIR =
       SqlStatement.numbered(
           """
@@ -59,6 +81,11 @@ class MailboxCountStore extends CountStore<MailboxTotals> {
   @Override
   protected Tables tables() {
     return new Tables(ResourceKind.MAILBOX, "mailbox r", "r.id", "mailbox", "id", COUNT);
+  }
+
+  @Override
+  protected Optional<String> provenConsistent() {
+    return Optional.of(CONSISTENT);
   }
 
   @Override

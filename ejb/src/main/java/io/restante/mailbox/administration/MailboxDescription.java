@@ -10,7 +10,6 @@ import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.service.ReceiverActivity;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.monitoring.gauge.GaugeDefinition;
 import io.restante.monitoring.gauge.GaugedKind;
 import io.restante.monitoring.overview.AttentionCondition;
 import io.restante.monitoring.overview.AttentionReason;
@@ -48,6 +47,16 @@ public class MailboxDescription
         FROM mailbox m FORCE INDEX (PRIMARY)
       """;
 
+  private static final String WEBHOOK = " LEFT JOIN mailbox_webhook w ON w.mailbox_id = r.id";
+
+  private static final AttentionCondition INCONSISTENT =
+      AttentionCondition.since(AttentionReason.INCONSISTENT, "r.inconsistent_since");
+  private static final AttentionCondition FAILING =
+      AttentionCondition.since(AttentionReason.FAILING, "w.failing_since").withCode("w.last_error");
+  private static final AttentionCondition NEARLY_FULL =
+      AttentionCondition.nearlyFull(MailboxLimits.NEAR_PERCENT).withCode(MailboxLimits.NEAR_LIMIT);
+
+  @Inject private MailboxSummaries summaries;
   @Inject private MailboxStore mailboxes;
   @Inject private ReceiverActivity receivers;
 
@@ -64,7 +73,7 @@ public class MailboxDescription
   @Override
   public String tables() {
     return "mailbox r FORCE INDEX (mailbox_name)"
-        + " LEFT JOIN mailbox_webhook w ON w.mailbox_id = r.id"
+        + WEBHOOK
         + " LEFT JOIN mailbox_receiver v ON v.mailbox_id = r.id";
   }
 
@@ -137,6 +146,11 @@ public class MailboxDescription
   }
 
   @Override
+  public long sizeForBudget() {
+    return summaries.count();
+  }
+
+  @Override
   public long requireId(Caller caller, MailboxAddress address) {
     return mailboxes.requireId(address);
   }
@@ -144,27 +158,33 @@ public class MailboxDescription
   /** The gauges are only totals, because the names of mailboxes can be personal. */
   @Produces
   GaugedKind gauges() {
-    return new GaugedKind.Unnamed(
-        "mailboxes",
-        "mailbox r",
-        List.of(
-            GaugeDefinition.sum("pending_envelopes", "Pending envelopes", PENDING),
-            GaugeDefinition.sum(
-                "pending_bytes", "Bytes of the pending envelopes", "r.pending_bytes"),
-            GaugeDefinition.sum("quarantined_envelopes", "Envelopes in quarantine", QUARANTINED),
-            GaugeDefinition.quota("Used share of the fullest quota", FULL_PERCENT)));
+    return new GaugedKind.Unnamed("mailboxes", MailboxSummaries.GAUGES, summaries::refresh);
   }
 
   @Override
   public void addTo(OverviewBuilder overview) {
+    summaries
+        .ofLargeDomain(overview.domainId())
+        .filter(summary -> overview.mayReadAll(this))
+        .ifPresentOrElse(
+            summary -> addSummary(overview, summary),
+            () ->
+                overview
+                    .rows(this)
+                    .sum(Map.of(DomainTotal.PENDING_ENVELOPES, PENDING))
+                    .check(INCONSISTENT, FAILING, NEARLY_FULL));
+  }
+
+  /** Reads the candidates again, so that a problem which has ended is not shown. */
+  private void addSummary(OverviewBuilder overview, MailboxSummaries.DomainSummary summary) {
+    overview.add(DomainTotal.PENDING_ENVELOPES, summary.pending());
     overview
-        .rows(this)
-        .sum(Map.of(DomainTotal.PENDING_ENVELOPES, PENDING))
-        .check(
-            AttentionCondition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
-            AttentionCondition.since(AttentionReason.FAILING, "w.failing_since")
-                .withCode("w.last_error"),
-            AttentionCondition.nearlyFull(MailboxLimits.NEAR_PERCENT)
-                .withCode(MailboxLimits.NEAR_LIMIT));
+        .rows(this, "mailbox r FORCE INDEX (mailbox_inconsistent_since)")
+        .where(INCONSISTENT.holds())
+        .check(INCONSISTENT);
+    overview
+        .rows(
+            this, summary.candidates(), "mailbox r FORCE INDEX (PRIMARY) ON r.id = k.id" + WEBHOOK)
+        .check(FAILING, NEARLY_FULL);
   }
 }

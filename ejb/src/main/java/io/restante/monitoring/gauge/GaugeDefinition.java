@@ -21,7 +21,12 @@ public record GaugeDefinition(String name, String help, String sql, boolean adds
     return largest("quota_ratio", help, "(" + percent + ") / 100");
   }
 
-  double combine(double total, double value) {
+  /** Returns the SQL of the total of all rows. */
+  public String totalSql() {
+    return "COALESCE(%s(%s), 0)".formatted(adds ? "SUM" : "MAX", sql);
+  }
+
+  public double combine(double total, double value) {
     return adds ? total + value : Math.max(total, value);
   }
 }

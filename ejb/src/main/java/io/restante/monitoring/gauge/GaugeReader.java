@@ -60,9 +60,7 @@ public class GaugeReader {
   /** Returns the total of each gauge over all rows. */
   public double[] totals(String tables, List<GaugeDefinition> measures) {
     String columns =
-        measures.stream()
-            .map(each -> "COALESCE(%s(%s), 0)".formatted(each.adds() ? "SUM" : "MAX", each.sql()))
-            .collect(Collectors.joining(", "));
+        measures.stream().map(GaugeDefinition::totalSql).collect(Collectors.joining(", "));
     return new SqlStatement("SELECT " + columns + " FROM " + tables)
         .list(entities, row -> values(row, measures.size()))
         .get(0);

@@ -3,6 +3,7 @@ package io.restante.monitoring.gauge;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,8 +32,12 @@ public sealed interface GaugedKind {
       List<GaugeDefinition> measures)
       implements GaugedKind {}
 
-  /** A kind with only totals, because its names are confidential. */
-  record Unnamed(String plural, String tables, List<GaugeDefinition> measures)
+  /**
+   * A kind with only totals, because its names are confidential.
+   *
+   * @param totals reads the total of each measure, followed by the number of resources
+   */
+  record Unnamed(String plural, List<GaugeDefinition> measures, Supplier<double[]> totals)
       implements GaugedKind {}
 
   /**

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Tags;
 import io.restante.monitoring.gauge.GaugeReader.ResourceValues;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.metrics.MetricDefinition;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +62,8 @@ final class KindGauges {
   }
 
   private void refreshUnnamed(GaugedKind.Unnamed unnamed) {
-    List<GaugeDefinition> measures = new ArrayList<>(unnamed.measures());
-    measures.add(counting("TRUE"));
-    double[] totals = reader.totals(unnamed.tables(), measures);
+    List<GaugeDefinition> measures = unnamed.measures();
+    double[] totals = unnamed.totals().get();
     number().set(totals[totals.length - 1]);
     for (int i = 0; i < totals.length - 1; i++) {
       total(measures.get(i)).set(totals[i]);

@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * Refreshes the gauges of all kinds. All nodes read the database in the same second, so they show
- * the same values. A scrape reads only memory. If the database fails, the last values stay, and
- * {@code restante_gauges_age_seconds} grows.
+ * the same values, unless a kind exceeds its budget. A scrape reads only memory. If the database
+ * fails, the last values stay, and {@code restante_gauges_age_seconds} grows.
  */
 @ApplicationScoped
 class ResourceGauges {

@@ -3,7 +3,9 @@ package io.restante.monitoring.overview;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.engine.resource.ListedKind;
+import io.restante.engine.resource.NameRange;
 import io.restante.engine.resource.NameRanges;
+import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.persistence.EntityManager;
@@ -61,6 +63,17 @@ public final class OverviewBuilder {
     return domain;
   }
 
+  public long domainId() {
+    return domainId;
+  }
+
+  /** Returns true if one grant lets the caller read all resources of a kind. */
+  public boolean mayReadAll(ListedKind<?> kind) {
+    return NameRanges.of(grants.apply(kind.readers()), kind.collection())
+        .ranges()
+        .contains(NameRange.ALL);
+  }
+
   public Caller caller() {
     return caller;
   }
@@ -73,6 +86,15 @@ public final class OverviewBuilder {
   /** Returns the rows of a list from other tables, for instance with another index. */
   public Rows rows(ListedKind<?> kind, String tables) {
     return new Rows(kind.collection(), tables, "r.id", "r.name").granted(kind.readers(), "r.name");
+  }
+
+  /** Returns the rows of a list that have some ids. The tables join them as {@code k.id}. */
+  public Rows rows(ListedKind<?> kind, List<Long> ids, String tables) {
+    Rows rows =
+        rows(kind, "JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k STRAIGHT_JOIN " + tables);
+    // In the statement, the tables follow the clock.
+    rows.parameters.add(1, JsonList.ofIds(ids));
+    return rows;
   }
 
   /**
@@ -92,6 +114,10 @@ public final class OverviewBuilder {
 
   public void add(OverviewFinding finding) {
     findings.add(finding);
+  }
+
+  public void add(DomainTotal total, long amount) {
+    totals.merge(total, amount, Long::sum);
   }
 
   DomainOverview result() {
@@ -156,7 +182,7 @@ public final class OverviewBuilder {
           "",
           row -> {
             for (DomainTotal total : ordered.keySet()) {
-              totals.merge(total, row.number(), Long::sum);
+              add(total, row.number());
             }
             return true;
           });

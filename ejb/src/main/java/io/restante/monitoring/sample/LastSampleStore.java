@@ -26,7 +26,7 @@ public class LastSampleStore {
           s.total_sent, s.total_leased, s.total_finished, s.total_parked, s.stored, s.dead,
           s.oldest_seconds, s.total_expired, s.leased_at, s.parked_at, s.expired_at
         FROM (%1$s) n%2$s
-        WHERE n.id > ?2 AND (s.sent + s.leased + s.finished + s.parked > 0
+        WHERE n.id > ?2 AND n.id <= ?4 AND (s.sent + s.leased + s.finished + s.parked > 0
           OR n.sent <> COALESCE(s.total_sent, 0) OR n.leased <> COALESCE(s.total_leased, 0)
           OR n.finished <> COALESCE(s.total_finished, 0) OR n.parked <> COALESCE(s.total_parked, 0)
           OR n.stored <> COALESCE(s.stored, 0) OR n.dead <> COALESCE(s.dead, 0)
@@ -66,7 +66,7 @@ public class LastSampleStore {
 
   private static final String OF_DELETED =
       "SELECT s.subject FROM sample_counter s LEFT JOIN %s r ON r.id = s.subject"
-          + " WHERE s.kind = ? AND r.id IS NULL LIMIT ?";
+          + " WHERE s.kind = ? AND s.subject > ? AND r.id IS NULL ORDER BY s.subject LIMIT ?";
 
   private static final BulkInsert<Map.Entry<Integer, Long>> DELETE =
       new BulkInsert<>(
@@ -118,7 +118,7 @@ public class LastSampleStore {
   }
 
   /** Returns resources that need a sample, by ascending id. Locks nothing. */
-  List<ChangedCounters> changed(SampledKind.Source kind, Instant now, long after, int limit) {
+  List<ChangedCounters> changed(SampledKind.Source kind, Instant now, IdRange ids, int limit) {
     String expired = kind.series().contains(ChartSeries.EXPIRED) ? "n.expired" : "0";
     return SqlStatement.numbered(
             CHANGED.formatted(kind.counters(), join(kind.code(), "n.id"), expired))
@@ -133,8 +133,16 @@ public class LastSampleStore {
                     row.instant(),
                     row.instant()),
             now,
-            after,
-            limit);
+            ids.after(),
+            limit,
+            ids.last());
+  }
+
+  /** Returns the smallest range that has all resources of a kind. */
+  IdRange ids(SampledKind.Source kind) {
+    return new SqlStatement("SELECT MIN(id) - 1, MAX(id) FROM " + kind.table())
+        .list(entities, row -> new IdRange(row.number(), row.number()))
+        .get(0);
   }
 
   void save(List<LastSampleRow> rows) {
@@ -150,12 +158,12 @@ public class LastSampleStore {
         .orElse(CounterSample.quiet(0, 0, null));
   }
 
-  /** Deletes up to {@code limit} rows of deleted resources. Returns how many. */
-  int deleteOrphans(SampledKind.Source kind, int limit) {
+  /** Deletes up to {@code limit} rows of deleted resources. Returns their ascending ids. */
+  List<Long> deleteOrphans(SampledKind.Source kind, long after, int limit) {
     List<Map.Entry<Integer, Long>> orphans =
         new SqlStatement(OF_DELETED.formatted(kind.table()))
-            .list(entities, row -> Map.entry(kind.code(), row.number()), kind.code(), limit);
+            .list(entities, row -> Map.entry(kind.code(), row.number()), kind.code(), after, limit);
     DELETE.run(entities, orphans);
-    return orphans.size();
+    return orphans.stream().map(Map.Entry::getValue).toList();
   }
 }

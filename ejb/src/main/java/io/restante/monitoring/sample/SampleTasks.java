@@ -3,7 +3,11 @@ package io.restante.monitoring.sample;
 import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The periodic tasks that take samples, and delete obsolete ones. */
 @ApplicationScoped
@@ -21,11 +25,23 @@ class SampleTasks {
   }
 
   @Produces
-  MaintenanceTask forget(Sampler sampler) {
+  MaintenanceTask forget(Sampler sampler, @Any Instance<SampledKind<?>> kinds) {
     return MaintenanceTask.hourly(
         "37",
         "20",
         "delete the samples of deleted resources",
-        () -> BoundedSweep.run(sampler::deleteOrphans, ORPHAN_BATCHES));
+        () -> kinds.forEach(kind -> deleteOrphans(sampler, kind.source())));
+  }
+
+  /** Each batch continues behind the previous one, so a run reads each row once. */
+  private static void deleteOrphans(Sampler sampler, SampledKind.Source kind) {
+    AtomicLong after = new AtomicLong();
+    BoundedSweep.run(
+        limit -> {
+          List<Long> deleted = sampler.deleteOrphans(kind, after.get(), limit);
+          deleted.forEach(after::set);
+          return deleted.size();
+        },
+        ORPHAN_BATCHES);
   }
 }

@@ -40,6 +40,14 @@ public interface SampledKind<A extends Address> {
 
   Source source();
 
+  /**
+   * Returns about how many resources there are, if rounds may sample them in turn. Returns 0 if
+   * each round must sample all, because lists or the overview use their last samples.
+   */
+  default long sizeForBudget() {
+    return 0;
+  }
+
   /** Returns the capabilities that allow to read a resource. Each of them is enough. */
   List<Capability> readers();
 

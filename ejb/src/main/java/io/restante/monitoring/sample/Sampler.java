@@ -26,6 +26,9 @@ public class Sampler {
   /** The resources whose samples are in memory at one time. */
   private static final int PAGE_SIZE = 2_000;
 
+  /** If a kind has more resources and allows it, a round samples only a part of them. */
+  private static final int ROUND_BUDGET = 100_000;
+
   @Inject @Any private Instance<SampledKind<?>> kinds;
   @Inject private SamplingRoundStore rounds;
   @Inject private LastSampleStore last;
@@ -39,11 +42,16 @@ public class Sampler {
     if (round == null) {
       return;
     }
-    for (SampledKind.Source kind : sources()) {
+    for (SampledKind<?> sampled : inOrder()) {
+      SampledKind.Source kind = sampled.source();
+      long parts = (sampled.sizeForBudget() + ROUND_BUDGET - 1) / ROUND_BUDGET;
+      // Only one round ignores the growth after a restore, so this round must see all resources.
+      IdRange ids =
+          parts > 1 && round.comparable() ? last.ids(kind).part(parts, minute) : IdRange.ALL;
       List<LastSampleStore.ChangedCounters> page = List.of();
       do {
-        long after = page.isEmpty() ? 0 : page.get(page.size() - 1).subject();
-        page = last.changed(kind, clock.instant(), after, PAGE_SIZE);
+        long after = page.isEmpty() ? ids.after() : page.get(page.size() - 1).subject();
+        page = last.changed(kind, clock.instant(), new IdRange(after, ids.last()), PAGE_SIZE);
         store(kind, page, round, minute);
       } while (page.size() == PAGE_SIZE);
     }
@@ -97,19 +105,12 @@ public class Sampler {
     return deleted;
   }
 
-  /** Deletes up to {@code limit} last samples of deleted resources. Returns how many. */
-  public int deleteOrphans(int limit) {
-    int deleted = 0;
-    for (SampledKind.Source kind : sources()) {
-      deleted += deleted < limit ? last.deleteOrphans(kind, limit - deleted) : 0;
-    }
-    return deleted;
+  /** Deletes up to {@code limit} last samples of deleted resources. Returns their ascending ids. */
+  public List<Long> deleteOrphans(SampledKind.Source kind, long after, int limit) {
+    return last.deleteOrphans(kind, after, limit);
   }
 
-  private List<SampledKind.Source> sources() {
-    return kinds.stream()
-        .map(SampledKind::source)
-        .sorted(Comparator.comparingInt(SampledKind.Source::code))
-        .toList();
+  private List<SampledKind<?>> inOrder() {
+    return kinds.stream().sorted(Comparator.comparingInt(kind -> kind.source().code())).toList();
   }
 }
