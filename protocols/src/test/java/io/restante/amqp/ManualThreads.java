@@ -32,6 +32,7 @@ public final class ManualThreads implements Executor {
   private long nanos = Duration.ofDays(1).toNanos();
 
   private long scheduled;
+  private long executed;
   private boolean running;
   private int pointsToEvent;
   private Runnable event;
@@ -56,6 +57,7 @@ public final class ManualThreads implements Executor {
     try {
       int tasks = 0;
       while (!ready.isEmpty() && tasks++ < MOST_TASKS) {
+        executed++;
         ready.remove().run();
       }
       assertThat(ready).as("tasks of a node that never rests").isEmpty();
@@ -107,6 +109,11 @@ public final class ManualThreads implements Executor {
       event = null;
       now.run();
     }
+  }
+
+  /** Returns how many tasks and timers have run. */
+  public long executed() {
+    return executed;
   }
 
   public Instant now() {

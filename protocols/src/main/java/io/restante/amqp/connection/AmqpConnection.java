@@ -15,6 +15,8 @@ import io.restante.protocol.SerialExecutor;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +40,7 @@ public final class AmqpConnection implements PeerConnection {
   private static final Logger LOG = Logger.getLogger(AmqpConnection.class);
   private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
   private static final Duration MIN_IDLE_TIMEOUT = Duration.ofMillis(100);
-  private static final Duration IDLE_TOKEN_CHECK_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration ACCESS_CHECK_INTERVAL = Duration.ofSeconds(10);
 
   /** How long the answer to a detach, an end or a close waits for the commands of its links. */
   private static final Duration LINK_CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -66,6 +68,7 @@ public final class AmqpConnection implements PeerConnection {
   private final SaslLogin login;
   private final ConnectionLinks links;
   private final StallDetector stallDetector;
+  private final TickTimer timer;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Instant openedAt;
   private final long begun;
@@ -86,6 +89,10 @@ public final class AmqpConnection implements PeerConnection {
   private boolean active;
 
   private long lastInput;
+  private long accessChecked;
+
+  /** Whether bytes have passed since the last tick. The engine notices them only in a tick. */
+  private boolean hadTraffic;
 
   private volatile boolean paused;
   private volatile boolean disconnected;
@@ -105,6 +112,8 @@ public final class AmqpConnection implements PeerConnection {
     this.openedAt = nodeServices.shared().clock().instant();
     this.begun = now();
     this.stallDetector = new StallDetector(memory, nodeServices.shared(), begun);
+    this.accessChecked = begun;
+    this.timer = new TickTimer(nodeServices.timers(), () -> executor.execute(this::tick));
   }
 
   private final class Violations implements FrameRules.Listener {
@@ -215,7 +224,6 @@ public final class AmqpConnection implements PeerConnection {
         () -> {
           engine = new ProtonEngine(shared().config(), nodeServices.container(), new Violations());
           login.offer(engine.sasl(), tokenOfHeader);
-          later(TICK_INTERVAL, this::tick);
         });
   }
 
@@ -276,6 +284,18 @@ public final class AmqpConnection implements PeerConnection {
       paused = false;
       transport.resume();
     }
+    if (isReading() && needsTicks()) {
+      timer.tickWithin(TICK_INTERVAL, now());
+    }
+  }
+
+  /** Returns false if the connection is idle. It then ticks only for heartbeats and checks. */
+  private boolean needsTicks() {
+    return state == State.NEW
+        || hadTraffic
+        || paused
+        || memory.held(ConnectionMemory.Use.OUTPUT) > 0
+        || links.needsTicks();
   }
 
   private void read() {
@@ -307,6 +327,7 @@ public final class AmqpConnection implements PeerConnection {
       return false;
     }
     active = true;
+    hadTraffic = true;
     lastInput = now();
     return true;
   }
@@ -420,6 +441,7 @@ public final class AmqpConnection implements PeerConnection {
       shared().metrics().broken();
     }
     state = State.ENDING;
+    timer.stop();
     // The links need a step for their last commands, and the current one may be past them.
     executor.wake();
     after(
@@ -454,6 +476,7 @@ public final class AmqpConnection implements PeerConnection {
       }
       memory.add(ConnectionMemory.Use.OUTPUT, bytes.remaining());
       needsRoom |= !memory.mayLease();
+      hadTraffic = true;
       transport.write(bytes);
     }
     needsRoom |= !memory.mayWrite();
@@ -510,22 +533,27 @@ public final class AmqpConnection implements PeerConnection {
               AmqpError.RESOURCE_LIMIT_EXCEEDED,
               "The client has not opened the connection within 10 s."));
     } else if (state == State.OPEN) {
-      engine.tick(now());
+      hadTraffic = false;
+      Duration untilDeadline = engine.tick(now());
       if (engine.hasFailed() || stallDetector.isTooLong(now())) {
         fail(ErrorConditions.of(AmqpError.RESOURCE_LIMIT_EXCEEDED, "The client does not read."));
       } else {
         links.tick();
-        checkToken();
+        checkAccess();
+        Duration untilCheck = ACCESS_CHECK_INTERVAL.minusNanos(now() - accessChecked);
+        timer.tickWithin(Collections.min(List.of(untilDeadline, untilCheck)), now());
       }
-    }
-    if (isReading()) {
-      later(TICK_INTERVAL, this::tick);
     }
   }
 
-  private void checkToken() {
-    if (lastInput - login.checked() > 0 || isOver(IDLE_TOKEN_CHECK_INTERVAL, login.checked())) {
+  private void checkAccess() {
+    boolean isDue = isOver(ACCESS_CHECK_INTERVAL, accessChecked);
+    if (isDue || lastInput - login.checked() > 0) {
       RequestDecision.from(this::caller);
+    }
+    if (isDue) {
+      accessChecked = now();
+      links.checkAccess();
     }
   }
 

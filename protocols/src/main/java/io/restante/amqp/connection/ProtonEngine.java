@@ -123,12 +123,17 @@ final class ProtonEngine {
     return bytes;
   }
 
-  /** Sends a heartbeat if one is due, and notices a client that is silent. */
-  void tick(long nanos) {
-    transport.tick(TimeUnit.NANOSECONDS.toMillis(nanos));
+  /**
+   * Sends a heartbeat if one is due, and notices a client that is silent. Returns the time until
+   * either can be due, if no bytes pass.
+   */
+  Duration tick(long nanos) {
+    long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+    long deadline = transport.tick(millis);
     while (events.peek() != null) {
       events.pop();
     }
+    return Duration.ofMillis(deadline - millis);
   }
 
   /** Returns the longest silence that the client accepts, or zero for any. */

@@ -35,8 +35,8 @@ final class SaslLogin implements SaslListener {
   private String token;
   private Caller caller;
   private boolean refused;
-  private long checked;
-  private RestanteException lastFailure;
+  private volatile long checked;
+  private volatile RestanteException lastFailure;
 
   SaslLogin(TokenAuthenticator authenticator, LinkServices shared, String address) {
     this.authenticator = authenticator;
@@ -75,7 +75,7 @@ final class SaslLogin implements SaslListener {
   }
 
   /**
-   * Returns the caller after a check of its token.
+   * Returns the caller after a check of its token. After the login, any thread may call this.
    *
    * @throws RestanteException UNAUTHENTICATED if the token has ended; another code if it cannot be
    *     checked
@@ -95,8 +95,9 @@ final class SaslLogin implements SaslListener {
       }
       checked = shared.ticker().nanos();
     }
-    if (lastFailure != null) {
-      throw lastFailure;
+    RestanteException refusal = lastFailure;
+    if (refusal != null) {
+      throw refusal;
     }
     return caller;
   }

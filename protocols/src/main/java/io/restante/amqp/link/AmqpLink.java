@@ -1,18 +1,26 @@
 package io.restante.amqp.link;
 
+import io.restante.access.Caller;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.protocol.ErrorConditions;
+import io.restante.protocol.lease.LeaseOwner;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.apache.qpid.proton.amqp.transport.AmqpError;
 import org.apache.qpid.proton.amqp.transport.ErrorCondition;
 import org.apache.qpid.proton.engine.Delivery;
 import org.apache.qpid.proton.engine.Link;
 
-/** An attached link. It may outlive its connection, until its commands are done. */
-abstract class AmqpLink {
+/**
+ * An attached link. It may outlive its connection, until its commands are done.
+ *
+ * <p>The connection visits a link only after {@link #wake}. So a link uses its own {@link #call}
+ * and {@link #later}, which wake it, and not those of the connection.
+ */
+abstract class AmqpLink implements LeaseOwner {
   /** How long a send or a commit is repeated. */
   static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -20,6 +28,7 @@ abstract class AmqpLink {
   private final Link link;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private Runnable afterEnd = () -> {};
+  private Runnable onWake = () -> {};
   private boolean ended;
 
   AmqpLink(PeerConnection peer, Link link) {
@@ -31,7 +40,7 @@ abstract class AmqpLink {
 
   void onFlow() {}
 
-  /** Starts the commands that are due. Runs after each group of tasks of the serial executor. */
+  /** Starts the commands that are due. Runs in the connection's next step after a wake. */
   abstract void work();
 
   /** Runs after the frames were written. Returns true if there are more frames. */
@@ -39,8 +48,23 @@ abstract class AmqpLink {
     return false;
   }
 
-  /** Runs about each second. */
+  /**
+   * Returns true if the link's work waits for something that does not wake it: memory, a session
+   * window or the rate limit. Then each step of the connection visits it.
+   */
+  boolean isBlocked() {
+    return false;
+  }
+
+  boolean needsTicks() {
+    return false;
+  }
+
+  /** Runs about each second while the link {@link #needsTicks}. */
   void tick() {}
+
+  /** Detaches the link if its resource or its grant is gone. Runs about every ten seconds. */
+  void checkAccess() {}
 
   /** Gives back what the link holds. */
   abstract void stop(LinkEndCause cause);
@@ -49,6 +73,44 @@ abstract class AmqpLink {
   abstract boolean isIdle();
 
   abstract LinkReport report();
+
+  @Override
+  public final Caller owner() {
+    return peer.owner();
+  }
+
+  @Override
+  public final long now() {
+    return peer.now();
+  }
+
+  @Override
+  public final Executor executor() {
+    return task -> peer.executor().execute(waking(task));
+  }
+
+  @Override
+  public final void later(Duration delay, Runnable task) {
+    peer.later(delay, waking(task));
+  }
+
+  private Runnable waking(Runnable task) {
+    return () -> {
+      wake();
+      task.run();
+    };
+  }
+
+  final void onWake(Runnable task) {
+    onWake = task;
+  }
+
+  /** Notes that the link may have work. To be called on the serial executor. */
+  final void wake() {
+    if (!done.isDone()) {
+      onWake.run();
+    }
+  }
 
   final Link endpoint() {
     return link;
@@ -71,6 +133,7 @@ abstract class AmqpLink {
   final CompletableFuture<Void> end(LinkEndCause cause) {
     if (!ended) {
       ended = true;
+      wake();
       peer.shared().metrics().addLinks(-1);
       stop(cause);
     }

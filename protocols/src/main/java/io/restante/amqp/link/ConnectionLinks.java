@@ -3,9 +3,9 @@ package io.restante.amqp.link;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.protocol.ErrorConditions;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +18,10 @@ import org.apache.qpid.proton.engine.Link;
 import org.apache.qpid.proton.engine.Receiver;
 import org.apache.qpid.proton.engine.Sender;
 
-/** Tracks the links of one connection, and dispatches the events of proton-j to them. */
+/**
+ * Tracks the links of one connection, and dispatches the events of proton-j to them. Steps and
+ * ticks visit only the links that need them, so idle links do not slow down a busy one.
+ */
 public final class ConnectionLinks {
   private final PeerConnection peer;
   private final ConnectionTransactions transactions;
@@ -26,7 +29,13 @@ public final class ConnectionLinks {
   private final LinkFactory linkFactory;
 
   /** The links that are attached, or still have commands. */
-  private final List<AmqpLink> active = new ArrayList<>();
+  private final Set<AmqpLink> active = new LinkedHashSet<>();
+
+  /** The links that the next step visits: those that were woken, are blocked, or have ended. */
+  private final Set<AmqpLink> withWork = new LinkedHashSet<>();
+
+  /** The links that may need the next tick. */
+  private final Set<AmqpLink> ticking = new LinkedHashSet<>();
 
   /** The links of the engine. A refused one stays until the client detaches it. */
   private final Set<Link> endpoints = new HashSet<>();
@@ -69,6 +78,8 @@ public final class ConnectionLinks {
       link.setContext(attached);
       link.open();
       active.add(attached);
+      attached.onWake(() -> withWork.add(attached));
+      attached.wake();
       peer.shared().metrics().addLinks(1);
       // A sender gets its credit before the next frame, which may be its first transfer.
       attached.work();
@@ -79,6 +90,7 @@ public final class ConnectionLinks {
 
   public void onFlow(Link link) {
     if (link.getContext() instanceof AmqpLink attached && !attached.hasEnded()) {
+      attached.wake();
       attached.onFlow();
     }
   }
@@ -86,6 +98,7 @@ public final class ConnectionLinks {
   public void onDelivery(Delivery delivery) {
     if (delivery.getLink().getContext() instanceof AmqpLink attached && !attached.hasEnded()) {
       missedOutcomes--;
+      attached.wake();
       attached.onDelivery(delivery);
     } else if (delivery.getLink() instanceof Receiver receiver) {
       IncomingLink.drop(receiver, delivery);
@@ -126,29 +139,51 @@ public final class ConnectionLinks {
   }
 
   public void work() {
+    List<AmqpLink> visited = List.copyOf(withWork);
     // Receivers are first, so that their commands can join the sends of the same step.
-    active.stream().filter(ConsumerLink.class::isInstance).forEach(AmqpLink::work);
-    active.stream().filter(IncomingLink.class::isInstance).forEach(AmqpLink::work);
-    active.removeIf(AmqpLink::finish);
+    visited.stream().filter(ConsumerLink.class::isInstance).forEach(AmqpLink::work);
+    visited.stream().filter(IncomingLink.class::isInstance).forEach(AmqpLink::work);
+    for (AmqpLink link : visited) {
+      if (link.finish()) {
+        active.remove(link);
+        withWork.remove(link);
+        ticking.remove(link);
+      } else if (link.needsTicks()) {
+        ticking.add(link);
+      }
+    }
   }
 
-  /** To be called after the frames were written. Returns true if there are more frames. */
+  /**
+   * To be called after the frames of {@link #work} were written. Returns true if there are more.
+   */
   public boolean written() {
     boolean more = false;
-    for (AmqpLink link : active) {
+    for (AmqpLink link : withWork) {
       more |= link.written();
     }
+    withWork.removeIf(link -> !link.isBlocked() && !link.hasEnded());
     return more;
   }
 
+  /** Returns true if {@link #tick} and a step must run each second. */
+  public boolean needsTicks() {
+    return !withWork.isEmpty() || !ticking.isEmpty() || !temporary.isEmpty();
+  }
+
   public void tick() {
-    for (AmqpLink link : active) {
+    for (AmqpLink link : ticking) {
       if (!link.hasEnded()) {
         link.tick();
       }
     }
+    ticking.removeIf(link -> !link.needsTicks());
     transactions.tick();
     temporary.tick();
+  }
+
+  public void checkAccess() {
+    active.stream().filter(link -> !link.hasEnded()).forEach(AmqpLink::checkAccess);
   }
 
   public List<LinkReport> report() {

@@ -32,7 +32,7 @@ import org.apache.qpid.proton.engine.Sender;
  * used by other threads. The sections that comments name are those of AMQP 1.0.
  */
 final class ConsumerLink extends AmqpLink {
-  /** After this time, a new receive checks the token and the grant again. */
+  /** Without change notifications, a new receive checks the grant again after this time. */
   private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -61,6 +61,9 @@ final class ConsumerLink extends AmqpLink {
   /** Whether the last receive was refused, and the next one waits for {@link #RETRY_DELAY}. */
   private boolean pausing;
 
+  /** Whether the next receive waits for memory. */
+  private boolean lacksMemory;
+
   /**
    * Whether the receiver has had credit for several messages. Only then it gets a prefetch buffer.
    */
@@ -81,8 +84,8 @@ final class ConsumerLink extends AmqpLink {
     this.transactions = transactions;
     this.unwritten = new UnwrittenDeliveries(peer.memory());
     this.checked = peer.now();
-    this.leases = new ConsumerLeases(peer, feed);
-    this.unsettled = new UnsettledDeliveries(peer, feed, leases, transactions, showsTokens);
+    this.leases = new ConsumerLeases(this, feed);
+    this.unsettled = new UnsettledDeliveries(this, feed, leases, transactions, showsTokens);
     this.prefetchBuffer =
         new PrefetchBuffer<>(
             PREFETCH_RATE_INTERVAL, PREFETCH_HOLD_TIMEOUT, peer::now, this::releasePrefetched);
@@ -105,9 +108,13 @@ final class ConsumerLink extends AmqpLink {
     /** Whether earlier messages were released. Its own messages must not overtake them. */
     private boolean overtaken;
 
+    /** A receive that has left messages for lack of memory must not wait for an arrival. */
     @Override
     public boolean isThere() {
-      return !cancelled && peer.memory().mayLease();
+      if (!peer.memory().mayLease()) {
+        cancelled = true;
+      }
+      return !cancelled;
     }
 
     @Override
@@ -171,6 +178,7 @@ final class ConsumerLink extends AmqpLink {
 
   @Override
   void work() {
+    lacksMemory = false;
     leases.submit();
     while (prefetchBuffer.size() > 0 && sender.getCredit() > 0 && unsettled.room() > 0) {
       transfer(countPrefetched(prefetchBuffer.take().orElseThrow(), -1));
@@ -184,7 +192,19 @@ final class ConsumerLink extends AmqpLink {
       exhausted = sender.getDrain();
     } else if (peer.memory().mayLease()) {
       startReceive(wanted);
+    } else {
+      lacksMemory = true;
     }
+  }
+
+  @Override
+  boolean isBlocked() {
+    return lacksMemory || !unwritten.isEmpty();
+  }
+
+  @Override
+  boolean needsTicks() {
+    return receive == null || unsettled.size() > 0;
   }
 
   /** Returns true if the link has no receive, and could use more messages. */
@@ -211,12 +231,16 @@ final class ConsumerLink extends AmqpLink {
     next.reserves = wanted > credit();
     // A drain asks only for the messages that are available now (section 2.6.7).
     Duration timeout =
-        sender.getDrain() ? Duration.ZERO : next.reserves ? PREFETCH_HOLD_TIMEOUT : RECEIVE_TIMEOUT;
+        sender.getDrain()
+            ? Duration.ZERO
+            : next.reserves
+                ? PREFETCH_HOLD_TIMEOUT
+                : peer.shared().feeds().idleWait(RECEIVE_TIMEOUT);
     MessageFeed.Demand demand = new MessageFeed.Demand(wanted, timeout, next);
     Optional<Duration> lease = feed.lease();
     receive = next;
     // The page is counted before it waits for the executor, so that other receives see its bytes.
-    peer.call(
+    call(
         () -> feed.next(peer.caller(), demand).thenApply(page -> next.count(page, 1)),
         page -> onPage(demand, lease, page));
   }
@@ -233,6 +257,7 @@ final class ConsumerLink extends AmqpLink {
   void tick() {
     if (sender.getCredit() > 0) {
       unsettled.limit().growIfStuck();
+      wake();
     }
     if (receive == null && peer.isOver(ACCESS_CHECK_INTERVAL, checked)) {
       checked = peer.now();
@@ -280,7 +305,7 @@ final class ConsumerLink extends AmqpLink {
   private void watchPrefetchBuffer() {
     Optional<Duration> left = prefetchBuffer.releaseIfLate();
     watchesPrefetchBuffer = left.isPresent();
-    left.ifPresent(time -> peer.later(time, this::watchPrefetchBuffer));
+    left.ifPresent(time -> later(time, this::watchPrefetchBuffer));
   }
 
   private OutboundDelivery countPrefetched(OutboundDelivery message, long sign) {
@@ -346,7 +371,7 @@ final class ConsumerLink extends AmqpLink {
                 && lease.filter(leases::isShorterThan).isPresent());
     if (mayPass) {
       pausing = true;
-      peer.later(RETRY_DELAY, () -> pausing = false);
+      later(RETRY_DELAY, () -> pausing = false);
     } else if (!hasEnded()) {
       detach(refusal, () -> peer.shared().feeds().allows(peer.owner(), feed));
     }

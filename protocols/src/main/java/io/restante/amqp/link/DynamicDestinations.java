@@ -63,6 +63,10 @@ final class DynamicDestinations {
     }
   }
 
+  boolean isEmpty() {
+    return held.isEmpty();
+  }
+
   void tick() {
     if (peer.isOver(TemporaryResource.RENEWAL_INTERVAL, extended)) {
       extended = peer.now();

@@ -35,6 +35,9 @@ abstract class IncomingLink extends AmqpLink {
   /** Null between two messages. */
   private PartialMessage partial;
 
+  /** Whether the rate limit holds back credit that is due. */
+  private boolean withholdsCredit;
+
   /**
    * A complete message, or the reason why it cannot be read.
    *
@@ -80,6 +83,16 @@ abstract class IncomingLink extends AmqpLink {
     }
   }
 
+  @Override
+  final boolean isBlocked() {
+    return withholdsCredit;
+  }
+
+  @Override
+  final boolean needsTicks() {
+    return partial != null;
+  }
+
   /**
    * A message that is too large is rejected when it is complete, so that the link stays usable. If
    * it does not end, the link is detached (AMQP 2.7.3).
@@ -108,7 +121,9 @@ abstract class IncomingLink extends AmqpLink {
   /** Gives more credit if half of it is used. Unanswered messages still use theirs. */
   final void replenish(int unanswered, BooleanSupplier isAllowed) {
     int used = CREDIT - receiver.getCredit() - unanswered;
-    if (used >= CREDIT / 2 && !hasEnded() && isAllowed.getAsBoolean()) {
+    boolean isDue = used >= CREDIT / 2 && !hasEnded();
+    withholdsCredit = isDue && !isAllowed.getAsBoolean();
+    if (isDue && !withholdsCredit) {
       receiver.flow(used);
     }
   }

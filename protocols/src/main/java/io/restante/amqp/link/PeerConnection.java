@@ -18,6 +18,7 @@ public interface PeerConnection extends LeaseOwner {
 
   /**
    * Returns the caller after a check of its token. If the token has ended, closes the connection.
+   * Any thread may call this.
    *
    * @throws io.restante.error.RestanteException if the token has ended, or cannot be checked
    */

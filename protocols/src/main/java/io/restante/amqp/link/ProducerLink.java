@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -50,8 +49,6 @@ final class ProducerLink extends IncomingLink {
   /** The values of {@link #JMS_DESTINATION} for a topic and a temporary topic. */
   private static final Set<Object> JMS_TOPICS = Set.of((byte) 1, (byte) 3);
 
-  private static final Duration ACCESS_CHECK_INTERVAL = Duration.ofSeconds(10);
-
   /** The memory of a transfer beside its bytes. */
   private static final int TRANSFER_OVERHEAD_BYTES = 512;
 
@@ -71,7 +68,6 @@ final class ProducerLink extends IncomingLink {
   private final Deque<PendingTransfer> waiting = new ArrayDeque<>();
   private int running;
   private boolean pausing;
-  private long checked;
 
   /**
    * How many transfers were unanswered at the last answer. The client has a window of this size.
@@ -129,7 +125,6 @@ final class ProducerLink extends IncomingLink {
     this.transactions = transactions;
     this.local = local;
     this.needsGrant = needsGrant;
-    this.checked = peer.now();
   }
 
   @Override
@@ -163,7 +158,7 @@ final class ProducerLink extends IncomingLink {
       List<PendingTransfer> batch = nextBatch();
       running = batch.size();
       long begun = peer.now();
-      peer.call(
+      call(
           () -> send(batch.stream().map(PendingTransfer::item).toList()),
           results -> onResults(batch, begun, results));
     }
@@ -174,16 +169,9 @@ final class ProducerLink extends IncomingLink {
 
   /** Notices a deleted target or a lost grant while the client sends nothing. */
   @Override
-  void tick() {
-    super.tick();
-    if (target != null && needsGrant && peer.isOver(ACCESS_CHECK_INTERVAL, checked)) {
-      checked = peer.now();
-      peer.call(
-          () -> {
-            peer.shared().targets().require(peer.caller(), target);
-            return CompletableFuture.completedStage(target);
-          },
-          result -> detachIfLost(result.refusal()));
+  void checkAccess() {
+    if (target != null && needsGrant) {
+      detachIfLost(refusalOf(() -> peer.shared().targets().require(peer.caller(), target)));
     }
   }
 
@@ -317,7 +305,7 @@ final class ProducerLink extends IncomingLink {
     }
     if (!gathering) {
       gathering = true;
-      peer.later(Duration.ofNanos(left), () -> gathering = false);
+      later(Duration.ofNanos(left), () -> gathering = false);
     }
     return true;
   }
@@ -342,8 +330,8 @@ final class ProducerLink extends IncomingLink {
       RequestDecision<List<? extends RequestDecision<?>>> results) {
     window = Math.min(running + waiting.size(), LINGER_BATCH_SIZE);
     running = 0;
-    checked = peer.now();
-    gathersUntil = checked + Math.min(checked - begun, MAX_LINGER_DELAY.toNanos());
+    long answered = peer.now();
+    gathersUntil = answered + Math.min(answered - begun, MAX_LINGER_DELAY.toNanos());
     Deque<PendingTransfer> repeated = new ArrayDeque<>();
     for (int i = 0; i < batch.size(); i++) {
       PendingTransfer sent = batch.get(i);
@@ -362,7 +350,7 @@ final class ProducerLink extends IncomingLink {
     if (!repeated.isEmpty()) {
       repeated.forEach(waiting::addFirst);
       pausing = true;
-      peer.later(LeaseOwner.RETRY_DELAY, () -> pausing = false);
+      later(LeaseOwner.RETRY_DELAY, () -> pausing = false);
     }
   }
 

@@ -104,6 +104,7 @@ final class TransactionLink extends IncomingLink {
   }
 
   private void onCommit(Delivery delivery, RestanteException refusal) {
+    wake();
     committing--;
     if (refusal == null) {
       answer(delivery, Accepted.getInstance());

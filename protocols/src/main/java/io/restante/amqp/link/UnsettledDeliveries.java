@@ -39,6 +39,7 @@ final class UnsettledDeliveries {
   /** A client counts the time to live from the send, and the node from the arrival. */
   private static final Duration EXPIRY_TOLERANCE = Duration.ofSeconds(1);
 
+  private final AmqpLink link;
   private final PeerConnection peer;
   private final MessageFeed feed;
   private final ConsumerLeases leases;
@@ -50,12 +51,13 @@ final class UnsettledDeliveries {
   private boolean ended;
 
   UnsettledDeliveries(
-      PeerConnection peer,
+      AmqpLink link,
       MessageFeed feed,
       ConsumerLeases leases,
       ConnectionTransactions transactions,
       boolean showsTokens) {
-    this.peer = peer;
+    this.link = link;
+    this.peer = link.peer;
     this.feed = feed;
     this.leases = leases;
     this.transactions = transactions;
@@ -91,12 +93,14 @@ final class UnsettledDeliveries {
     }
 
     void committed() {
+      link.wake();
       leases.forget(lease);
       IncomingLink.answer(delivery, Accepted.getInstance());
     }
 
     /** If the receiver has not settled the message, it keeps the message, as AMQP demands. */
     void rolledBack() {
+      link.wake();
       if (delivery.remotelySettled() || ended) {
         feed.repeat(position, attempt + 1);
         leases.nack(lease, "ROLLBACK");

@@ -29,6 +29,7 @@ import org.apache.qpid.proton.amqp.transport.Transfer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps of a connection, its idle time and its end. */
 class AmqpConnectionTest extends NodeCase {
@@ -125,6 +126,18 @@ class AmqpConnectionTest extends NodeCase {
     threads.pass(Duration.ofMillis(1_200));
 
     assertThat(silent.closeCondition()).isEqualTo("amqp:resource-limit-exceeded");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4_000, 7_000, 30_000})
+  void idleConnectionGetsItsHeartbeatsInTime(int millis) {
+    MemoryPeer peer = openWithIdleTime(millis);
+    peer.expect(Open.class);
+
+    for (int i = 0; i < 20; i++) {
+      peer.stayFor(Duration.ofMillis(millis / 2 + 1_000));
+      assertThat(peer.frames()).containsOnly("heartbeat");
+    }
   }
 
   @Test

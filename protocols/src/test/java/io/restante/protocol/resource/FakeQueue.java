@@ -40,6 +40,7 @@ public final class FakeQueue {
   private int maxLeaseSeconds = 60;
   private int payloadLimit = LargeMessageMemory.THRESHOLD_BYTES;
   private int fence;
+  private int addressReads;
   private boolean deleted;
   private boolean granted = true;
 
@@ -115,6 +116,14 @@ public final class FakeQueue {
     return Duration.between(threads.now(), messages.get(id).leaseUntil);
   }
 
+  /**
+   * Returns how often links have asked for the address. A receiver without credit does so at each
+   * visit.
+   */
+  public int addressReads() {
+    return addressReads;
+  }
+
   public void limitLeases(int seconds) {
     maxLeaseSeconds = seconds;
   }
@@ -129,10 +138,12 @@ public final class FakeQueue {
 
   public void delete() {
     deleted = true;
+    notifyWaiters();
   }
 
   public void revokeGrant() {
     granted = false;
+    notifyWaiters();
   }
 
   /** Acknowledges a delivery, as a client of REST would. */
@@ -187,6 +198,7 @@ public final class FakeQueue {
 
     @Override
     public Address address() {
+      addressReads++;
       return address;
     }
 

@@ -7,6 +7,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.queue.QueueAddress;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,11 @@ public final class FakeServices {
 
   public FeedFactory feeds() {
     return new FeedFactory() {
+      @Override
+      public Duration idleWait(Duration pollInterval) {
+        return Duration.ofHours(2);
+      }
+
       @Override
       public MessageFeed open(Caller caller, FeedRequest request) {
         return find(request.source()).feed(request.showsTokens());
