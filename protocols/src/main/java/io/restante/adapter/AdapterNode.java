@@ -8,6 +8,7 @@ import io.restante.node.consumer.LocalConsumers;
 import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.DeadLetterDefaults;
+import io.restante.protocol.resource.FeedFactory;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.transaction.lastresource.CommitFindings;
 import jakarta.annotation.Resource;
@@ -42,6 +43,7 @@ public class AdapterNode {
   @Inject private TemporaryResources temporary;
   @Inject private LeaseHolders holders;
   @Inject private LargeMessageMemory large;
+  @Inject private FeedFactory feeds;
   @Inject private Ticker ticker;
   @Inject private DeliveryTraces traces;
   @Inject private CommitFindings findings;
@@ -73,6 +75,7 @@ public class AdapterNode {
                   temporary,
                   holders,
                   large.incoming(),
+                  feeds::idleWait,
                   ticker,
                   traces),
               threads);

@@ -1,8 +1,6 @@
 package io.restante.adapter;
 
 import io.restante.access.Caller;
-import io.restante.engine.body.LargeMessageMemory;
-import io.restante.engine.notification.WaitingClient;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.MessageVolume;
 import io.restante.engine.resource.ResourceId;
@@ -12,8 +10,6 @@ import io.restante.identifier.Address;
 import io.restante.jms.spi.Delivery;
 import io.restante.jms.spi.Registry;
 import io.restante.jms.spi.Source;
-import io.restante.platform.time.Deadline;
-import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.SerialExecutor;
 import io.restante.protocol.lease.ConsumerLeases;
 import io.restante.protocol.lease.LeaseOwner;
@@ -29,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,10 +36,6 @@ import java.util.function.Supplier;
  * are used only on its serial executor.
  */
 final class ConsumerSource implements Source, LeaseOwner {
-
-  /** How much longer than its wait a receive may take. */
-  private static final Duration COMMAND_TIMEOUT =
-      Duration.ofSeconds(30).plus(LargeMessageMemory.ACQUIRE_TIMEOUT);
 
   /** How often a receive polls a queue or group that is paused. */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -100,36 +91,6 @@ final class ConsumerSource implements Source, LeaseOwner {
     this.executor = threads.newSerialExecutor(leases::submit);
   }
 
-  /** One request for messages. The first completion of its result counts. */
-  private final class PendingReceive implements WaitingClient {
-    private final CompletableFuture<List<LeasedDelivery>> result = new CompletableFuture<>();
-
-    @Override
-    public boolean isThere() {
-      return !result.isDone();
-    }
-
-    @Override
-    public Optional<String> holder() {
-      return services.holders().ifUsable(holder);
-    }
-
-    @Override
-    public Executor executor(Executor usual) {
-      return executor;
-    }
-
-    @Override
-    public void holds(Runnable freeMemory) {
-      var unused = result.whenComplete((page, failure) -> freeMemory.run());
-    }
-
-    @Override
-    public void waits(Runnable endOfWait) {
-      var unused = result.whenComplete((page, failure) -> endOfWait.run());
-    }
-  }
-
   @Override
   public String address() {
     return AmqpAddresses.of(feed.address());
@@ -156,20 +117,8 @@ final class ConsumerSource implements Source, LeaseOwner {
             return null;
           });
     }
-    PendingReceive next = new PendingReceive();
-    receive = next;
-    if (closed) {
-      return List.of();
-    }
-    threads.watch(next.result);
-    executor.execute(() -> ask(new MessageFeed.Demand(messages, wait, next), next.result));
-    if (BoundedWait.decision(next.result, Deadline.in(wait.plus(COMMAND_TIMEOUT))).refusal()
-        != null) {
-      next.result.completeExceptionally(
-          new RestanteException(
-              ErrorCode.UNAVAILABLE, "The receive was interrupted, or took too long. Try again."));
-    }
-    List<LeasedDelivery> page = AdapterErrors.translated(() -> result(next));
+    PendingReceive next = resumeOrStart(messages, wait);
+    List<LeasedDelivery> page = AdapterErrors.translated(() -> next.await(wait));
     if (page.size() > 1 && feed.lease().isPresent()) {
       prepareAcknowledgements(page);
     }
@@ -181,7 +130,7 @@ final class ConsumerSource implements Source, LeaseOwner {
     closed = true;
     PendingReceive last = receive;
     if (last != null) {
-      last.result.complete(List.of());
+      last.cancel();
     }
     opening.onClose().run();
   }
@@ -344,12 +293,25 @@ final class ConsumerSource implements Source, LeaseOwner {
     }
   }
 
-  private static List<LeasedDelivery> result(PendingReceive ended) {
-    try {
-      return ended.result.join();
-    } catch (CompletionException failure) {
-      throw ErrorConditions.refusal(failure);
+  /** Continues the wait of the last receive if that is possible. Otherwise starts a new one. */
+  private PendingReceive resumeOrStart(int messages, Duration wait) {
+    PendingReceive last = receive;
+    if (last != null && last.resume(messages, wait)) {
+      return last;
     }
+    boolean isIdle = last != null && last.hasWaitedInVain() && PendingReceive.isLong(wait);
+    Duration timeout = isIdle ? services.idleWait().apply(wait) : wait;
+    PendingReceive next =
+        new PendingReceive(
+            this, () -> services.holders().ifUsable(holder), messages, timeout.compareTo(wait) > 0);
+    receive = next;
+    if (closed) {
+      next.cancel();
+    } else {
+      threads.watch(next.result);
+      executor.execute(() -> ask(new MessageFeed.Demand(messages, timeout, next), next.result));
+    }
+    return next;
   }
 
   private void ask(MessageFeed.Demand demand, CompletableFuture<List<LeasedDelivery>> result) {

@@ -40,7 +40,7 @@ class ConsumerSourceTest {
       ConsumerSource source =
           new ConsumerSource(
               new EngineServices(
-                  null, null, null, null, null, null, null, ticker, DeliveryTraces.NONE),
+                  null, null, null, null, null, null, null, null, ticker, DeliveryTraces.NONE),
               threads,
               new ConsumerSource.OpenedFeed(null, new Caller("principal"), feed, false, () -> {}),
               null);

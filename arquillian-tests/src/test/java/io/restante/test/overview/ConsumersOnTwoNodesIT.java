@@ -30,7 +30,8 @@ class ConsumersOnTwoNodesIT {
     await()
         .atMost(Duration.ofSeconds(24))
         .until(() -> own.admin(1).get(path).text("waitingReceives").equals("1"));
-    assertThat(own.admin(0).get(path).json()).isEqualTo(own.admin(1).get(path).json());
+    // While a receive waits, its time is the current second.
+    await().until(() -> own.admin(0).get(path).json().equals(own.admin(1).get(path).json()));
 
     queue.enqueue("work").expect(201);
     receive.join();

@@ -55,6 +55,7 @@ class TimersIT {
     "remove stale references, 52",
     "delete old samples, 16/20",
     "store the last uses of tokens, 2/10",
+    "store the waits of groups, 13/30",
     "report the consumers of this node, 8/10",
     "report the readiness of this node, 6/10",
     "report that this node runs, 4/10"

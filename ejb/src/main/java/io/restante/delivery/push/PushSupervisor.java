@@ -1,5 +1,6 @@
 package io.restante.delivery.push;
 
+import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.platform.backoff.SendThreads;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.job.MaintenanceTask;
@@ -40,6 +41,7 @@ public class PushSupervisor {
   @Inject private PushClient client;
   @Inject private WebhookIds ids;
   @Inject private SettingsReader settings;
+  @Inject private ArrivalNotifier arrivals;
   @Inject private KeyRing keys;
   @Inject private MeterFactory meters;
   @Inject private Clock clock;
@@ -65,6 +67,7 @@ public class PushSupervisor {
             new CallSlots(threads),
             SendThreads.upTo(STEP_THREADS, threadFactory),
             SendThreads.upTo(threads, threadFactory),
+            arrivals::idleWait,
             keys,
             clock,
             ticker));

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs one push on this node: receives messages, posts each to the endpoint, and settles it by the
@@ -65,6 +66,7 @@ final class PushWorker {
    * @param steps the threads that begin and end receives
    * @param threads has a thread for each slot
    * @param alarm for the renewals of leases
+   * @param idleWait see {@link io.restante.engine.notification.ArrivalNotifier#idleWait}
    */
   record NodeServices(
       PushStore store,
@@ -74,6 +76,7 @@ final class PushWorker {
       CallSlots slots,
       ExecutorService steps,
       ExecutorService threads,
+      UnaryOperator<Duration> idleWait,
       KeyRing keys,
       Clock clock,
       Ticker ticker) {}
@@ -139,12 +142,15 @@ final class PushWorker {
       follow(node.store().apply(begun, SendReport.failed(why.name(), null)));
       return CompletableFuture.completedStage(null);
     }
+    // A back-off ends when the last message is gone, and that is no arrival.
+    Duration wait =
+        begun.backOff().isFailing() ? RECEIVE_TIMEOUT : node.idleWait().apply(RECEIVE_TIMEOUT);
     return next.takeSlots(target.url().hostAndPort(), most)
         .thenCompose(
             slots ->
                 slots == 0
                     ? CompletableFuture.completedStage(List.<PushedMessage>of())
-                    : source.receive(caller, begun.request(slots), RECEIVE_TIMEOUT, next))
+                    : source.receive(caller, begun.request(slots), wait, next))
         .thenAcceptAsync(messages -> startCalls(next, begun, target, messages), node.steps());
   }
 

@@ -53,7 +53,7 @@ class ForwardBatches {
      *
      * @param full whether more messages are likely to wait
      */
-    void received(long bytes, boolean full);
+    void received(SourceQueue source, long bytes, boolean full);
   }
 
   /**
@@ -92,7 +92,7 @@ class ForwardBatches {
       }
       List<LeasedMessage> batch = received.leased();
       long bytes = batch.stream().mapToLong(leased -> leased.message().bytes()).sum();
-      loop.received(bytes, batch.size() == limit || bytes > SourceQueue.BATCH_BYTES / 2);
+      loop.received(source, bytes, batch.size() == limit || bytes > SourceQueue.BATCH_BYTES / 2);
       if (!batch.isEmpty()) {
         result = forward(source, batch, size);
       } else if (begun.backOff().isFailing()
@@ -161,7 +161,7 @@ class ForwardBatches {
    * Returns true if the principal still has all grants that it needed to set the forward. Audits
    * nothing, because the check repeats without any request of the principal.
    */
-  private boolean hasGrants(SourceQueue source) {
+  boolean hasGrants(SourceQueue source) {
     Caller caller = source.forward().runsAs();
     QueueAddress queue = source.entry().address();
     ForwardTarget target = source.forward().target();

@@ -2,11 +2,11 @@ package io.restante.delivery.transfer;
 
 import io.restante.delivery.transfer.BatchScheduler.Slot;
 import io.restante.engine.notification.ArrivalNotifier;
-import io.restante.engine.notification.LongPoll;
 import io.restante.engine.resource.ResourceKind;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import io.restante.platform.backoff.SettlementRetry;
 import io.restante.queue.service.ReceiveCommand.Received;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,22 +24,39 @@ final class ForwardWorker {
   private final long queueId;
   private final ForwardBatches batches;
   private final ArrivalNotifier arrivals;
-  private final Clock clock;
   private final AtomicInteger loops = new AtomicInteger();
   private final AdaptiveBatchSize size = new AdaptiveBatchSize();
   private volatile Consumer<Consumer<Slot>> threads;
-  private volatile ArrivalNotifier.Waiter idle;
+  private volatile boolean stopped;
 
-  ForwardWorker(long queueId, ForwardBatches batches, ArrivalNotifier arrivals, Clock clock) {
+  /** The row as {@link Forwarders} has last read it. */
+  private volatile Forward latest;
+
+  /** The queue and the forward of the last receive, or null. */
+  private volatile SourceQueue source;
+
+  private volatile Wait idle;
+
+  /** A wait for messages, and the row from before its receive. */
+  private record Wait(ArrivalNotifier.Waiter waiter, Forward begun) {}
+
+  ForwardWorker(long queueId, ForwardBatches batches, ArrivalNotifier arrivals) {
     this.queueId = queueId;
     this.batches = batches;
     this.arrivals = arrivals;
-    this.clock = clock;
   }
 
-  /** Starts a loop unless there is one. From now on, the batches count for this peer. */
-  void runOn(BatchScheduler scheduler, Optional<String> peer) {
-    threads = batch -> scheduler.submit(peer, batch);
+  /**
+   * Starts a loop unless there is one. Ends the wait of a changed forward, so that its grants are
+   * checked.
+   */
+  void runOn(BatchScheduler scheduler, Forward forward) {
+    latest = forward;
+    threads = batch -> scheduler.submit(Optional.ofNullable(forward.target().peer()), batch);
+    Wait wait = idle;
+    if (wait != null && hasChanged(wait.begun(), forward)) {
+      wait.waiter().complete();
+    }
     addLoop(1);
   }
 
@@ -47,10 +64,18 @@ final class ForwardWorker {
    * Stops listening for the messages of a deleted forward. Running loops end at their next batch.
    */
   void stop() {
-    if (idle != null) {
-      idle.leave();
-    }
+    stopped = true;
     threads = batch -> {};
+    if (idle != null) {
+      idle.waiter().leave();
+    }
+  }
+
+  /** Each probe of a failing forward changes its row, and must not cause the next probe. */
+  private static boolean hasChanged(Forward before, Forward now) {
+    return !before.isSame(now)
+        || (before.backOff().revision() != now.backOff().revision()
+            && !(before.backOff().isFailing() && now.backOff().isFailing()));
   }
 
   private void addLoop(int limit) {
@@ -65,22 +90,37 @@ final class ForwardWorker {
   }
 
   private void runBatch(Slot slot) {
-    ArrivalNotifier.Waiter waiter = arrivals.listen(ResourceKind.QUEUE.resource(queueId));
+    Forward begun = latest;
+    ArrivalNotifier.Waiter waiter =
+        arrivals.listen(ResourceKind.QUEUE.resource(queueId), begun.runsAs(), this::requireGrants);
     Received received = tryBatch(slot).orElse(null);
     if (received == null) {
       loops.decrementAndGet();
     } else if (received.postponed() || !received.leased().isEmpty()) {
       submit();
     } else if (loops.getAndUpdate(running -> Math.max(1, running - 1)) == 1) {
-      idle = waiter;
-      waiter
-          .await(
-              received.arrivals(),
-              LongPoll.pause(clock.instant(), received.nextDue(), POLL_INTERVAL))
-          .thenRun(this::submit);
+      await(new Wait(waiter, begun), received);
       return;
     }
     waiter.leave();
+  }
+
+  private void await(Wait wait, Received empty) {
+    idle = wait;
+    // A back-off ends when the last lease is gone, and that is no arrival.
+    Duration limit =
+        wait.begun().backOff().isFailing() ? POLL_INTERVAL : arrivals.idleWait(POLL_INTERVAL);
+    wait.waiter().await(empty.arrivals(), limit, empty.nextDue()).thenRun(this::submit);
+    if (stopped) {
+      wait.waiter().leave();
+    }
+  }
+
+  /** A failure ends the wait. The next batch then stores the back-off. */
+  private void requireGrants() {
+    if (source != null && !batches.hasGrants(source)) {
+      throw new RestanteException(ErrorCode.FORBIDDEN, "The forward has lost a grant.");
+    }
   }
 
   private Optional<Received> tryBatch(Slot slot) {
@@ -88,7 +128,8 @@ final class ForwardWorker {
       return batches.run(
           queueId,
           size,
-          (bytes, full) -> {
+          (read, bytes, full) -> {
+            source = read;
             slot.shrinkTo(bytes);
             if (full) {
               addLoop(MAX_LOOPS);

@@ -93,8 +93,8 @@ public class Forwarders {
     }
     if (retries || forward.backOff().isDue(clock.instant())) {
       forwarders
-          .computeIfAbsent(forward.queueId(), id -> new ForwardWorker(id, batches, arrivals, clock))
-          .runOn(scheduler, peer);
+          .computeIfAbsent(forward.queueId(), id -> new ForwardWorker(id, batches, arrivals))
+          .runOn(scheduler, forward);
     }
   }
 

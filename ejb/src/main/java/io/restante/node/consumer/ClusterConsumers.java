@@ -6,10 +6,17 @@ import io.restante.identifier.Address;
 import io.restante.monitoring.overview.OverviewBuilder;
 import io.restante.monitoring.overview.OverviewFinding;
 import io.restante.monitoring.overview.OverviewPart;
+import io.restante.platform.change.NotificationSwitch;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.time.Deadline;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
 
@@ -20,12 +27,21 @@ import java.util.function.BiPredicate;
 @ApplicationScoped
 public class ClusterConsumers implements OverviewPart {
 
+  /**
+   * An unchanged report is stored again after this time, because a restore may have replaced it.
+   */
+  private static final Duration REWRITE_INTERVAL = Duration.ofMinutes(5);
+
   @Inject private LocalConsumers local;
   @Inject private ConsumerStore store;
   @Inject private AccessControl access;
+  @Inject private NotificationSwitch notifications;
+  @Inject private Clock clock;
 
   /** What the row has, so that an idle node writes nothing. Null until the first report. */
   private volatile Map<String, Consumption> stored;
+
+  private volatile Deadline rewrite;
 
   @Produces
   MaintenanceTask task() {
@@ -36,9 +52,15 @@ public class ClusterConsumers implements OverviewPart {
 
   private void report() {
     Map<String, Consumption> current = local.all();
-    if (!current.equals(stored)) {
+    Map<String, Consumption> compared = new HashMap<>(current);
+    if (notifications.isOn()) {
+      // Only earlier builds read the time of a source whose receives wait.
+      compared.replaceAll((source, use) -> use.asOf(Instant.EPOCH));
+    }
+    if (!compared.equals(stored) || rewrite.isOver()) {
       store.write(current);
-      stored = current;
+      rewrite = Deadline.in(REWRITE_INTERVAL);
+      stored = compared;
     }
   }
 
@@ -46,7 +68,8 @@ public class ClusterConsumers implements OverviewPart {
   public Consumption of(Address source) {
     return store
         .withOtherNodes(local.all())
-        .getOrDefault(LocalConsumers.addressOf(source), Consumption.NONE);
+        .getOrDefault(LocalConsumers.addressOf(source), Consumption.NONE)
+        .asOf(clock.instant().truncatedTo(ChronoUnit.SECONDS));
   }
 
   @Override

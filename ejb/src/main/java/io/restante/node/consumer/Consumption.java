@@ -33,6 +33,11 @@ public record Consumption(
             .toList());
   }
 
+  /** Returns the use at a time. A receive that waits counts as a request at that time. */
+  Consumption asOf(Instant now) {
+    return waitingReceives == 0 ? this : new Consumption(now, waitingReceives, consumers);
+  }
+
   boolean hasError() {
     return consumers.stream().anyMatch(consumer -> consumer.error() != null);
   }

@@ -55,11 +55,17 @@ public class LocalConsumers {
     receives
         .all()
         .forEach(
-            (address, last) ->
-                all.merge(
-                    addressOf(address),
-                    new Consumption(last.time(), arrivals.waiters(last.source()), List.of()),
-                    Consumption::plus));
+            (address, last) -> {
+              int waiting = arrivals.waiters(last.source());
+              if (waiting > 0) {
+                // A wait can end without a receive. The time must then not fall back to its start.
+                receives.note(address, last.source());
+              }
+              all.merge(
+                  addressOf(address),
+                  new Consumption(last.time(), waiting, List.of()),
+                  Consumption::plus);
+            });
     return all;
   }
 

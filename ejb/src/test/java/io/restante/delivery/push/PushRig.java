@@ -117,6 +117,7 @@ final class PushRig {
             node.slots(),
             machine.steps(),
             machine.threads(),
+            pollInterval -> Duration.ofHours(2),
             KEYS,
             machine.clock(),
             machine.clock().ticker()));

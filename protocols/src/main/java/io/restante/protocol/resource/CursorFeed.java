@@ -72,7 +72,12 @@ abstract class CursorFeed implements MessageFeed {
   /** After a wait, this returns nothing, and the link asks again. */
   @Override
   public CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand) {
-    ArrivalNotifier.Waiter waiter = services.arrivals().listen(resource);
+    Runnable check =
+        () -> {
+          demand.client().authenticate();
+          services.feeds().checkWaiting(caller, this);
+        };
+    ArrivalNotifier.Waiter waiter = services.arrivals().listen(resource, caller, check);
     return CompletableFuture.completedStage(position)
         .thenCompose(after -> read(caller, after, demand))
         .thenCompose(page -> continueAfter(caller, demand, page, waiter))

@@ -29,7 +29,7 @@ public final class MdbReceiver implements Registry.Bean {
   private static final Logger LOG = Logger.getLogger("io.restante.jms.bean.Receiver");
   private static final int PAGE_SIZE = 100;
 
-  /** After this time, a new receive checks the grant again. */
+  /** After this time, an unbound JNDI name is looked up again. The engine may keep its wait. */
   private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(10);
 
   /** An activation waits so long for the source. So a subscriber misses no event that follows. */

@@ -20,7 +20,7 @@ import org.apache.qpid.jms.meta.JmsConsumerInfo;
  */
 final class ServerConsumer {
 
-  /** After this time, a receive checks its transaction and its grant again. */
+  /** After this time, a receive checks its transaction again. The engine may keep its wait. */
   private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(10);
 
   /** How often a receive checks whether its stopped connection was started. */
