@@ -123,6 +123,10 @@
         <bench.connections />
         <bench.groups />
         <bench.snapshot />
+        <bench.devices />
+        <bench.settle />
+        <bench.window />
+        <bench.galera />
         <!-- The cases of the forms topics, topic-growth and commands that run. By default, all of them run. -->
         <bench.cases />
         <!-- The systems of the forms amqp and step that run. By default, all of them run. -->
@@ -158,8 +162,8 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
-                    <!-- Qpid JMS needs this heap for the producers and consumers of 10,000 queues. -->
-                    <argument>-Xmx3g</argument>
+                    <!-- Qpid JMS needs 3 GiB for the links of 10,000 queues. The form builds has them twice. -->
+                    <argument>-Xmx6g</argument>
                     <argument>-Dlogback.configurationFile=logback-driver.xml</argument>
                     <argument>-Drestante.distribution=${restante.distribution}</argument>
                     <argument>-Drestante.ear=${maven.multiModuleProjectDirectory}/ear/target/restante.ear</argument>
@@ -175,6 +179,10 @@
                     <argument>-Dbench.connections=${bench.connections}</argument>
                     <argument>-Dbench.groups=${bench.groups}</argument>
                     <argument>-Dbench.snapshot=${bench.snapshot}</argument>
+                    <argument>-Dbench.devices=${bench.devices}</argument>
+                    <argument>-Dbench.settle=${bench.settle}</argument>
+                    <argument>-Dbench.window=${bench.window}</argument>
+                    <argument>-Dbench.galera=${bench.galera}</argument>
                     <argument>-Dbench.cases=${bench.cases}</argument>
                     <argument>-Dbench.systems=${bench.systems}</argument>
                     <argument>-Dbench.jvm=${bench.jvm}</argument>

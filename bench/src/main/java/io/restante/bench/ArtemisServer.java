@@ -4,7 +4,6 @@ import io.restante.server.Distribution;
 import io.restante.server.Ports;
 import io.restante.server.WildFlyHome;
 import io.restante.server.WildFlyServer;
-import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -104,7 +103,7 @@ public final class ArtemisServer implements AutoCloseable {
    * @param prefetchBytes how much a consumer gets before it asks for it
    * @param waitForAcks whether a consumer waits for the broker after each acknowledgement
    */
-  public ConnectionFactory connections(int prefetchBytes, boolean waitForAcks) {
+  public ActiveMQConnectionFactory connections(int prefetchBytes, boolean waitForAcks) {
     return new ActiveMQConnectionFactory(URL.formatted(port, prefetchBytes, waitForAcks));
   }
 

@@ -2,6 +2,7 @@ package io.restante.bench;
 
 import io.restante.bench.atomic.CommandBench;
 import io.restante.bench.client.ClientBench;
+import io.restante.bench.fleet.FleetBench;
 import io.restante.bench.queue.AmqpBench;
 import io.restante.bench.queue.AmqpSystems;
 import io.restante.bench.queue.ElasticMqSystem;
@@ -52,6 +53,14 @@ public final class Bench {
       case "metrics" -> new MetricsBench(form, figures).run(directory);
       case "start" -> new StartBench(form, figures).run(nodes);
       case "growth" -> new QueueGrowth(form, figures).run(nodes);
+      case "fleet" -> {
+        try (Servers servers =
+            System.getProperty("bench.earlier", "").isEmpty()
+                ? new Servers(nodes, FleetBench::configured)
+                : Servers.earlier(directory, FleetBench::configured)) {
+          FleetBench.run(form, new Costs(servers, figures), directory);
+        }
+      }
       default -> {
         try (Servers servers = new Servers(nodes, node -> configured(node, form))) {
           runOn(servers, form, directory, figures);

@@ -44,12 +44,12 @@ public record BenchForm(
 
   /** Returns the number of idle groups of a topic. */
   public int groups() {
-    return numbers("bench.groups").map(number -> number[0]).orElse(10_000);
+    return number("bench.groups", 10_000);
   }
 
   /** Returns how long a snapshot is open before the first measurement. */
   public Duration snapshot() {
-    return Duration.ofSeconds(numbers("bench.snapshot").map(number -> number[0]).orElse(600));
+    return Duration.ofSeconds(number("bench.snapshot", 600));
   }
 
   /** Returns the cases that {@code bench.cases} names, or all of them. */
@@ -111,6 +111,11 @@ public record BenchForm(
         stored.orElse(form.stored));
   }
 
+  /** Returns the first number of a system property. */
+  public static int number(String property, int otherwise) {
+    return numbers(property).map(number -> number[0]).orElse(otherwise);
+  }
+
   /** Returns the numbers of a system property, such as {@code 1,10000}. */
   static Optional<int[]> numbers(String property) {
     return text(property)
@@ -146,12 +151,13 @@ public record BenchForm(
       case "metrics" -> of(name, 50, 2, 60, 64, 0, 50_000);
       case "subqueues" -> of(name, 10, 3, 90, 64, 0);
       case "push" -> of(name, 6, 2, 60, 32, 0, 5_000);
+      case "fleet" -> of(name, 5, 5, 60, 64, 0, 1_000_000);
       case "builds" -> of(name, 10, 5, 90, 64, 64);
       case "growth" -> of(name, 3, 10, 120, 64, 0, 0, 1_000_000, 10_000_000);
       default ->
           throw new IllegalArgumentException(
               "bench.form is comparison, quick, full, builds, growth, webhooks, queues, one-client, start,"
-                  + " amqp, step, subqueues, push, topics, topic-growth,"
+                  + " fleet, amqp, step, subqueues, push, topics, topic-growth,"
                   + " commands, schedules, transfers, client, console, metrics, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };

@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
  *   <li>{@code one-client}: the same, by a single client
  *   <li>{@code both}: {@code mailboxes} and {@code queues} at the same time
  *   <li>{@code long-stream}: a {@link MessageStream} over AMQP
- *   <li>{@code many-queues}: the load of {@link ManyQueues}
+ *   <li>{@code many-queues}, {@code many-queues-amqp}: the loads of {@link ManyQueues}
  * </ul>
  */
 final class BuildComparison {
@@ -38,6 +38,7 @@ final class BuildComparison {
   private static final String FILLED = "filled-";
   private static final String STREAM = "stream";
   private static final String MANY = "many-queues";
+  private static final String MANY_AMQP = MANY + "-amqp";
   private static final List<String> SCENARIOS =
       List.of(
           "mailboxes",
@@ -51,7 +52,8 @@ final class BuildComparison {
           "one-client",
           "both",
           "long-stream",
-          MANY);
+          MANY,
+          MANY_AMQP);
 
   private final BenchForm form;
   private final Figures figures;
@@ -66,16 +68,37 @@ final class BuildComparison {
   void run(Path directory) {
     try (Servers earlier = Servers.earlier(directory, UnaryOperator.identity());
         Servers present = new Servers(directory.resolve("servers"))) {
-      List<String> few = scenarios.stream().filter(scenario -> !scenario.equals(MANY)).toList();
+      List<String> few = scenarios.stream().filter(scenario -> !scenario.startsWith(MANY)).toList();
       compare(few, withFewQueues("earlier", earlier), withFewQueues("present", present));
       // The queues would cost the other cases their background work.
+      if (few.size() < scenarios.size()) {
+        ManyQueues.make(earlier);
+        ManyQueues.make(present);
+      }
       if (scenarios.contains(MANY)) {
-        compare(
-            List.of(MANY),
-            withManyQueues("earlier", earlier, present),
-            withManyQueues("present", present, earlier));
+        compareMany(MANY, earlier, present, ManyQueues::overRest);
+      }
+      if (scenarios.contains(MANY_AMQP)) {
+        List<Runnable> closes = new ArrayList<>();
+        try {
+          compareMany(
+              MANY_AMQP, earlier, present, servers -> ManyQueues.overAmqp(servers, closes::add));
+        } finally {
+          closes.forEach(Runnable::run);
+        }
       }
     }
+  }
+
+  private void compareMany(
+      String scenario,
+      Servers earlier,
+      Servers present,
+      Function<Servers, ManyQueues.Rounds> open) {
+    // The idle consumers of an earlier release would slow down this set-up, so it is the first.
+    Build ours = withManyQueues("present", present, earlier, open.apply(present));
+    compare(
+        List.of(scenario), withManyQueues("earlier", earlier, present, open.apply(earlier)), ours);
   }
 
   /**
@@ -94,8 +117,8 @@ final class BuildComparison {
   }
 
   /** The other node is stopped in each round, because its timers would use the same processors. */
-  private Build withManyQueues(String name, Servers servers, Servers other) {
-    ManyQueues.Rounds rounds = ManyQueues.of(servers);
+  private Build withManyQueues(
+      String name, Servers servers, Servers other, ManyQueues.Rounds rounds) {
     return new Build(
         name, servers, scenario -> Lives.of(other.whileStopped(() -> rounds.run(form.round()))));
   }
@@ -114,6 +137,10 @@ final class BuildComparison {
 
   private void measure(String scenario, Build build) {
     String figure = scenario + "." + build.name();
+    if (scenario.equals(MANY_AMQP)) {
+      // A node that was stopped first catches up with the timers of its idle consumers.
+      figures.add(figure + ".catchingUp", build.round().apply(scenario).perSecond());
+    }
     Servers.Cpu before = build.servers().cpu();
     Lives lives = build.round().apply(scenario);
     Servers.Cpu cpu = build.servers().cpu().since(before);

@@ -24,6 +24,13 @@ public final class Figures {
     add(name + ".p99Millis", load.micros().getValueAtPercentile(99) / 1e3);
   }
 
+  /** Prints the medians of the figures whose names have this prefix. */
+  public void print(String prefix) {
+    names().stream()
+        .filter(name -> name.startsWith(prefix))
+        .forEach(name -> System.out.printf("[bench] %s: %,.1f%n", name, median(name)));
+  }
+
   public void note(String name, String text) {
     notes.put(name, text);
     System.out.println("[bench] " + name + ": " + text);

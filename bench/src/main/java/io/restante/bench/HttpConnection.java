@@ -11,6 +11,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A persistent HTTP/1.1 connection that does as little as possible, so that the client is not the
@@ -18,19 +20,22 @@ import java.util.UUID;
  */
 public final class HttpConnection implements AutoCloseable {
   private static final int BUFFER = 16 << 10;
+  private static final int MAX_RETRIES = 10;
 
   private final String host;
-  private final String authorization;
   private final Socket socket;
   private final InputStream in;
   private final OutputStream out;
+  private String token;
   private boolean sendsKeys;
+  private int retries;
+  private int retryAfterSeconds;
   private byte[] body = new byte[0];
 
   public HttpConnection(URI server, String token) {
     try {
       host = server.getHost() + ":" + server.getPort();
-      authorization = token == null ? "" : "Authorization: Bearer " + token + "\r\n";
+      this.token = token;
       socket = new Socket(server.getHost(), server.getPort());
       socket.setTcpNoDelay(true);
       in = new BufferedInputStream(socket.getInputStream(), BUFFER);
@@ -38,6 +43,17 @@ public final class HttpConnection implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Sends all further requests with another token. */
+  public void useToken(String token) {
+    this.token = token;
+  }
+
+  /** Repeats each further request whose response has {@code Retry-After}, after that time. */
+  public HttpConnection withRetries() {
+    retries = MAX_RETRIES;
+    return this;
   }
 
   /** Gives each further POST a new {@code Idempotency-Key}. */
@@ -55,7 +71,7 @@ public final class HttpConnection implements AutoCloseable {
             + " HTTP/1.1\r\nHost: "
             + host
             + "\r\n"
-            + authorization
+            + (token == null ? "" : "Authorization: Bearer " + token + "\r\n")
             + (sendsKeys && method.equals("POST")
                 ? "Idempotency-Key: " + UUID.randomUUID() + "\r\n"
                 : "")
@@ -81,6 +97,10 @@ public final class HttpConnection implements AutoCloseable {
    */
   public void expect(int wanted, String method, String path, String contentType, byte[] content) {
     int status = request(method, path, contentType, content);
+    for (int i = 0; i < retries && retryAfterSeconds > 0; i++) {
+      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(retryAfterSeconds));
+      status = request(method, path, contentType, content);
+    }
     if (status != wanted) {
       throw new IllegalStateException(
           method
@@ -102,12 +122,15 @@ public final class HttpConnection implements AutoCloseable {
     int status = Integer.parseInt(readLine().substring(9, 12));
     int length = 0;
     boolean chunked = false;
+    retryAfterSeconds = 0;
     for (String line = readLine(); !line.isEmpty(); line = readLine()) {
       String lower = line.toLowerCase(Locale.ROOT);
       if (lower.startsWith("content-length:")) {
         length = Integer.parseInt(lower.substring(15).strip());
       } else if (lower.startsWith("transfer-encoding:")) {
         chunked = lower.contains("chunked");
+      } else if (lower.startsWith("retry-after:")) {
+        retryAfterSeconds = Integer.parseInt(lower.substring(12).strip());
       }
     }
     body = chunked ? readChunks() : in.readNBytes(length);

@@ -8,7 +8,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** The mailboxes of Restante, used over REST with a token. */
 public final class RestSystem {
@@ -104,7 +106,7 @@ public final class RestSystem {
    * Returns a client that submits envelopes with a request each, pulls them with one request and
    * acknowledges them with another. No other client uses the mailbox.
    */
-  Client life(String mailbox, int envelopes) {
+  public Client life(String mailbox, int envelopes) {
     return new Rest() {
       @Override
       public int work() {
@@ -112,27 +114,38 @@ public final class RestSystem {
         for (int i = 0; i < envelopes; i++) {
           connection.expect(201, "POST", path + "/envelopes", JSON, bytes(envelope(null)));
         }
-        return finishLife(path);
-      }
-
-      private int finishLife(String path) {
-        connection.expect(200, "GET", path + "/envelopes?limit=" + envelopes, null, new byte[0]);
-        StringBuilder items = new StringBuilder("{\"items\":[");
-        int count = 0;
-        for (JsonNode envelope : parse(connection.body()).path("envelopes")) {
-          items
-              .append(count++ == 0 ? "" : ",")
-              .append("{\"sender\":\"")
-              .append(envelope.path("sender").asText())
-              .append("\",\"messageId\":\"")
-              .append(envelope.path("messageId").asText())
-              .append("\"}");
-        }
-        byte[] content = bytes(items.append("]}").toString());
-        connection.expect(200, "POST", path + "/acknowledgements", JSON, content);
-        return count;
+        return pullAndAcknowledge(connection, mailbox, envelopes, id -> {});
       }
     };
+  }
+
+  /**
+   * Pulls one page and acknowledges it. Returns the number of its envelopes.
+   *
+   * @param received gets the id of each envelope, before the acknowledgement
+   */
+  public static int pullAndAcknowledge(
+      HttpConnection connection, String mailbox, int limit, Consumer<String> received) {
+    String path = mailbox(mailbox);
+    connection.expect(200, "GET", path + "/envelopes?limit=" + limit, null, new byte[0]);
+    JsonNode envelopes = parse(connection.body()).path("envelopes");
+    StringJoiner items = new StringJoiner(",", "{\"items\":[", "]}");
+    for (JsonNode envelope : envelopes) {
+      String sender = envelope.path("sender").asText();
+      String id = envelope.path("messageId").asText();
+      received.accept(id);
+      items.add("{\"sender\":\"" + sender + "\",\"messageId\":\"" + id + "\"}");
+    }
+    if (!envelopes.isEmpty()) {
+      connection.expect(200, "POST", path + "/acknowledgements", JSON, bytes(items.toString()));
+    }
+    return envelopes.size();
+  }
+
+  /** Submits one envelope. */
+  public void submit(HttpConnection connection, String mailbox, String id) {
+    connection.expect(
+        201, "POST", mailbox(mailbox) + "/envelopes", JSON, bytes(envelope(null, id)));
   }
 
   /** Returns a client that reads the first page of a hundred envelopes. */
@@ -148,16 +161,25 @@ public final class RestSystem {
 
   /** Returns a new envelope as JSON. It names the mailbox, unless that is null. */
   public String envelope(String mailbox) {
+    return envelope(mailbox, newId());
+  }
+
+  private String envelope(String mailbox, String id) {
     return "{"
         + (mailbox == null ? "" : "\"mailbox\":\"" + mailbox + "\",")
-        + "\"messageId\":\"m"
-        + IDS.incrementAndGet()
+        + "\"messageId\":\""
+        + id
         + "\",\"body\":\""
         + base64
         + "\"}";
   }
 
-  private static String mailbox(String name) {
+  public static String newId() {
+    return "m" + IDS.incrementAndGet();
+  }
+
+  /** Returns the path of a mailbox. */
+  public static String mailbox(String name) {
     return "/restante/v1/domains/main/mailboxes/" + name;
   }
 

@@ -15,6 +15,7 @@ import io.restante.server.WildFlyHome;
 import io.restante.server.WildFlyServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +36,9 @@ public final class Servers implements AutoCloseable {
   private final String urlOptions;
   private final UnaryOperator<WildFlyServer.Builder> options;
   private final EmbeddedMariaDb database;
+  private final List<EmbeddedMariaDb> databases;
   private final WildFlyServer server;
+  private final List<WildFlyServer> nodes = new ArrayList<>();
   private final int amqpPort = Ports.free();
 
   Servers(Path directory) {
@@ -58,14 +61,10 @@ public final class Servers implements AutoCloseable {
     this.options = options;
     this.directory = directory;
     this.ear = ear;
-    database =
-        EmbeddedMariaDb.in(directory.resolve("mariadb"))
-            .fresh()
-            .bufferPool("4G")
-            .redoLog("96M")
-            .statement("GRANT ALL ON shop.* TO restante@127.0.0.1")
-            .start();
-    server = start("node1", "wildfly", amqpPort);
+    databases = Databases.start(directory);
+    database = databases.get(0);
+    server = start("node1", "wildfly", amqpPort).awaitReady();
+    nodes.add(server);
   }
 
   /** Starts the build that the properties {@code bench.earlier…} describe. */
@@ -110,8 +109,7 @@ public final class Servers implements AutoCloseable {
         .heap("2g")
         .longLived()
         .build()
-        .start()
-        .awaitReady();
+        .start();
   }
 
   /** Returns the token of the administrator. */
@@ -185,9 +183,27 @@ public final class Servers implements AutoCloseable {
 
   /** Starts a second node on the same database, and stops it after the work. */
   public void withOtherNode(Consumer<RestTopics> work) {
-    try (WildFlyServer other = start("node2", "wildfly-2", Ports.free())) {
-      work.accept(new RestTopics(other.rootUri(), TOKEN));
+    try {
+      work.accept(new RestTopics(scaleTo(2).get(1), TOKEN));
+    } finally {
+      scaleTo(1);
     }
+  }
+
+  /** Starts or stops other nodes until this number of nodes is ready. Returns their addresses. */
+  public List<URI> scaleTo(int count) {
+    while (nodes.size() > count) {
+      nodes.remove(nodes.size() - 1).stop();
+    }
+    for (int i = nodes.size() + 1; i <= count; i++) {
+      nodes.add(start("node" + i, "wildfly-" + i, Ports.free()));
+    }
+    return nodes.stream().map(node -> node.awaitReady().rootUri()).toList();
+  }
+
+  /** Returns the database of the nodes, and then the other servers of its Galera cluster. */
+  public List<EmbeddedMariaDb> databases() {
+    return databases;
   }
 
   public WildFlyServer wildFly() {
@@ -208,7 +224,9 @@ public final class Servers implements AutoCloseable {
 
   /** Returns the processor time that the processes have used. */
   public Cpu cpu() {
-    return new Cpu(cpu(server.pid()), cpu(database.pid()), cpu(ProcessHandle.current().pid()));
+    Duration ofNodes =
+        nodes.stream().map(node -> cpu(node.pid())).reduce(Duration.ZERO, Duration::plus);
+    return new Cpu(ofNodes, cpu(database.pid()), cpu(ProcessHandle.current().pid()));
   }
 
   /** Returns the processor time that a process has used. */
@@ -233,17 +251,17 @@ public final class Servers implements AutoCloseable {
 
   /** Kills the servers, and deletes their data and logs. */
   void delete() {
-    server.delete();
-    database.delete();
+    nodes.forEach(WildFlyServer::delete);
+    databases.forEach(EmbeddedMariaDb::delete);
   }
 
   @Override
   public void close() {
-    server.stop();
-    database.stop();
+    nodes.forEach(WildFlyServer::stop);
+    databases.forEach(EmbeddedMariaDb::stop);
   }
 
-  /** The processor times of WildFly, MariaDB and the benchmark itself. */
+  /** The processor times of all nodes, their MariaDB and the benchmark itself. */
   public record Cpu(Duration server, Duration database, Duration driver) {
     public Cpu since(Cpu earlier) {
       return new Cpu(

@@ -85,7 +85,7 @@ public final class AmqpSystems implements AutoCloseable {
         () -> JmsQueues.of(servers, QueueSystem.BATCH).batchLife(QUEUE),
         () -> {
           ManyQueues.make(servers);
-          return ManyQueues.of(JmsQueues.of(servers, 1)::open, stops::push);
+          return ManyQueues.overAmqp(servers, stops::push);
         },
         () -> servers.cpu().server());
   }

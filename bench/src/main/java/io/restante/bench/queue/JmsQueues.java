@@ -72,6 +72,13 @@ final class JmsQueues implements QueueSystem {
     }
   }
 
+  /** Opens a connection with a waiting consumer for each queue. The caller must close it. */
+  JMSContext consume(List<String> queues) {
+    JMSContext jms = factory.createContext();
+    queues.forEach(queue -> jms.createConsumer(jms.createQueue(prefix + queue)));
+    return jms;
+  }
+
   /** Returns a client that commits a batch of sends, and then a batch of receives. */
   Client batchLife(String queue) {
     JMSContext jms = factory.createContext(JMSContext.SESSION_TRANSACTED);

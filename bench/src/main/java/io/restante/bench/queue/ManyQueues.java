@@ -1,8 +1,10 @@
 package io.restante.bench.queue;
 
+import io.restante.bench.BenchForm;
 import io.restante.bench.Client;
 import io.restante.bench.Load;
 import io.restante.bench.Servers;
+import jakarta.jms.JMSContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -12,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** The load of the case {@code many-queues}: the life of single messages, in 10,000 queues. */
 public final class ManyQueues {
-  private static final int QUEUES = 10_000;
+  public static final int QUEUES = BenchForm.number("bench.queues", 10_000);
   private static final int CLIENTS = 64;
   private static final String PREFIX = "many-";
 
@@ -23,13 +25,37 @@ public final class ManyQueues {
     Load run(Duration time);
   }
 
-  /** Creates the queues in Restante. Each client then uses a random one over REST. */
-  public static Rounds of(Servers servers) {
-    make(servers);
+  /** Lets each client use a random queue of Restante over REST. */
+  public static Rounds overRest(Servers servers) {
     RestQueues rest = servers.queues();
     return time ->
         Load.closed(
             CLIENTS, time, i -> QueueClient.life(rest.openAny(PREFIX, QUEUES, System.nanoTime())));
+  }
+
+  /** Gives each client its own share of the queues of Restante, over AMQP. */
+  public static Rounds overAmqp(Servers servers, Consumer<Runnable> atEnd) {
+    return of(JmsQueues.of(servers, 1)::open, atEnd);
+  }
+
+  /** Opens an AMQP consumer for each of the first queues, and closes them after the work. */
+  public static void withConsumers(Servers servers, int consumers, Runnable work) {
+    List<String> queues = names();
+    int connections = Math.min(CLIENTS, consumers);
+    List<JMSContext> open =
+        IntStream.range(0, connections)
+            .parallel()
+            .mapToObj(
+                i -> queues.subList(i * consumers / connections, (i + 1) * consumers / connections))
+            .map(JmsQueues.of(servers, 1)::consume)
+            .toList();
+    try {
+      work.run();
+      // This fails if the node has closed a connection.
+      open.forEach(JMSContext::start);
+    } finally {
+      open.forEach(JMSContext::close);
+    }
   }
 
   /**
@@ -51,7 +77,8 @@ public final class ManyQueues {
     return time -> Load.closed(CLIENTS, time, i -> keptOpen(clients.get(i)));
   }
 
-  static void make(Servers servers) {
+  /** Creates the queues in Restante. */
+  public static void make(Servers servers) {
     servers.grantConsume();
     servers.queues().make(PREFIX, QUEUES);
   }

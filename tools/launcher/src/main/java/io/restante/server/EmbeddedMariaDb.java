@@ -45,6 +45,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
   private final String redoLog;
   private final List<String> options;
   private final List<String> statements;
+  private final Map<String, String> environment;
   private final int port;
   private ServerProcess process;
 
@@ -62,6 +63,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     this.redoLog = builder.redoLog;
     this.options = List.copyOf(builder.options);
     this.statements = List.copyOf(builder.statements);
+    this.environment = builder.environment;
     this.port = builder.portFile == null ? Ports.free() : Ports.kept(builder.portFile);
   }
 
@@ -290,7 +292,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
   }
 
   private ServerProcess launch(String name, Path output, List<String> command) {
-    return ServerProcess.start(name, output, command, directory, Map.of());
+    return ServerProcess.start(name, output, command, directory, environment);
   }
 
   /** A builder for servers. */
@@ -300,6 +302,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     private final Path directory;
     private final List<String> options = new ArrayList<>();
     private final List<String> statements = new ArrayList<>();
+    private Map<String, String> environment = Map.of();
     private Distribution distribution;
     private String bufferPool = "512M";
     private String redoLog = SMALL_REDO_LOG;
@@ -334,6 +337,12 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     /** Adds an option of {@code mariadbd}, such as {@code --innodb-snapshot-isolation=ON}. */
     public Builder option(String option) {
       options.add(option);
+      return this;
+    }
+
+    /** Sets the environment variables that the server has beside those of this process. */
+    public Builder environment(Map<String, String> variables) {
+      this.environment = Map.copyOf(variables);
       return this;
     }
 

@@ -1,0 +1,81 @@
+package io.restante.bench.fleet;
+
+import io.restante.bench.Load;
+import io.restante.bench.RestSystem;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+
+/** The messages in flight to devices. A round fails unless each one arrives exactly once. */
+final class Deliveries {
+  /** The most messages in flight. Without a limit, senders would outrun the devices. */
+  private static final int WINDOW = 512;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final Semaphore window = new Semaphore(WINDOW);
+  private final Map<String, Long> sentAt = new ConcurrentHashMap<>();
+  private final Histogram micros = new ConcurrentHistogram(3);
+  private final AtomicLong sent = new AtomicLong();
+  private final AtomicLong duplicates = new AtomicLong();
+
+  /** Waits for room in the window, and returns the id of the next message. */
+  String begin() {
+    long start = System.nanoTime();
+    acquire(1);
+    String id = RestSystem.newId();
+    sentAt.put(id, start);
+    sent.incrementAndGet();
+    return id;
+  }
+
+  void received(String id) {
+    Long start = sentAt.remove(id);
+    if (start == null) {
+      duplicates.incrementAndGet();
+    } else {
+      micros.recordValue((System.nanoTime() - start) / 1_000);
+    }
+  }
+
+  void acknowledged(int messages) {
+    window.release(messages);
+  }
+
+  /** Returns the number of messages in all rounds. */
+  long sent() {
+    return sent.get();
+  }
+
+  /** Returns the rate up to the last acknowledgement, and the times from sends to arrivals. */
+  Load round(Supplier<Load> senders) {
+    micros.reset();
+    Load sends = senders.get();
+    long lastSend = System.nanoTime();
+    acquire(WINDOW);
+    window.release(WINDOW);
+    double seconds = sends.messages() / sends.perSecond() + (System.nanoTime() - lastSend) / 1e9;
+    if (duplicates.get() > 0) {
+      throw new IllegalStateException(duplicates + " messages arrived twice.");
+    }
+    return new Load(sends.messages() / seconds, sends.messages(), micros.copy());
+  }
+
+  private void acquire(int messages) {
+    try {
+      if (!window.tryAcquire(messages, PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        throw new IllegalStateException(
+            "Acknowledgements are missing. " + sentAt.size() + " messages have not arrived.");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,328 @@
+package io.restante.bench.fleet;
+
+import io.restante.bench.ArtemisServer;
+import io.restante.bench.BenchForm;
+import io.restante.bench.Client;
+import io.restante.bench.Costs;
+import io.restante.bench.Figures;
+import io.restante.bench.HttpConnection;
+import io.restante.bench.Load;
+import io.restante.bench.RestSystem;
+import io.restante.bench.Servers;
+import io.restante.bench.WarmUp;
+import io.restante.bench.queue.ManyQueues;
+import io.restante.server.WildFlyServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** The cases of the form {@code fleet}. They share the servers, the devices and their streams. */
+public final class FleetBench {
+  private static final int DEVICES = BenchForm.number("bench.devices", 10_000);
+  private static final int FEW = 10;
+  private static final int PACED_PER_SECOND = 100;
+  private static final int PROBES_PER_SECOND = 5;
+  private static final String BUSY = "busy-";
+
+  /** A node notices a closed stream at its next heartbeat. */
+  private static final Duration AFTER_HEARTBEAT = Duration.ofSeconds(17);
+
+  private final BenchForm form;
+  private final Costs costs;
+  private final Servers servers;
+  private final Figures figures;
+  private final Path directory;
+  private final IdleCosts idle;
+  private final StoredDevices stored;
+  private final String senderToken;
+  private final Deliveries deliveries = new Deliveries();
+  private final DevicePulls pulls = new DevicePulls(DEVICES, deliveries);
+  private final DeviceStreams streams;
+  private String previousCase = "";
+  private List<URI> streamNodes = List.of();
+  private int connected;
+
+  private FleetBench(BenchForm form, Costs costs, Path directory) throws IOException {
+    this.form = form;
+    this.costs = costs;
+    this.directory = directory;
+    servers = costs.servers();
+    figures = costs.figures();
+    idle = new IdleCosts(servers, figures, directory);
+    stored = new StoredDevices(servers, Math.max(DEVICES + 1, form.stored()[0]), DEVICES);
+    servers.rest().makeMailboxes(BUSY, form.connections());
+    senderToken = stored.store();
+    streams = new DeviceStreams(DEVICES, pulls::onHint);
+  }
+
+  /** Raises the limits of a node for connections and streams. */
+  public static WildFlyServer.Builder configured(WildFlyServer.Builder node) {
+    return node.alsoConfiguredBy("fleet").property("restante.stream.maximum", "100000");
+  }
+
+  public static void run(BenchForm form, Costs costs, Path directory) throws IOException {
+    FleetBench bench = new FleetBench(form, costs, directory);
+    try (bench.streams) {
+      bench.runCases();
+    }
+  }
+
+  private Map<String, Consumer<String>> cases() {
+    Map<String, Consumer<String>> cases = new LinkedHashMap<>();
+    cases.put("sleeping", this::sleeping);
+    cases.put("streams", this::idleStreams);
+    cases.put("one-node", name -> nodes(name, 1));
+    cases.put("peer", this::besideArtemis);
+    cases.put("envelopes", this::envelopesBesideStreams);
+    cases.put("offline", this::offline);
+    cases.put("other-node", this::otherNode);
+    cases.put("two-nodes", name -> nodes(name, 2));
+    cases.put("four-nodes", name -> nodes(name, 4));
+    cases.put("restart", this::restart);
+    cases.put("consumers", this::idleConsumers);
+    return cases;
+  }
+
+  /** The set-up takes minutes, so the other cases still run after a failure. */
+  private void runCases() {
+    Map<String, Consumer<String>> cases = cases();
+    List<String> names = form.select(List.copyOf(cases.keySet()));
+    figures.note(
+        "stored",
+        "%,d devices, of which %,d connect. Database servers: %d"
+            .formatted(stored.count(), DEVICES, servers.databases().size()));
+    // Most devices stay unknown to the node, so that the heap of a stream includes its caches.
+    connect(servers.scaleTo(1), Math.max(FEW, DEVICES / 100));
+    Load.repeatFor(
+        form.warmUp(),
+        () -> {
+          envelopes();
+          deliver(streamNodes, this::closed);
+        });
+    figures.note(
+        "features", new Sql(servers.database()).run("SELECT GROUP_CONCAT(name) FROM feature"));
+    IllegalStateException failures = new IllegalStateException("Some cases have failed.");
+    for (String name : names) {
+      try {
+        cases.get(name).accept(name);
+      } catch (RuntimeException e) {
+        figures.note(name, "Failed: " + e);
+        failures.addSuppressed(e);
+      }
+      figures.note(name + ".reconnects", streams.takeRetries().toString());
+      previousCase = name;
+    }
+    if (failures.getSuppressed().length > 0) {
+      throw failures;
+    }
+  }
+
+  private void sleeping(String name) {
+    connectToOneNode(0);
+    idle.settle();
+    idle.measure(name);
+    form.alternate(
+        () -> {
+          Load request =
+              Load.times(1, 1, i -> Client.of(() -> get("v1/domains/main/overview"), () -> {}));
+          figures.add(name + ".overviewMillis", request.micros().getMaxValue() / 1e3);
+        });
+    figures.print(name + ".overview");
+  }
+
+  private void idleStreams(String name) {
+    connectToOneNode(FEW);
+    if (!previousCase.equals("sleeping")) {
+      idle.settle();
+    }
+    idle.measure(name + FEW);
+    long before = idle.heapBytes(name + FEW);
+    connectToOneNode(DEVICES);
+    idle.settle();
+    idle.measure(name + DEVICES);
+    double added = (double) (idle.heapBytes(name + DEVICES) - before);
+    figures.add(name + ".heapBytesEach", added / (DEVICES - FEW));
+    figures.print(name + ".");
+  }
+
+  private void idleConsumers(String name) {
+    connectToOneNode(0);
+    ManyQueues.make(servers);
+    for (int consumers : new int[] {FEW, ManyQueues.QUEUES}) {
+      ManyQueues.withConsumers(
+          servers,
+          consumers,
+          () -> {
+            idle.settle();
+            idle.measure(name + consumers);
+          });
+    }
+  }
+
+  private void envelopesBesideStreams(String name) {
+    connectToOneNode(DEVICES);
+    measure(name + ".besideStreams", this::envelopes);
+    connectToOneNode(0);
+    Wait.during(AFTER_HEARTBEAT);
+    measure(name + ".alone", this::envelopes);
+    figures.ratio(name + ".vsAlone", name + ".besideStreams.restante", name + ".alone.restante");
+  }
+
+  private void offline(String name) {
+    connectToOneNode(DEVICES);
+    measure(
+        name,
+        () -> closed(i -> sender(streamNodes.get(0), DEVICES, stored.count(), RestSystem::newId)));
+  }
+
+  private void nodes(String name, int count) {
+    connect(servers.scaleTo(count), DEVICES);
+    measure(name, () -> deliver(streamNodes, this::closed));
+    checkBooks(name);
+  }
+
+  private void otherNode(String name) {
+    List<URI> nodes = servers.scaleTo(2);
+    connect(nodes.subList(0, 1), DEVICES);
+    warmUp(name, () -> deliver(nodes.subList(1, 2), this::closed));
+    figures.addMillis(name, deliver(nodes.subList(1, 2), this::paced));
+    figures.print(name + ".");
+    checkBooks(name);
+  }
+
+  private void besideArtemis(String name) {
+    connectToOneNode(DEVICES);
+    try (ArtemisServer artemis = new ArtemisServer(directory.resolve("artemis"))) {
+      artemis.awaitReady();
+      if (!artemis.hasAio()) {
+        throw new IllegalStateException("Artemis needs its AIO journal. Install libaio1.");
+      }
+      try (ArtemisDevices peer = new ArtemisDevices(artemis, DEVICES, form.connections())) {
+        Supplier<Load> ours = () -> deliver(streamNodes, this::closed);
+        Supplier<Load> theirs = () -> servers.whileStopped(() -> peer.round(this::closed));
+        Load.repeatFor(form.warmUp(), () -> peer.round(this::closed));
+        warmUp(name + ".artemis", theirs);
+        warmUp(name, ours);
+        form.alternate(
+            () -> costs.measure(name, ours),
+            () -> costs.measureOther(name + ".artemis", artemis::cpu, theirs));
+        figures.ratio(name + ".vsArtemis", name + ".restante", name + ".artemis");
+        figures.addMillis(name + ".artemis", peer.round(this::paced));
+        figures.addMillis(name + ".restante", deliver(streamNodes, this::paced));
+        figures.print(name + ".");
+      }
+    }
+    checkBooks(name);
+  }
+
+  private void restart(String name) {
+    connectToOneNode(0);
+    servers.wildFly().restart().awaitReady();
+    long start = System.nanoTime();
+    CompletableFuture<Long> allOpen =
+        CompletableFuture.supplyAsync(
+            () -> {
+              streams.connect(streamNodes, DEVICES, DEVICES);
+              return System.nanoTime();
+            });
+    Client probe =
+        Client.whileTrue(() -> !allOpen.isDone(), Client.of(this::failedProbes, () -> {}));
+    Load probes = Load.paced(1, Duration.ofHours(1), PROBES_PER_SECOND, i -> probe);
+    figures.add(name + ".allOpenMillis", (allOpen.join() - start) / 1e6);
+    figures.add(name + ".failedProbes", (double) probes.messages());
+    figures.add(name + ".slowestProbeMillis", probes.micros().getMaxValue() / 1e3);
+    figures.print(name + ".");
+    connectToOneNode(DEVICES);
+    deliver(streamNodes, this::closed);
+    checkBooks(name);
+  }
+
+  private int failedProbes() {
+    try {
+      get("health/ready");
+      return 0;
+    } catch (IllegalStateException | UncheckedIOException notReady) {
+      return 1;
+    }
+  }
+
+  private int get(String path) {
+    URI root = servers.wildFly().rootUri();
+    try (HttpConnection connection = new HttpConnection(root, servers.token())) {
+      connection.expect(200, "GET", root.getPath() + path, null, new byte[0]);
+      return 1;
+    }
+  }
+
+  private void connectToOneNode(int devices) {
+    connect(List.of(servers.wildFly().rootUri()), devices);
+    servers.scaleTo(1);
+  }
+
+  private void connect(List<URI> nodes, int devices) {
+    streamNodes = nodes;
+    connected = devices;
+    streams.connect(nodes, devices, form.connections());
+  }
+
+  private void checkBooks(String name) {
+    stored.checkBooks(deliveries.sent());
+    figures.note(name, "The books hold for %,d envelopes.".formatted(deliveries.sent()));
+  }
+
+  private void measure(String name, Supplier<Load> load) {
+    warmUp(name, load);
+    form.alternate(() -> costs.measure(name, load));
+    figures.print(name + ".");
+  }
+
+  private void warmUp(String name, Supplier<Load> load) {
+    if (!form.warmUp().isZero()) {
+      new WarmUp(figures, form.warmUp()).load(name + ".warmUp", Duration.ZERO, load);
+    }
+  }
+
+  private Load envelopes() {
+    return closed(i -> servers.rest().life(BUSY + i, 1));
+  }
+
+  /** Submits at these nodes to random connected devices, which pull and acknowledge. */
+  private Load deliver(List<URI> nodes, Function<IntFunction<Client>, Load> load) {
+    IntFunction<Client> senders =
+        i -> sender(nodes.get(i % nodes.size()), 0, connected, deliveries::begin);
+    return pulls.round(streamNodes, () -> load.apply(senders));
+  }
+
+  private Client sender(URI node, int firstDevice, int endDevice, Supplier<String> ids) {
+    RestSystem rest = servers.rest();
+    HttpConnection connection = new HttpConnection(node, senderToken).withRetries();
+    return Client.of(
+        () -> {
+          int device = ThreadLocalRandom.current().nextInt(firstDevice, endDevice);
+          rest.submit(connection, StoredDevices.mailbox(device), ids.get());
+          return 1;
+        },
+        connection::close);
+  }
+
+  private Load closed(IntFunction<Client> clients) {
+    return Load.closed(form.connections(), form.round(), clients);
+  }
+
+  /** Takes as long as all rounds, because a 99th percentile needs many samples. */
+  private Load paced(IntFunction<Client> clients) {
+    return Load.paced(
+        form.connections(), form.round().multipliedBy(form.rounds()), PACED_PER_SECOND, clients);
+  }
+}

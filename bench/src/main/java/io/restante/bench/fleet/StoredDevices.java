@@ -1,0 +1,149 @@
+package io.restante.bench.fleet;
+
+import io.restante.bench.HttpConnection;
+import io.restante.bench.RestSystem;
+import io.restante.bench.Servers;
+import io.restante.client.RestanteClient;
+import io.restante.client.json.JsonObject;
+import io.restante.client.request.PrincipalRequests;
+import io.restante.server.EmbeddedMariaDb;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Devices that SQL stores, because creating them over REST would take too long. Each has a mailbox,
+ * a principal, a grant and a token: copies of rows that Restante has written.
+ *
+ * @param connected the number of devices that connect. They are the first ones. Of the others, each
+ *     tenth has an envelope, whose body Restante could not decrypt
+ */
+record StoredDevices(Servers servers, int count, int connected) {
+  private static final String NAME = "device-";
+  private static final String TOKEN = "rst_bench_only_device_token_";
+  private static final String ORIGINAL = "original-";
+
+  /** The id of the rows of the first device. A new installation has only lower ones. */
+  private static final int FIRST_ID = 1_000;
+
+  /** The most rows of a transaction. */
+  private static final int STEP = 20_000;
+
+  static String mailbox(int device) {
+    return NAME + device;
+  }
+
+  static String token(int device) {
+    return TOKEN + device;
+  }
+
+  /** Stores the devices. Returns the token of an application that may submit to all of them. */
+  String store() {
+    String sender = principal("sender", "APPLICATION", "mailbox:submit", "*");
+    principal(ORIGINAL + 0, "DEVICE", "mailbox:receive", ORIGINAL + 0);
+    servers.rest().makeMailboxes(ORIGINAL, 2);
+    try (HttpConnection connection = new HttpConnection(servers.wildFly().rootUri(), sender)) {
+      servers.rest().submit(connection, ORIGINAL + 1, RestSystem.newId());
+    }
+    Sql sql = new Sql(servers.database());
+    List<String> copies = copies(sql);
+    for (int first = 0; first < count; first += STEP) {
+      String devices = "seq_%d_to_%d".formatted(first, Math.min(count, first + STEP) - 1);
+      copies.forEach(copy -> sql.run(copy.formatted(devices)));
+    }
+    sql.run(
+        "ANALYZE TABLE principal, access_grant, access_token, mailbox, mailbox_receiver, envelope");
+    return sender;
+  }
+
+  /** Fails unless each database server has these envelopes of connected devices, all finalized. */
+  void checkBooks(long submitted) {
+    String ids = " BETWEEN %d AND %d".formatted(FIRST_ID, FIRST_ID + connected - 1);
+    Map<String, Long> books =
+        Map.of(
+            "SELECT SUM(next_sequence - 1) FROM mailbox WHERE id",
+            submitted,
+            "SELECT COUNT(*) FROM tombstone WHERE mailbox_id",
+            submitted,
+            "SELECT SUM(pending_count + pending_bytes) FROM mailbox WHERE id",
+            0L,
+            "SELECT COUNT(*) FROM envelope WHERE mailbox_id",
+            0L);
+    for (EmbeddedMariaDb database : servers.databases()) {
+      books.forEach(
+          (query, expected) -> {
+            long found = new Sql(database).number(query + ids);
+            if (found != expected) {
+              throw new IllegalStateException(query + ids + " is " + found + ", not " + expected);
+            }
+          });
+    }
+  }
+
+  private String principal(String name, String kind, String capability, String mailboxes) {
+    try (RestanteClient client = servers.client()) {
+      PrincipalRequests principals = client.principals();
+      String id =
+          principals.create(JsonObject.of("name", name).with("kind", kind)).text("principalId");
+      JsonObject grant =
+          JsonObject.of("domain", "main")
+              .with("capability", capability)
+              .with("resource", "mailboxes/" + mailboxes);
+      principals.putGrants(id, 1, List.of(grant));
+      return principals.issueToken(id, JsonObject.of("label", name)).text("token");
+    }
+  }
+
+  /** Returns statements with a placeholder for the table of device numbers, {@code seq}. */
+  private List<String> copies(Sql sql) {
+    String original = "SELECT id FROM %s WHERE name = '" + ORIGINAL + "%d'";
+    long principal = sql.number(original.formatted("principal", 0));
+    long empty = sql.number(original.formatted("mailbox", 0));
+    long filled = sql.number(original.formatted("mailbox", 1));
+    String id = "seq + " + FIRST_ID;
+    String name = "CONCAT('" + NAME + "', seq)";
+    String resource = "CONCAT('mailboxes/', " + name + ")";
+    String hash = "UNHEX(SHA2(CONCAT('" + TOKEN + "', seq), 256))";
+    String uuid = "CONCAT('00000000-0000-7000-8000-', LPAD(seq, 12, '0'))";
+    String mailbox = "IF(seq >= %d AND seq MOD 10 = 0, %d, %d)".formatted(connected, filled, empty);
+    return List.of(
+        copy(
+            sql,
+            "principal",
+            "id = " + principal,
+            Map.of("id", id, "principal_id", uuid, "name", name)),
+        copy(
+            sql,
+            "access_grant",
+            "principal = " + principal,
+            Map.of("id", id, "principal", id, "resource", resource)),
+        copy(
+            sql,
+            "access_token",
+            "principal = " + principal,
+            Map.of("id", id, "principal", id, "token_id", uuid, "token_hash", hash)),
+        copy(sql, "mailbox", "id = " + mailbox, Map.of("id", id, "name", name, "opaque_id", uuid)),
+        copy(
+            sql,
+            "envelope",
+            "mailbox_id = " + filled + " AND mailbox_id = " + mailbox,
+            Map.of("mailbox_id", id)),
+        "INSERT INTO mailbox_receiver (mailbox_id, seen_at) SELECT " + id + ", NOW(3) FROM %s");
+  }
+
+  /** Reads the columns from the database, so that the statement fits the schema of each release. */
+  private static String copy(Sql sql, String table, String original, Map<String, String> changes) {
+    String columns =
+        sql.run(
+            "SELECT GROUP_CONCAT(column_name) FROM information_schema.columns"
+                + " WHERE table_schema = DATABASE() AND is_generated = 'NEVER'"
+                + " AND table_name = '%s'".formatted(table));
+    String values =
+        Arrays.stream(columns.split(","))
+            .map(column -> changes.getOrDefault(column, column))
+            .collect(Collectors.joining(", "));
+    return "INSERT INTO %1$s (%2$s) SELECT %3$s FROM %%s STRAIGHT_JOIN %1$s WHERE %4$s"
+        .formatted(table, columns, values, original);
+  }
+}

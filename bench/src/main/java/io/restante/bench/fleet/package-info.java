@@ -1,0 +1,2 @@
+/** The benchmark of many devices and consumers that wait most of the time. */
+package io.restante.bench.fleet;
