@@ -93,6 +93,21 @@ class MailEventsIT {
   }
 
   @Test
+  @Tag("slow")
+  void streamEndsWhenTheTokenExpires() {
+    Map<String, String> expiry = Map.of("expiresAt", TestServer.now().plusSeconds(60).toString());
+    String token = domain.admin().post("/principals/" + receiver.id() + "/tokens", expiry).text("token");
+    EventStream stream = EventStream.open(TestServer.baseUri(), mailbox.path(), token);
+    streams.add(stream);
+    await().atMost(Duration.ofSeconds(20)).until(() -> stream.signsOfLife() > 2);
+
+    TestServer.advanceClock(Duration.ofSeconds(61));
+
+    stream.awaitEnd();
+    assertThat(stream.mails()).isZero();
+  }
+
+  @Test
   void streamEndsWhenTheGrantIsRemoved() {
     EventStream stream = open(mailbox);
 

@@ -38,7 +38,7 @@ class TopicStreamIT {
       domain.principal(
           domain.grant("topic:read", "topics/*"), domain.grant("mailbox:receive", "mailboxes/*"));
 
-  /** A stream also reads at each heartbeat, which would hide a lost notification. */
+  /** Heartbeats would add their ids to those of the events. */
   @BeforeEach
   void postponeHeartbeats() {
     settings.set(HEARTBEAT, "PT5M").apply();
@@ -187,6 +187,21 @@ class TopicStreamIT {
   @Test
   void streamGetsNoEventAfterItsGrantIsRemoved() {
     requireEndAfter(() -> domain.replaceGrants(reader));
+  }
+
+  @Test
+  @Tag("slow")
+  void idleStreamEndsWithItsGrantAndOthersKeepTheSharedWait() {
+    topic.publish("1").expect(201);
+    EventStream first = open("").awaitId(1);
+    EventStream other = EventStream.open(request(""), TestServer.adminToken());
+    streams.add(other.awaitId(1));
+
+    domain.replaceGrants(reader);
+    first.awaitEnd();
+    topic.publish("2").expect(201);
+
+    assertThat(other.awaitId(2).values("id")).containsExactly("1", "2");
   }
 
   @Test
