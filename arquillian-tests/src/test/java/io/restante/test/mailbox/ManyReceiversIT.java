@@ -51,9 +51,14 @@ class ManyReceiversIT {
   void createReceiver() {
     server = FaultServer.running();
     settings = server.settings(0);
-    settings.set("restante.stream.heartbeat", "PT1S").set("restante.stream.maximum-per-principal", "100").apply();
+    settings
+        .set("restante.stream.heartbeat", "PT1S")
+        .set("restante.stream.maximum-per-principal", "100")
+        .apply();
     domain = TestDomain.newDomain(server.admin(0));
-    receiver = domain.principal(domain.grant("mailbox:receive", "mailboxes/*"), domain.grant("topic:read", "topics/*"));
+    receiver =
+        domain.principal(
+            domain.grant("mailbox:receive", "mailboxes/*"), domain.grant("topic:read", "topics/*"));
     mailbox = domain.mailbox();
     mailbox.as(receiver).pull("").expect(200);
   }
@@ -92,13 +97,17 @@ class ManyReceiversIT {
     lock.close();
 
     for (int i = 0; i < small.size(); i++) {
-      assertThat(pulls.get(i).readAll()).containsOnlyOnce("messageId").contains("to-" + small.get(i).name());
+      assertThat(pulls.get(i).readAll())
+          .containsOnlyOnce("messageId")
+          .contains("to-" + small.get(i).name());
     }
     assertThat(ofDamaged.readAll()).contains("STORAGE_DAMAGED");
     reverseBody(damaged.name());
     assertThat(ofLarge.readAll()).contains("\"small\"", "\"large\"").hasSizeGreaterThan(100_000);
     assertThat(ofLongRange.readAll()).contains("\"m1\"", "\"m20\"");
-    assertThat(ofEnd.readAll()).containsOnlyOnce("messageId").contains("\"m18\"", "\"hasMore\":true");
+    assertThat(ofEnd.readAll())
+        .containsOnlyOnce("messageId")
+        .contains("\"m18\"", "\"hasMore\":true");
     // Usually two batches. Each of the eight request threads may be late for the second one.
     assertThat(statements(RANGES)).isBetween(2L, 10L);
     assertThat(statements(ENVELOPES)).isBetween(2L, 10L);
@@ -107,7 +116,9 @@ class ManyReceiversIT {
   @Test
   void pullReadsAloneIfTheSharedQueryFails() throws Exception {
     mailbox.submit("m1").expect(201);
-    FaultServer.rules().add("""
+    FaultServer.rules()
+        .add(
+            """
         RULE unreadable row %d
         CLASS io.restante.mailbox.store.PendingEnvelopeStore
         METHOD pendingAt
@@ -115,7 +126,8 @@ class ManyReceiversIT {
         IF TRUE
         DO throw new java.lang.IllegalStateException()
         ENDRULE
-        """.formatted(FaultServer.rules().nextNumber()));
+        """
+                .formatted(FaultServer.rules().nextNumber()));
     beginLog();
 
     assertThat(mailbox.pendingIds()).containsExactly("m1");
@@ -167,8 +179,13 @@ class ManyReceiversIT {
   void receiversThatWaitTooLongAreRefusedAndServedLater() throws Exception {
     Connection lock = lock("mailbox");
     List<CompletableFuture<Reply>> pulls =
-        Stream.generate(() -> receiver.client().sendAsync("GET", mailbox.path() + "/envelopes", null)).limit(2).toList();
-    await().during(Duration.ofSeconds(1)).until(() -> pulls.stream().noneMatch(CompletableFuture::isDone));
+        Stream.generate(
+                () -> receiver.client().sendAsync("GET", mailbox.path() + "/envelopes", null))
+            .limit(2)
+            .toList();
+    await()
+        .during(Duration.ofSeconds(1))
+        .until(() -> pulls.stream().noneMatch(CompletableFuture::isDone));
     List<RawHttp> streams = Stream.generate(() -> get(mailbox, "/events")).limit(60).toList();
 
     // One pull waits for the table, and the other one for the first pull.
@@ -187,8 +204,11 @@ class ManyReceiversIT {
 
   /** Damages a body, or repairs it again. */
   private void reverseBody(String messageId) {
-    server.executeBesideTheNodes("UPDATE envelope SET body = REVERSE(body) WHERE message_id = '%s'".formatted(messageId));
-    server.executeBesideTheNodes("UPDATE quarantined_envelope SET body = REVERSE(body) WHERE message_id = '%s'".formatted(messageId));
+    server.executeBesideTheNodes(
+        "UPDATE envelope SET body = REVERSE(body) WHERE message_id = '%s'".formatted(messageId));
+    server.executeBesideTheNodes(
+        "UPDATE quarantined_envelope SET body = REVERSE(body) WHERE message_id = '%s'"
+            .formatted(messageId));
   }
 
   private List<Long> statementsOfStreams() throws SQLException {
@@ -197,17 +217,23 @@ class ManyReceiversIT {
 
   private static void awaitHeartbeats(EventStream first, EventStream second) {
     long wanted = Math.max(first.signsOfLife(), second.signsOfLife()) + 4;
-    await().atMost(LIMIT).until(() -> Math.min(first.signsOfLife(), second.signsOfLife()) >= wanted);
+    await()
+        .atMost(LIMIT)
+        .until(() -> Math.min(first.signsOfLife(), second.signsOfLife()) >= wanted);
   }
 
   private EventStream stream(String path) {
-    return closeLater(EventStream.open(HttpRequest.newBuilder(URI.create(server.baseUri(0) + path)), receiver.token()));
+    return closeLater(
+        EventStream.open(
+            HttpRequest.newBuilder(URI.create(server.baseUri(0) + path)), receiver.token()));
   }
 
   /** Sends a request, and does not wait. With HTTP/1.0, the response has no chunks. */
   private RawHttp get(RestMailbox target, String rest) {
     return closeLater(RawHttp.connect(server.baseUri(0)))
-        .send("GET /restante/v1%s%s HTTP/1.0\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n".formatted(target.path(), rest, receiver.token()));
+        .send(
+            "GET /restante/v1%s%s HTTP/1.0\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n"
+                .formatted(target.path(), rest, receiver.token()));
   }
 
   private Connection lock(String table) throws SQLException {
@@ -232,9 +258,12 @@ class ManyReceiversIT {
   private long statements(String part) throws SQLException {
     try (Connection database = server.openAsAdministrator(server.database());
         Statement statement = database.createStatement();
-        ResultSet row = statement.executeQuery(
-            "SELECT COUNT(*) FROM mysql.general_log WHERE command_type <> 'Prepare'"
-                + " AND argument NOT LIKE '%general_log%' AND argument LIKE '%" + part + "%'")) {
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT COUNT(*) FROM mysql.general_log WHERE command_type <> 'Prepare'"
+                    + " AND argument NOT LIKE '%general_log%' AND argument LIKE '%"
+                    + part
+                    + "%'")) {
       row.next();
       return row.getLong(1);
     }

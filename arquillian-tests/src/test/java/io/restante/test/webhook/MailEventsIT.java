@@ -96,7 +96,8 @@ class MailEventsIT {
   @Tag("slow")
   void streamEndsWhenTheTokenExpires() {
     Map<String, String> expiry = Map.of("expiresAt", TestServer.now().plusSeconds(60).toString());
-    String token = domain.admin().post("/principals/" + receiver.id() + "/tokens", expiry).text("token");
+    String token =
+        domain.admin().post("/principals/" + receiver.id() + "/tokens", expiry).text("token");
     EventStream stream = EventStream.open(TestServer.baseUri(), mailbox.path(), token);
     streams.add(stream);
     await().atMost(Duration.ofSeconds(20)).until(() -> stream.signsOfLife() > 2);

@@ -8,6 +8,7 @@ import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.RestanteException;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.service.EnvelopeCommands;
 import io.restante.mailbox.service.EnvelopeReader;
 import io.restante.mailbox.service.EnvelopeService;
 import io.restante.mailbox.service.SequenceRange;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 public class MailWatchService {
   @Inject private StreamLimits limits;
   @Inject private EnvelopeService envelopes;
+  @Inject private EnvelopeCommands commands;
   @Inject private EnvelopeReader reader;
   @Inject private SharedPulls pulls;
   @Inject private LongPollRunner polls;
@@ -76,6 +78,11 @@ public class MailWatchService {
     public ResourceId resource() {
       envelopes.requireReceiver(caller, address);
       return ResourceKind.MAILBOX.resource(mailboxId);
+    }
+
+    @Override
+    public void check() {
+      commands.checkReceiver(caller, address);
     }
 
     @Override

@@ -29,11 +29,11 @@ public class LongPollRunner {
     /** Returns the caller, or nothing if the read is shared and its users check their access. */
     Optional<Caller> caller();
 
-    /**
-     * Returns the resource, after a check that the caller may still read it. Any thread may call
-     * this.
-     */
+    /** Returns the resource, after a check that the caller may still read it. */
     ResourceId resource();
+
+    /** Throws if {@link #resource} would. Audits nothing. Any thread may call this. */
+    default void check() {}
 
     CompletionStage<Attempt<T>> read(ResourceId resource);
   }
@@ -89,14 +89,9 @@ public class LongPollRunner {
   private <T> CompletionStage<T> round(
       Poll<T> poll, LongPoll time, Supplier<CompletionStage<T>> nextRound) {
     ResourceId resource = poll.resource();
-    Runnable check =
-        () -> {
-          time.client().authenticate();
-          poll.resource();
-        };
     ArrivalNotifier.Waiter waiter =
         poll.caller()
-            .map(caller -> arrivals.listen(resource, caller, check))
+            .map(caller -> arrivals.listen(resource, caller, withToken(time, poll::check)))
             .orElseGet(() -> arrivals.listen(resource));
     time.client().waits(waiter::leave);
     return CompletableFuture.completedStage(resource)
@@ -107,13 +102,20 @@ public class LongPollRunner {
                     ? CompletableFuture.completedStage(attempt.result())
                     : time.repeatIfNotified(
                         waiter.await(attempt.sequence(), time.left()),
-                        check,
+                        withToken(time, poll::resource),
                         () ->
                             time.isAbandoned()
                                 ? CompletableFuture.completedStage(attempt.result())
                                 : nextRound.get(),
                         attempt::result))
         .whenComplete((result, failure) -> waiter.leave());
+  }
+
+  private static Runnable withToken(LongPoll time, Runnable check) {
+    return () -> {
+      time.client().authenticate();
+      check.run();
+    };
   }
 
   /**

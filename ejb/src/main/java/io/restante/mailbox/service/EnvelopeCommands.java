@@ -102,6 +102,14 @@ public class EnvelopeCommands {
     return id;
   }
 
+  /** Throws if {@link #requireReceiver} would refuse a waiting caller now. Audits nothing. */
+  public void checkReceiver(Caller caller, MailboxAddress mailbox) {
+    if (!access.allows(caller, Capability.MAILBOX_RECEIVE, mailbox)) {
+      throw new NotFoundException();
+    }
+    directory.require(mailbox);
+  }
+
   <T> List<T> requireItems(List<T> items) {
     if (items.size() > MAX_ITEMS) {
       throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");

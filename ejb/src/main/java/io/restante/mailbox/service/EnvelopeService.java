@@ -169,6 +169,11 @@ public class EnvelopeService {
     }
 
     @Override
+    public void check() {
+      commands.checkReceiver(caller, query.mailbox());
+    }
+
+    @Override
     public CompletionStage<LongPollRunner.Attempt<EnvelopePage>> read(ResourceId mailbox) {
       return pulls.pull(mailbox.id(), query);
     }

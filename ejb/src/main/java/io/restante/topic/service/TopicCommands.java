@@ -106,6 +106,13 @@ public class TopicCommands {
     return directory.require(topic);
   }
 
+  TopicEntry checkReader(Caller caller, TopicAddress topic) {
+    if (!access.allows(caller, Capability.TOPIC_READ, topic)) {
+      throw new NotFoundException();
+    }
+    return directory.require(topic);
+  }
+
   /** Returns events without the protected parts that the caller must not get. */
   List<PublishedEvent> shownTo(Caller caller, TopicEntry topic, List<PublishedEvent> events) {
     Protection hidden = protectedContent.hiddenFrom(caller, topic.address(), topic.protection());

@@ -82,12 +82,17 @@ public class TopicService {
     return commands.requireReader(caller, topic);
   }
 
+  /** Does the same for a caller that waits. Audits nothing. */
+  public TopicEntry checkReader(Caller caller, TopicAddress topic) {
+    return commands.checkReader(caller, topic);
+  }
+
   /** A read that is repeated until the page has events. */
   private final class Read implements LongPollRunner.Poll<EventPage> {
     private final Caller caller;
     private final TopicAddress address;
     private EventQuery query;
-    private volatile TopicEntry topic;
+    private TopicEntry topic;
 
     private Read(Caller caller, TopicAddress address, EventQuery query) {
       this.caller = caller;
@@ -108,9 +113,13 @@ public class TopicService {
 
     /** Reads after the events that earlier attempts have examined, unless they began at a time. */
     @Override
+    public void check() {
+      checkReader(caller, address);
+    }
+
+    @Override
     public CompletionStage<LongPollRunner.Attempt<EventPage>> read(ResourceId resource) {
-      TopicEntry entry = topic;
-      EventPage page = commands.shownTo(caller, entry, reader.page(entry, query));
+      EventPage page = commands.shownTo(caller, topic, reader.page(topic, query));
       if (query.from() == null) {
         query = query.continueAfter(page.position());
       }

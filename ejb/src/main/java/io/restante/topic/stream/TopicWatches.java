@@ -81,7 +81,7 @@ public class TopicWatches {
               caller,
               () -> {
                 client.authenticate();
-                requireTopic();
+                requireSame(topics.checkReader(caller, topic.address()));
               },
               endWait);
       return tail.whenComplete((page, failure) -> endChecks.run())
@@ -105,14 +105,13 @@ public class TopicWatches {
     }
 
     private Step advance(List<PublishedEvent> events, long position) {
-      TopicEntry current = requireTopic();
+      TopicEntry current = requireSame(topics.requireReader(caller, topic.address()));
       query = query.continueAfter(position);
       return new Step(topics.shownTo(caller, current, events), position);
     }
 
     /** The rows of a deleted topic stay for a while, and a new topic may have its name. */
-    private TopicEntry requireTopic() {
-      TopicEntry current = topics.requireReader(caller, topic.address());
+    private TopicEntry requireSame(TopicEntry current) {
       if (current.id() != topic.id()) {
         throw new NotFoundException();
       }
