@@ -66,6 +66,23 @@ CREATE TABLE `audit_record` (
   KEY `audit_record_outcome` (`outcome`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `change_counter` (
+  `id` tinyint(4) NOT NULL,
+  `number` bigint(20) NOT NULL,
+  `stamp` bigint(20) NOT NULL,
+  PRIMARY KEY (`id`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `change_log` (
+  `slot` int(11) NOT NULL,
+  `number` bigint(20) NOT NULL,
+  `stamp` bigint(20) NOT NULL,
+  `kind` varchar(16) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `changed_id` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  PRIMARY KEY (`slot`),
+  KEY `change_log_number` (`number`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `collection` (
   `id` bigint(20) NOT NULL AUTO_INCREMENT,
   `domain_id` bigint(20) NOT NULL,

@@ -9,6 +9,8 @@ import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.monitoring.sample.Sampler;
+import io.restante.platform.change.Change;
+import io.restante.platform.change.ChangeLog;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.database.AfterCommitAction;
 import io.restante.platform.database.MixedVersions;
@@ -30,8 +32,9 @@ import org.jboss.logging.Logger;
  * heartbeat counter by which nodes detect a restore.
  *
  * <p>Each write locks the row of the installation after all resources. Then it only inserts audit
- * records and its stored answer. A crash before the commit leaves nothing. After the commit, this
- * node knows the new state at once, and the other nodes after their next read.
+ * records, its stored answer and its row of the change log. A crash before the commit leaves
+ * nothing. After the commit, this node knows the new state at once, and the other nodes after their
+ * next read.
  */
 @Stateless
 public class InstallationService {
@@ -49,6 +52,7 @@ public class InstallationService {
   @Inject private MixedVersions versions;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
+  @Inject private ChangeLog changes;
   @Inject private SettingsReader settings;
   @Inject private Clock clock;
 
@@ -110,6 +114,7 @@ public class InstallationService {
   public Map<ResourceKind, Integer> restored(Caller caller, long skipped, Boolean resumes) {
     Map<ResourceKind, Integer> raised = resources.restored(caller, skipped);
     sampler.forgetGrowth();
+    changes.record(Change.ALL);
     InstallationRow row =
         store.lock(clock.instant()).nextBeat().aboveLostBeats(store.databaseTime());
     boolean runs =

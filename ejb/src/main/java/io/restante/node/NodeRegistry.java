@@ -1,5 +1,6 @@
 package io.restante.node;
 
+import io.restante.platform.database.MixedVersions;
 import io.restante.platform.database.MixedVersions.NodeBuild;
 import io.restante.platform.database.entity.EntityLookup;
 import io.restante.platform.database.migration.SchemaMigration;
@@ -24,7 +25,7 @@ import java.util.List;
  */
 @Stateless
 public class NodeRegistry {
-  static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(30);
+  static final Duration HEARTBEAT_TIMEOUT = MixedVersions.NODE_TIMEOUT;
   private static final Duration ROW_RETENTION = Duration.ofDays(1);
 
   @PersistenceContext private EntityManager entities;

@@ -4,6 +4,7 @@ import io.restante.access.service.AdministratorBootstrap;
 import io.restante.engine.encryption.EncryptionKeys;
 import io.restante.engine.notification.NotificationThreads;
 import io.restante.installation.RestoreDetector;
+import io.restante.platform.change.ChangePoller;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.migration.SchemaMigration;
@@ -69,6 +70,7 @@ public class NodeStart {
   @Inject private MaintenanceTimers timers;
   @Inject private DueTimer due;
   @Inject private NotificationThreads notifications;
+  @Inject private ChangePoller changes;
   @Resource private ManagedThreadFactory threads;
 
   /** The current run of the migrations, on a thread of its own. */
@@ -163,6 +165,7 @@ public class NodeStart {
     reporter.report();
     notifications.start();
     start.complete();
+    changes.start();
     timers.start();
     due.start();
     // The commit comes first, because scripts match the rest up to the end of the line.

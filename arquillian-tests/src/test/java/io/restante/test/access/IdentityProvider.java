@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -30,21 +31,35 @@ final class IdentityProvider implements AutoCloseable {
 
   static final String ISSUER = "https://id.example/realms/bank";
 
-  private final LiveSettings settings = TestServer.settings();
+  private final LiveSettings settings;
   private final Map<String, KeyPair> keys = new TreeMap<>();
   private final Path file;
 
   /** Publishes an RSA key {@code rsa} and an EC key {@code ec}. */
   IdentityProvider(Path directory) {
+    this(directory, TestServer.settings());
+    publish();
+  }
+
+  private IdentityProvider(Path directory, LiveSettings settings) {
+    this.settings = settings;
     file = directory.resolve("jwks.json");
     addKey("rsa", "RSA", 2_048);
     addKey("ec", "EC", 256);
-    publish();
+  }
+
+  /** Returns a provider for other nodes than the shared server. It is not to be closed. */
+  static IdentityProvider withoutServer(Path directory) {
+    return new IdentityProvider(directory, null);
   }
 
   /** Makes the server accept tokens of this provider. */
   void introduce() {
-    settings
+    introduce(settings);
+  }
+
+  LiveSettings introduce(LiveSettings ofNode) {
+    return ofNode
         .set("restante.jwt.issuer", ISSUER)
         .set("restante.jwt.audience", "restante")
         .set("restante.jwt.jwks", file.toString())
@@ -67,16 +82,24 @@ final class IdentityProvider implements AutoCloseable {
 
   /** Writes the public keys, and lets the time pass after which the server reads them. */
   void publish() {
+    write();
+    TestServer.passTime(Duration.ofSeconds(10));
+  }
+
+  /** Replaces the file atomically, because the nodes read it in the background. */
+  void write() {
     String jwks =
         keys.entrySet().stream()
             .map(key -> jwk(key.getKey(), key.getValue()))
             .collect(Collectors.joining(",", "{\"keys\":[", "]}"));
     try {
-      Files.writeString(file, jwks);
+      Files.move(
+          Files.writeString(file.resolveSibling("next.json"), jwks),
+          file,
+          StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    TestServer.passTime(Duration.ofSeconds(10));
   }
 
   /** Returns the claims of a valid token, which a test may change. */

@@ -1,9 +1,11 @@
 package io.restante.test.access;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.Management;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
@@ -11,24 +13,35 @@ import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
 import io.restante.test.request.Refusals;
+import io.restante.test.start.Timers;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Changes of access on one node, as the other node sees them. It caches tokens and grants for two
- * seconds. The tests wait longer, because the machine may be busy.
+ * Changes of access on one node, as the other node sees them. It learns of them within two seconds.
+ * The tests wait longer, because the machine may be busy.
  */
 @OnTwoNodes
 class RevocationOnTwoNodesIT {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Pattern CACHE_LOAD =
+      Pattern.compile(
+          "from access_token|left join access_grant|encrypted from mailbox \\w+ join domain");
+  private static final String EVICT_ALL = "UPDATE change_counter SET number = number + 1";
 
   private static OwnServer own;
   private static TestDomain fixture;
@@ -91,6 +104,119 @@ class RevocationOnTwoNodesIT {
     awaitStatus(client, path, 404);
   }
 
+  /** A refresh or a busy machine causes reads, so the test looks for one quiet period. */
+  @Test
+  void warmCallerCostsNoStatementWhileOthersChange(@TempDir Path directory) throws Exception {
+    TestPrincipal principal = fixture.receiver();
+    RestClient client = onOtherNode(principal);
+    String path = fixture.mailbox().path() + "/envelopes";
+    Path log = directory.resolve("general.log");
+    AtomicLong known = new AtomicLong();
+    own.administerDatabase("SET GLOBAL general_log_file = '" + log + "', GLOBAL general_log = ON");
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(500))
+          .during(Duration.ofSeconds(5))
+          .until(
+              () -> {
+                fixture.receiver();
+                client.get(path).expect(200);
+                long reads =
+                    CACHE_LOAD.matcher(Files.readString(log, ISO_8859_1)).results().count();
+                return known.getAndSet(reads) == reads;
+              });
+    } finally {
+      own.administerDatabase("SET GLOBAL general_log = OFF, GLOBAL general_log_file = DEFAULT");
+    }
+    assertThat(known).hasPositiveValue();
+  }
+
+  @Test
+  void gapInTheLogAppliesChangesBySql() throws SQLException {
+    TestPrincipal principal = fixture.principal();
+    RestClient client = onOtherNode(principal);
+
+    disableBySql(principal);
+    execute(EVICT_ALL);
+
+    awaitStatus(client, "/whoami", 401);
+  }
+
+  @Test
+  void besideAnEarlierBuildAChangeNeedsNoRowInTheLog() throws SQLException {
+    TestPrincipal principal = fixture.principal();
+    RestClient client = onOtherNode(principal);
+    own.executeBesideTheNodes(
+        "INSERT INTO node (name, instance, version_instance, schema_version, encryption_key, seen_at)"
+            + " SELECT 'earlier', 'i1', 'i1', 35, MAX(encryption_key), MAX(seen_at) FROM node");
+    try {
+      disableBySql(principal);
+
+      awaitStatus(client, "/whoami", 401);
+    } finally {
+      own.executeBesideTheNodes("DELETE FROM node WHERE name = 'earlier'");
+      for (int node = 0; node < own.size(); node++) {
+        try (Management management = own.management(node)) {
+          Timers.trigger(management, "report that this node runs");
+        }
+      }
+    }
+  }
+
+  @Test
+  void otherNodeFindsResourcesThatWereDeletedAndCreatedAgain() {
+    String domain = "/domains/" + fixture.domain();
+    List<String> resources = List.of("/mailboxes/m", "/queues/q", "/collections/c", "/topics/t");
+    RestClient other = own.admin(1);
+    for (int run = 0; run < 2; run++) {
+      resources.forEach(path -> own.admin(0).put(domain + path, Map.of()).expect(201));
+      own.admin(0).put(domain + "/topics/t/groups/g", Map.of()).expect(201);
+
+      Awaitility.await()
+          .atMost(LIMIT)
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          List.of(
+                              other.get(domain + "/mailboxes/m/envelopes"),
+                              other.post(domain + "/queues/q/receive", Map.of()),
+                              other.put(
+                                  domain + "/collections/c/records/k", Map.of("value", Map.of())),
+                              other.get(domain + "/topics/t/events"),
+                              other.post(domain + "/topics/t/groups/g/receive", Map.of())))
+                      .allMatch(reply -> reply.status() < 300));
+
+      resources.forEach(path -> own.admin(0).delete(domain + path + "?force=true").expect(204));
+    }
+  }
+
+  @Test
+  void newChangeOverwritesTheOneThatIsTenThousandOlder() throws SQLException {
+    TestPrincipal older = fixture.receiver();
+    execute(
+        "UPDATE change_counter SET number = 9999 + (SELECT MAX(number) FROM change_log WHERE changed_id = '%s')"
+            .formatted(older.id()));
+
+    TestPrincipal newer = fixture.receiver();
+
+    try (Connection connection = own.openDatabase();
+        Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT GROUP_CONCAT(changed_id) FROM change_log WHERE changed_id IN ('%s', '%s')"
+                    .formatted(older.id(), newer.id()))) {
+      assertThat(row.next()).isTrue();
+      assertThat(row.getString(1)).isEqualTo(newer.id());
+    }
+  }
+
+  private static void disableBySql(TestPrincipal principal) throws SQLException {
+    execute(
+        "UPDATE principal SET disabled_at = created_at WHERE principal_id = '%s'"
+            .formatted(principal.id()));
+  }
+
   /** Repeated ten times, because the two requests rarely run at the same moment. */
   @Test
   void lastTwoAdministratorsCannotRemoveEachOther() throws SQLException {
@@ -116,6 +242,9 @@ class RevocationOnTwoNodesIT {
         Refusals.require(withdrawn, 409, "CONFLICT");
       } finally {
         execute("UPDATE access_grant SET resource = '*' WHERE resource = 'hidden'");
+        execute(EVICT_ALL);
+        awaitStatus(own.admin(0), "/admin/features", 200);
+        awaitStatus(own.admin(1), "/admin/features", 200);
       }
     }
   }

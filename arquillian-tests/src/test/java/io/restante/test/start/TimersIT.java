@@ -18,6 +18,7 @@ class TimersIT {
     "delete expired answers, 5/10",
     "delete old audit records, 30",
     "refresh known resources, */2",
+    "refresh the signing keys, *",
     "compare counters with rows, 45",
     "compare the counters of older resources, 1/10",
     "examine new grants, 12",

@@ -43,7 +43,7 @@ public class JwtVerifier {
 
   /**
    * Later expiry times are replaced by this one, because an {@link Instant} cannot have every time.
-   * No cache keeps a token for so long.
+   * The cache then verifies the token again.
    */
   private static final long MAX_VALIDITY_SECONDS = Duration.ofDays(1).toSeconds();
 
@@ -82,6 +82,18 @@ public class JwtVerifier {
     } catch (InvalidJwtException | MalformedClaimException e) {
       return Optional.empty();
     }
+  }
+
+  /** The settings and the keys on which a verification depends. */
+  record TrustAnchors(JwtConfig provider, List<JsonWebKey> keys) {}
+
+  /** Returns the current anchors. They have no keys until a token has needed them. */
+  TrustAnchors trustAnchors() {
+    JwtConfig provider = config.get();
+    SigningKeys known = keys;
+    return new TrustAnchors(
+        provider,
+        known != null && known.areAt(provider.jwks()) ? known.keysWithoutWaiting() : List.of());
   }
 
   /** Returns the issuer of the identity provider, if one is configured. */

@@ -51,6 +51,11 @@ final class SigningKeys {
     return usable();
   }
 
+  /** Does {@link #keys}, but returns the known ones at once while another thread reads. */
+  List<JsonWebKey> keysWithoutWaiting() {
+    return reading.isLocked() ? usable() : keys();
+  }
+
   /** Returns the keys. Reads them first, unless this was tried within the last ten seconds. */
   List<JsonWebKey> newestKeys() {
     readAgain();
@@ -98,7 +103,12 @@ final class SigningKeys {
     boolean failedBefore = last != null && last.failed();
     boolean failed = false;
     try {
-      known = new CachedKeys(location.read(), nanos.getAsLong(), true);
+      List<JsonWebKey> before = known.keys();
+      List<JsonWebKey> read = location.read();
+      // Keys are compared by identity, so new objects would end all cached verifications.
+      known =
+          new CachedKeys(
+              texts(read).equals(texts(before)) ? before : read, nanos.getAsLong(), true);
       if (failedBefore) {
         LOG.info("The keys of the identity provider can be read again.");
       }
@@ -112,6 +122,10 @@ final class SigningKeys {
       }
     }
     last = new Attempt(nanos.getAsLong(), failed);
+  }
+
+  private static List<String> texts(List<JsonWebKey> keys) {
+    return keys.stream().map(JsonWebKey::toJson).sorted().toList();
   }
 
   private long age(CachedKeys now) {

@@ -2,12 +2,12 @@ package io.restante.access.service;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
-import io.restante.access.jwt.JwtVerifier;
+import io.restante.access.jwt.JwtCache;
+import io.restante.access.jwt.VerifiedSubject;
 import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.error.ErrorCode;
@@ -28,11 +28,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
- * Authenticates tokens and checks grants. Both are cached for two seconds, so a revoked token or
- * grant stops working within this time on every node, and at once on this node.
+ * Authenticates tokens and checks grants. Both are cached. A revoked token or grant stops working
+ * within two seconds on every node, and at once on this node.
  *
  * <p>If a grant is missing, the refusal is audited in its own transaction before the caller gets
  * the answer. Answer and audit record do not depend on whether the resource exists. A caller that
@@ -43,7 +42,6 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 public class AccessControl {
-  private static final Duration CACHE_TTL = Duration.ofSeconds(2);
   private static final Duration PROVEN_TOKEN_TTL = Duration.ofMinutes(10);
   private static final int MAX_ENTRIES = 100_000;
   private static final int MAX_ID_LENGTH = 36;
@@ -58,20 +56,14 @@ public class AccessControl {
   /** All requests without a valid token share one bucket, however many addresses they come from. */
   private static final String UNAUTHENTICATED = "";
 
-  @Inject private PolicyReader reader;
+  @Inject private PolicyCache policies;
+  @Inject private TokenUseTracker uses;
   @Inject private AuditTrail audit;
   @Inject private RequestRateLimiter limits;
-  @Inject private JwtVerifier jwts;
+  @Inject private JwtCache jwts;
   @Inject private RetrySignals retries;
   @Inject private Clock clock;
 
-  private final Cache<TokenHash, CachedOwner> tokens =
-      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).expireAfterWrite(CACHE_TTL).build();
-
-  /**
-   * The number of changes to principals on this node. Owners that were cached before the last
-   * change are outdated.
-   */
   private final AtomicLong changes = new AtomicLong();
 
   private final Cache<TokenHash, Boolean> proven =
@@ -81,29 +73,16 @@ public class AccessControl {
   private final Cache<AuditEntry, Boolean> recorded =
       Caffeine.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(1)).build();
 
-  private final LoadingCache<String, List<Grant>> grants =
-      Caffeine.newBuilder()
-          .maximumSize(MAX_ENTRIES)
-          .expireAfterWrite(CACHE_TTL)
-          .build(principalId -> reader.grants(principalId));
-
-  /**
-   * A cached owner of a token.
-   *
-   * @param owner empty if the token has no owner
-   * @param changes the number of changes before the look-up
-   */
-  private record CachedOwner(Optional<TokenOwner> owner, long changes) {}
-
   /**
    * Returns the principal of a token, which Restante or the identity provider has issued. Returns
    * nothing if the token is unknown, revoked or expired, or if the principal is disabled.
    */
   public Optional<Caller> authenticate(String token) {
-    Instant now = clock.instant();
     TokenHash hash = TokenHash.of(token);
     Optional<Caller> caller =
-        owner(token, hash).filter(owner -> owner.isUsable(now)).map(TokenOwner::caller);
+        token.startsWith(SecretToken.PREFIX)
+            ? use(hash)
+            : jwts.verify(token, hash).map(VerifiedSubject::subject).flatMap(policies::withSubject);
     if (caller.isEmpty()) {
       proven.invalidate(hash);
     } else if (proven.getIfPresent(hash) == null) {
@@ -112,41 +91,22 @@ public class AccessControl {
     return caller;
   }
 
+  /** Returns the principal of a token of Restante, and notes the use. */
+  private Optional<Caller> use(TokenHash hash) {
+    Instant now = clock.instant();
+    Optional<TokenOwner> usable = policies.owner(hash).filter(owner -> owner.isUsable(now));
+    usable.ifPresent(owner -> uses.note(owner, now));
+    return usable.map(TokenOwner::caller);
+  }
+
   Optional<Instant> expiry(String token) {
-    return owner(token, TokenHash.of(token)).map(TokenOwner::expiresAt);
-  }
-
-  /**
-   * Returns the owner of a token. A token of the identity provider is verified before the cache
-   * loads its owner, because this may wait for the provider. So the cache has only valid ones.
-   */
-  private Optional<TokenOwner> owner(String token, TokenHash hash) {
+    TokenHash hash = TokenHash.of(token);
     if (token.startsWith(SecretToken.PREFIX)) {
-      return lookUp(hash, () -> reader.owner(hash.bytes()));
+      Optional<TokenOwner> owner = policies.owner(hash);
+      return owner.isEmpty() ? Optional.of(clock.instant()) : owner.map(TokenOwner::expiresAt);
     }
-    CachedOwner known = tokens.getIfPresent(hash);
-    return known != null && known.changes() >= changes.get()
-        ? known.owner()
-        : jwts.verify(token).flatMap(subject -> lookUp(hash, () -> reader.owner(subject)));
-  }
-
-  /**
-   * Returns the owner as of this call or later. A look-up that began before the last change may
-   * still put an outdated owner into the cache, which is removed here.
-   */
-  private Optional<TokenOwner> lookUp(TokenHash hash, Supplier<Optional<TokenOwner>> read) {
-    long earliest = changes.get();
-    CachedOwner found = tokens.get(hash, h -> lookUp(read));
-    while (found.changes() < earliest) {
-      tokens.asMap().remove(hash, found);
-      found = tokens.get(hash, h -> lookUp(read));
-    }
-    return found.owner();
-  }
-
-  private CachedOwner lookUp(Supplier<Optional<TokenOwner>> read) {
-    long before = changes.get();
-    return new CachedOwner(read.get(), before);
+    return Optional.of(
+        jwts.verify(token, hash).map(VerifiedSubject::expiresAt).orElseGet(clock::instant));
   }
 
   /**
@@ -201,7 +161,7 @@ public class AccessControl {
    *     RATE_LIMITED if the caller was refused too often
    */
   public void require(Caller caller, Capability wanted, String domain, String resource) {
-    List<Grant> held = grants.get(caller.principalId());
+    List<Grant> held = policies.grants(caller);
     if (held.stream().anyMatch(grant -> grant.allows(wanted, domain, resource))) {
       if (RECEIVING.contains(wanted)
           && held.stream().noneMatch(grant -> grant.hasExactly(wanted, domain, resource))) {
@@ -236,7 +196,7 @@ public class AccessControl {
   public List<String> patterns(
       Caller caller, List<Capability> wanted, String domain, String resources) {
     List<Grant> held =
-        grants.get(caller.principalId()).stream().filter(grant -> grant.isIn(domain)).toList();
+        policies.grants(caller).stream().filter(grant -> grant.isIn(domain)).toList();
     if (held.isEmpty()) {
       AuditEntry entry = entry(caller, wanted.get(0)).in(domain).on(resources);
       throw refused(entry, caller, new NotFoundException());
@@ -253,7 +213,7 @@ public class AccessControl {
 
   /** Returns true if the caller has the capability on the resource. Audits nothing. */
   public boolean allows(Caller caller, Capability wanted, String domain, String resource) {
-    return grants.get(caller.principalId()).stream()
+    return policies.grants(caller).stream()
         .anyMatch(grant -> grant.allows(wanted, domain, resource));
   }
 
@@ -264,7 +224,7 @@ public class AccessControl {
 
   /** Returns true if the caller is an administrator of the whole instance. Audits nothing. */
   public boolean isAdministrator(Caller caller) {
-    return grants.get(caller.principalId()).stream().anyMatch(Grant::coversInstance);
+    return policies.grants(caller).stream().anyMatch(Grant::coversInstance);
   }
 
   /**
@@ -340,12 +300,8 @@ public class AccessControl {
             });
   }
 
-  /**
-   * Removes the grants of a principal and the owners of all tokens from the caches of this node. To
-   * be called when the transaction of a change has ended. The entries of other nodes expire.
-   */
-  void forget(String principalId) {
-    grants.invalidate(principalId);
+  /** Lets refused work try again, after this node has changed and evicted a principal. */
+  void principalChanged() {
     changes.incrementAndGet();
     retries.signal(ErrorCode.FORBIDDEN);
   }

@@ -68,18 +68,8 @@ class AccessToken {
     }
   }
 
-  boolean isUsable(Instant now) {
-    return revokedAt == null
-        && (expiresAt == null || expiresAt.isAfter(now))
-        && !principal.isDisabled();
-  }
-
   long id() {
     return id;
-  }
-
-  Principal principal() {
-    return principal;
   }
 
   TokenState state() {

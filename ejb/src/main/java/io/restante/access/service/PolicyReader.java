@@ -1,49 +1,78 @@
 package io.restante.access.service;
 
 import io.restante.access.Caller;
-import io.restante.access.jwt.VerifiedSubject;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
-import jakarta.inject.Inject;
-import java.time.Clock;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.Tuple;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
 /**
- * Reads tokens and grants for the caches of {@link AccessControl}. It runs outside the transaction
- * of the caller, so that the caches have only committed data.
+ * Reads tokens, subjects and grants for the {@link PolicyCache}, each with one statement for many
+ * keys. It runs outside the transaction of the caller, so that the cache has only committed data.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class PolicyReader {
-  @Inject private PrincipalStore store;
-  @Inject private TokenUseTracker uses;
-  @Inject private Clock clock;
+  private static final String TOKENS =
+      "select t.tokenHash, p.principalId, t.id, t.expiresAt, t.lastUsedOn"
+          + " from AccessToken t join t.principal p"
+          + " where t.tokenHash in :keys and t.revokedAt is null and p.disabledAt is null";
+  private static final String SUBJECTS =
+      "select p.subject, p.principalId from Principal p"
+          + " where p.subject in :keys and p.disabledAt is null";
+  private static final String GRANTS =
+      "select p.principalId, g from Principal p"
+          + " left join GrantRecord g on g.principal = p.id and p.disabledAt is null"
+          + " where p.principalId in :keys order by g.id";
 
-  public Optional<TokenOwner> owner(byte[] hash) {
-    Instant now = clock.instant();
-    Optional<AccessToken> usable = store.findToken(hash).filter(token -> token.isUsable(now));
-    usable.ifPresent(token -> uses.note(token, now));
-    return usable.map(
-        token ->
-            new TokenOwner(new Caller(token.principal().principalId()), token.state().expiresAt()));
+  @PersistenceContext private EntityManager entities;
+
+  /** Returns the owners of tokens, without revoked tokens and disabled principals. */
+  public Map<TokenHash, TokenOwner> owners(Collection<TokenHash> hashes) {
+    Map<TokenHash, TokenOwner> found = new HashMap<>();
+    for (Tuple row : select(TOKENS, hashes.stream().map(TokenHash::bytes).toList())) {
+      found.put(
+          new TokenHash(row.get(0, byte[].class)),
+          new TokenOwner(
+              new Caller(row.get(1, String.class)),
+              row.get(2, Long.class),
+              row.get(3, Instant.class),
+              row.get(4, Instant.class)));
+    }
+    return found;
   }
 
-  /** Returns the principal with this subject, unless it is disabled. */
-  public Optional<TokenOwner> owner(VerifiedSubject subject) {
-    return store
-        .findBySubject(subject.subject())
-        .filter(principal -> !principal.isDisabled())
-        .map(principal -> new TokenOwner(new Caller(principal.principalId()), subject.expiresAt()));
+  /** Returns the principals with these subjects, unless they are disabled. */
+  public Map<String, Caller> callers(Collection<String> subjects) {
+    Map<String, Caller> found = new HashMap<>();
+    for (Tuple row : select(SUBJECTS, subjects)) {
+      found.put(row.get(0, String.class), new Caller(row.get(1, String.class)));
+    }
+    return found;
   }
 
-  public List<Grant> grants(String principalId) {
-    return store
-        .find(principalId)
-        .filter(principal -> !principal.isDisabled())
-        .map(store::grantsOf)
-        .orElse(List.of());
+  /** Returns the grants of the principals that exist. A disabled principal has none. */
+  public Map<String, List<Grant>> grants(Collection<String> principalIds) {
+    Map<String, List<Grant>> found = new HashMap<>();
+    for (Tuple row : select(GRANTS, principalIds)) {
+      List<Grant> held = found.computeIfAbsent(row.get(0, String.class), id -> new ArrayList<>());
+      if (row.get(1) instanceof GrantRecord stored) {
+        held.add(stored.grant());
+      }
+    }
+    found.replaceAll((id, held) -> List.copyOf(held));
+    return found;
+  }
+
+  private List<Tuple> select(String query, Collection<?> keys) {
+    return entities.createQuery(query, Tuple.class).setParameter("keys", keys).getResultList();
   }
 }

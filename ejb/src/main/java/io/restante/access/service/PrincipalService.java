@@ -9,14 +9,13 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.change.Change;
+import io.restante.platform.change.ChangeLog;
 import io.restante.platform.database.MixedVersions;
-import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
-import jakarta.transaction.Synchronization;
-import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -34,11 +33,9 @@ public class PrincipalService {
   @Inject private AccessControl access;
   @Inject private MixedVersions versions;
   @Inject private AuditTrail audit;
+  @Inject private ChangeLog changes;
   @Inject private TokenConfig tokens;
   @Inject private Clock clock;
-
-  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
-  private TransactionSynchronizationRegistry transaction;
 
   /**
    * Creates a principal.
@@ -76,7 +73,7 @@ public class PrincipalService {
     requireAnotherAdministrator(principal);
     principal.disable(clock.instant());
     record(caller, "principal.disable", principal);
-    forgetAfterCommit(principalId);
+    changed(principalId);
   }
 
   /**
@@ -90,7 +87,7 @@ public class PrincipalService {
     Principal principal = store.lock(principalId);
     assign(subject, principal);
     record(caller, "principal.subject", principal);
-    forgetAfterCommit(principalId);
+    changed(principalId);
     return principal.state();
   }
 
@@ -100,7 +97,7 @@ public class PrincipalService {
     Principal principal = store.lock(principalId);
     principal.setSubject(null);
     record(caller, "principal.subject.remove", principal);
-    forgetAfterCommit(principalId);
+    changed(principalId);
   }
 
   /**
@@ -179,7 +176,7 @@ public class PrincipalService {
             before,
             grants)
         .forEach(audit::record);
-    forgetAfterCommit(principalId);
+    changed(principalId);
     return new PrincipalPolicy(principal.state(), store.grantsOf(principal));
   }
 
@@ -223,7 +220,7 @@ public class PrincipalService {
     Principal principal = store.require(principalId);
     store.requireToken(principal, tokenId).revoke(clock.instant());
     record(caller, "token.revoke", principal);
-    forgetAfterCommit(principalId);
+    changed(principalId);
   }
 
   /** Creates an administrator with this token, unless the token exists. */
@@ -304,9 +301,9 @@ public class PrincipalService {
     principal.setSubject(subject);
   }
 
-  /** Clears the caches after the commit, because until then other requests read the old rows. */
-  private void forgetAfterCommit(String principalId) {
-    transaction.registerInterposedSynchronization(new CacheInvalidation(access, principalId));
+  /** Lets all nodes evict the principal from their caches after the commit. */
+  private void changed(String principalId) {
+    changes.record(Change.ofPrincipal(principalId), access::principalChanged);
   }
 
   private void record(Caller caller, String action, Principal principal) {
@@ -319,16 +316,5 @@ public class PrincipalService {
 
   private static String newId() {
     return UuidCreator.getTimeOrderedEpoch().toString();
-  }
-
-  private record CacheInvalidation(AccessControl access, String principalId)
-      implements Synchronization {
-    @Override
-    public void beforeCompletion() {}
-
-    @Override
-    public void afterCompletion(int status) {
-      access.forget(principalId);
-    }
   }
 }

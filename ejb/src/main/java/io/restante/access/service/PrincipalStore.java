@@ -189,9 +189,7 @@ class PrincipalStore {
 
   Optional<AccessToken> findToken(byte[] hash) {
     return entities
-        .createQuery(
-            "select t from AccessToken t join fetch t.principal where t.tokenHash = :hash",
-            AccessToken.class)
+        .createQuery("select t from AccessToken t where t.tokenHash = :hash", AccessToken.class)
         .setParameter("hash", hash)
         .getResultStream()
         .findFirst();

@@ -52,7 +52,8 @@ public class TokenAuthenticator {
 
   /**
    * Returns when a valid token must be checked again because it may have expired, by the clock of
-   * the application. Returns nothing if the token never expires, or is unknown.
+   * the application. Returns nothing if the token never expires, and the current time if it has
+   * just become invalid.
    */
   public Optional<Instant> expiry(String token) {
     return access.expiry(token);

@@ -3,10 +3,10 @@ package io.restante.access.service;
 import java.util.Arrays;
 
 /** The SHA-256 hash of a token, as a key of caches. */
-final class TokenHash {
+public final class TokenHash {
   private final byte[] bytes;
 
-  private TokenHash(byte[] bytes) {
+  TokenHash(byte[] bytes) {
     this.bytes = bytes;
   }
 

@@ -1,11 +1,14 @@
 package io.restante.access.service;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.job.MaintenanceTask;
 import io.restante.platform.list.ListChunks;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -24,6 +27,10 @@ public class TokenUseTracker {
 
   private final Map<Long, Instant> notes = new ConcurrentHashMap<>();
 
+  /** The days that were noted, until the cached tokens have them too. */
+  private final Cache<Long, Instant> recent =
+      Caffeine.newBuilder().maximumSize(MAX_NOTES).expireAfterWrite(Duration.ofMinutes(5)).build();
+
   @Inject private TokenUseStore store;
 
   @Produces
@@ -31,10 +38,12 @@ public class TokenUseTracker {
     return MaintenanceTask.at("2/10", "store the last uses of tokens", uses::flush).alsoInAPause();
   }
 
-  void note(AccessToken token, Instant now) {
+  void note(TokenOwner token, Instant now) {
     Instant day = now.truncatedTo(ChronoUnit.DAYS);
-    if (!day.equals(token.state().lastUsedOn()) && notes.size() < MAX_NOTES) {
-      notes.put(token.id(), day);
+    Instant noted = recent.getIfPresent(token.tokenId());
+    if (!day.equals(noted == null ? token.lastUsedOn() : noted) && notes.size() < MAX_NOTES) {
+      notes.put(token.tokenId(), day);
+      recent.put(token.tokenId(), day);
     }
   }
 

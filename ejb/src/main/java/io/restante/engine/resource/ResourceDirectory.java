@@ -1,20 +1,16 @@
 package io.restante.engine.resource;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.error.NotFoundException;
-import io.restante.platform.list.ListChunks;
-import jakarta.annotation.Resource;
-import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
-import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.time.Duration;
+import io.restante.platform.change.CacheSource;
+import io.restante.platform.change.Change;
+import io.restante.platform.change.ChangeLog;
+import io.restante.platform.change.ChangeTracker;
+import io.restante.platform.change.TrackedCache;
+import jakarta.annotation.PostConstruct;
+import jakarta.inject.Inject;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Finds resources of one kind by their address, and caches the data that a command needs before it
@@ -27,28 +23,31 @@ import java.util.stream.Collectors;
  * @param <E> the entry
  */
 public abstract class ResourceDirectory<A, E extends ResourceDirectory.Entry> {
-  private static final int MAX_ENTRIES = 100_000;
-  private static final int REFRESH_BATCH_SIZE = 1_000;
-
   /** The cached data of a resource. */
   public interface Entry {
     long id();
   }
 
-  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
-  private TransactionSynchronizationRegistry transaction;
+  @Inject private ChangeTracker tracker;
+  @Inject private ChangeLog log;
 
-  private final Cache<A, E> entries =
-      Caffeine.newBuilder()
-          .maximumSize(MAX_ENTRIES)
-          .expireAfterAccess(Duration.ofMinutes(5))
-          .build();
+  private final ResourceKind kind;
+  private TrackedCache<A, E> entries;
 
-  /** Reads the entry of a resource that exists. */
+  protected ResourceDirectory(ResourceKind kind) {
+    this.kind = kind;
+  }
+
+  @PostConstruct
+  protected void createCache() {
+    entries = tracker.newCache(new Source());
+  }
+
+  /** Reads the entry of a resource that exists, outside the caller's transaction. */
   protected abstract Optional<E> read(A address);
 
-  /** Reads the entries of the resources that exist. */
-  protected abstract List<E> read(Collection<Long> ids);
+  /** Reads the resources that exist. After a restore, an id may have another address. */
+  protected abstract Map<A, E> read(Collection<Long> ids);
 
   /**
    * Returns the entry of a resource.
@@ -56,46 +55,49 @@ public abstract class ResourceDirectory<A, E extends ResourceDirectory.Entry> {
    * @throws NotFoundException if there is no such resource
    */
   public E require(A address) {
-    E known = entries.getIfPresent(address);
-    if (known != null) {
-      return known;
-    }
-    E found = read(address).orElseThrow(NotFoundException::new);
-    entries.put(address, found);
-    return found;
+    return entries.get(address).orElseThrow(NotFoundException::new);
   }
 
   /**
-   * Removes the entry of a resource now, and again when the transaction ends. Until then, other
-   * transactions may read the old row and cache it.
+   * Records that the current transaction changes or deletes a resource. After its commit, all nodes
+   * evict the entry, and notify the consumers that wait for the resource.
+   */
+  public void changed(long id) {
+    log.record(kind.resource(id).change());
+  }
+
+  /**
+   * Removes an entry on this node only, because it may be outdated. For example, a new resource may
+   * have the address of one that another node has just deleted.
    */
   public void forget(A address) {
     entries.invalidate(address);
-    if (transaction.getTransactionStatus() == Status.STATUS_ACTIVE) {
-      transaction.registerInterposedSynchronization(new EvictOnCompletion<>(entries, address));
-    }
   }
 
-  /** Removes the entries of resources that any node has deleted or changed. */
-  public void forgetChanged() {
-    List<Map.Entry<A, E>> known = List.copyOf(entries.asMap().entrySet());
-    for (List<Map.Entry<A, E>> compared : ListChunks.of(known, REFRESH_BATCH_SIZE)) {
-      Map<Long, E> present =
-          read(compared.stream().map(entry -> entry.getValue().id()).toList()).stream()
-              .collect(Collectors.toMap(Entry::id, Function.identity()));
-      compared.stream()
-          .filter(entry -> !entry.getValue().equals(present.get(entry.getValue().id())))
-          .forEach(entry -> entries.asMap().remove(entry.getKey(), entry.getValue()));
+  private final class Source implements CacheSource<A, E> {
+    @Override
+    public Optional<E> load(A address) {
+      return read(address);
     }
-  }
-
-  private record EvictOnCompletion<A>(Cache<A, ?> entries, A address) implements Synchronization {
-    @Override
-    public void beforeCompletion() {}
 
     @Override
-    public void afterCompletion(int status) {
-      entries.invalidate(address);
+    public Map<A, E> reload(Map<A, E> cached) {
+      return read(cached.values().stream().map(Entry::id).distinct().toList());
+    }
+
+    @Override
+    public Change evictedBy(A address, E entry) {
+      return kind.resource(entry.id()).change();
+    }
+
+    @Override
+    public boolean cachesAbsence() {
+      return false;
+    }
+
+    @Override
+    public boolean isPolled() {
+      return true;
     }
   }
 }

@@ -29,7 +29,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Collection;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -82,7 +82,7 @@ public class MailboxService {
       if (mailbox.hasShare() != hadShare) {
         senders.recount(mailbox.id());
       }
-      directory.forget(address);
+      directory.changed(mailbox.id());
       audit.record(entry(caller, "mailbox.change", address).withChanges(base, mailbox.settings()));
       return UpsertResult.existing(mailbox.state(address, receivers.lastSeen(mailbox.id())));
     }
@@ -130,19 +130,20 @@ public class MailboxService {
     }
     store.deleteWithContent(mailbox);
     receivers.forget(mailbox.id());
-    directory.forget(address);
+    directory.changed(mailbox.id());
     audit.record(entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address));
   }
 
-  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  /** Reads outside the caller's transaction, whose snapshot may be old. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Optional<MailboxEntry> find(MailboxAddress address) {
     return store.findEntry(address.domain(), address.mailbox());
   }
 
   /** Returns the entries of those mailboxes that exist. */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public List<MailboxEntry> entries(Collection<Long> ids) {
-    return store.entries(ids);
+  public Map<MailboxAddress, MailboxEntry> entries(Collection<Long> ids) {
+    return store.entriesByAddress(ids);
   }
 
   private Optional<Mailbox> lock(MailboxAddress address) {

@@ -5,6 +5,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.platform.database.BulkUpdate;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.RowLock;
+import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.entity.EntityLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -14,8 +15,10 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Query;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 import org.hibernate.jpa.AvailableHints;
 
 /**
@@ -49,6 +52,15 @@ public class MailboxStore {
           last_accepted_at DATETIME(3)
           first_sequence BIGINT
           expired_count BIGINT
+          """);
+
+  private static final SqlStatement ENTRIES =
+      new SqlStatement(
+          """
+          SELECT d.name, m.name, m.id, m.encrypted
+          FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+          STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id
+          STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = m.domain_id
           """);
 
   @PersistenceContext private EntityManager entities;
@@ -87,6 +99,20 @@ public class MailboxStore {
             MailboxEntry.class)
         .setParameter("ids", ids)
         .getResultList();
+  }
+
+  /** Returns the entries of those mailboxes that exist by their addresses, read without a lock. */
+  public Map<MailboxAddress, MailboxEntry> entriesByAddress(Collection<Long> ids) {
+    return ENTRIES
+        .list(
+            entities,
+            row ->
+                Map.entry(
+                    new MailboxAddress(row.text(), row.text()),
+                    new MailboxEntry(row.number(), row.flag())),
+            JsonList.ofIds(ids))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Returns the id of a mailbox if it exists, read without a lock. */

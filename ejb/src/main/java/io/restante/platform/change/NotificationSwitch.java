@@ -13,7 +13,7 @@ public class NotificationSwitch {
   public static final String FEATURE = "change-notifications";
 
   /** The migration that each node needs. */
-  public static final int MIGRATION = 36;
+  public static final int MIGRATION = 37;
 
   private volatile boolean on;
 

@@ -18,6 +18,9 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class MixedVersions {
+  /** A node counts as running for this time after its last report. */
+  public static final Duration NODE_TIMEOUT = Duration.ofSeconds(30);
+
   private static final Logger LOG = Logger.getLogger("io.restante.database.MixedVersions");
   private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 

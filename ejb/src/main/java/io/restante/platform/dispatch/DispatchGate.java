@@ -22,6 +22,13 @@ public class DispatchGate {
   private final AtomicReference<CachedState> known =
       new AtomicReference<>(new CachedState(DispatchState.PAUSED));
 
+  private volatile Runnable listener = () -> {};
+
+  /** Sets the action that runs after each change of the state. It must not block. */
+  public void onChange(Runnable action) {
+    listener = action;
+  }
+
   public DispatchState state() {
     return known.get().state();
   }
@@ -36,13 +43,18 @@ public class DispatchGate {
 
   /** Sets the state that this node has just committed. */
   public void committed(DispatchState state) {
-    known.set(new CachedState(state));
+    if (known.getAndSet(new CachedState(state)).state() != state) {
+      listener.run();
+    }
   }
 
   /** Sets the state to the result of a read, unless it was set during the read. */
   public void refresh(Supplier<DispatchState> read) {
     CachedState before = known.get();
-    known.compareAndSet(before, new CachedState(read.get()));
+    DispatchState state = read.get();
+    if (known.compareAndSet(before, new CachedState(state)) && before.state() != state) {
+      listener.run();
+    }
   }
 
   /** Returns the refusal of a request in the state RESTORED. */

@@ -119,7 +119,7 @@ public class QueueAdministration {
           source(address, queue),
           new QueuePolicyChange(earlier, queue.policy()),
           !after.includes(before));
-      directory.forget(address);
+      directory.changed(queue.id());
       audit.record(
           entry(caller, "queue.change", address)
               .withDetail(detail)
@@ -241,7 +241,7 @@ public class QueueAdministration {
       gates.delete(entry.id());
     }
     store.deleteWithContent(queue);
-    directory.forget(address);
+    directory.changed(entry.id());
     audit.record(entry(caller, force ? "queue.delete.force" : "queue.delete", address));
   }
 
@@ -252,7 +252,7 @@ public class QueueAdministration {
     Queue queue = store.lockToChange(entry.id()).orElseThrow(NotFoundException::new);
     change.accept(queue);
     store.notifyConsumers(entry.id());
-    directory.forget(address);
+    directory.changed(entry.id());
     audit.record(entry(caller, action, address));
     return queue.state(address, store.locked(entry.id()));
   }

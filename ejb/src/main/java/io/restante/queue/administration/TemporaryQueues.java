@@ -67,7 +67,7 @@ public class TemporaryQueues {
         .ifPresent(
             locked -> {
               store.deleteWithContent(locked);
-              directory.forget(queue.address());
+              directory.changed(queue.id());
               audit.record(
                   AuditEntry.of(principalId, "queue.delete")
                       .on(queue.address())

@@ -1,18 +1,24 @@
 package io.restante.queue.service;
 
 import io.restante.engine.resource.ResourceDirectory;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Finds queues by their address, and caches their entries on this node. */
 @ApplicationScoped
 public class QueueDirectory extends ResourceDirectory<QueueAddress, QueueEntry> {
   @Inject private QueueReader reader;
+
+  public QueueDirectory() {
+    super(ResourceKind.QUEUE);
+  }
 
   @Override
   protected Optional<QueueEntry> read(QueueAddress address) {
@@ -20,7 +26,8 @@ public class QueueDirectory extends ResourceDirectory<QueueAddress, QueueEntry> 
   }
 
   @Override
-  protected List<QueueEntry> read(Collection<Long> ids) {
-    return reader.entries(ids);
+  protected Map<QueueAddress, QueueEntry> read(Collection<Long> ids) {
+    return reader.entries(ids).stream()
+        .collect(Collectors.toMap(QueueEntry::address, entry -> entry));
   }
 }

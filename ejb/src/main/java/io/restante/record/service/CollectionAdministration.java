@@ -67,6 +67,7 @@ public class CollectionAdministration {
     if (present.isPresent()) {
       present.get().requireConsistent();
       store.change(present.get().id(), settings.apply(present.get().settings()), after);
+      directory.changed(present.get().id());
     } else {
       Identifiers.requireNewName("collection", address.collection());
       store.add(
@@ -75,8 +76,8 @@ public class CollectionAdministration {
           settings.apply(CollectionSettings.DEFAULT),
           after,
           clock.instant());
+      directory.forget(address);
     }
-    directory.forget(address);
     CollectionRow stored = store.find(address).orElseThrow();
     audit.record(
         entry(caller, present.isPresent() ? "collection.change" : "collection.create", address)
@@ -104,7 +105,7 @@ public class CollectionAdministration {
       requireEmpty(collection);
     }
     store.delete(collection.id());
-    directory.forget(address);
+    directory.changed(collection.id());
     audit.record(entry(caller, force ? "collection.delete.force" : "collection.delete", address));
   }
 

@@ -2,13 +2,15 @@ package io.restante.record.service;
 
 import io.restante.access.Protection;
 import io.restante.engine.resource.ResourceDirectory;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.record.CollectionAddress;
 import io.restante.record.store.CollectionRow;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Caches the id and the protection of each collection by its address. */
 @ApplicationScoped
@@ -23,13 +25,18 @@ class CollectionDirectory
     }
   }
 
+  CollectionDirectory() {
+    super(ResourceKind.COLLECTION);
+  }
+
   @Override
   protected Optional<CachedCollection> read(CollectionAddress address) {
     return reader.collection(address).map(CachedCollection::of);
   }
 
   @Override
-  protected List<CachedCollection> read(Collection<Long> ids) {
-    return reader.collections(ids).stream().map(CachedCollection::of).toList();
+  protected Map<CollectionAddress, CachedCollection> read(Collection<Long> ids) {
+    return reader.collections(ids).entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, row -> CachedCollection.of(row.getValue())));
   }
 }

@@ -16,6 +16,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads collections and records without locks. Callers have checked the grants. */
@@ -46,11 +47,13 @@ public class RecordReader {
     return records.page(after, keys, limit);
   }
 
+  /** Reads outside the caller's transaction, whose snapshot may be old. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Optional<CollectionRow> collection(CollectionAddress address) {
     return collections.find(address);
   }
 
-  public List<CollectionRow> collections(Collection<Long> ids) {
+  public Map<CollectionAddress, CollectionRow> collections(Collection<Long> ids) {
     return collections.read(ids);
   }
 

@@ -2,6 +2,7 @@ package io.restante.record.store;
 
 import io.restante.access.Protection;
 import io.restante.platform.database.BulkUpdate;
+import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.RowLock;
 import io.restante.platform.database.SqlStatement;
@@ -13,9 +14,11 @@ import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Stores the settings and counters of key-value collections, in table {@code collection}. Each
@@ -32,6 +35,13 @@ public class CollectionStore {
               + CollectionRow.COLUMNS
               + " FROM collection r JOIN domain d ON d.id = r.domain_id"
               + " WHERE d.name = ? AND r.name = ?");
+  private static final SqlStatement BY_IDS =
+      new SqlStatement(
+          "SELECT d.name, r.name, "
+              + CollectionRow.COLUMNS
+              + " FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k"
+              + " STRAIGHT_JOIN collection r FORCE INDEX (PRIMARY) ON r.id = k.id"
+              + " STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = r.domain_id");
   private static final SqlStatement WITH_EXPIRED =
       new SqlStatement(
           "SELECT id FROM collection WHERE id > ? AND first_expiry <= ?"
@@ -76,8 +86,15 @@ public class CollectionStore {
   }
 
   /** Returns those collections that exist. */
-  public List<CollectionRow> read(Collection<Long> ids) {
-    return LOCK.read(entities, ids);
+  public Map<CollectionAddress, CollectionRow> read(Collection<Long> ids) {
+    return BY_IDS
+        .list(
+            entities,
+            row ->
+                Map.entry(new CollectionAddress(row.text(), row.text()), CollectionRow.read(row)),
+            JsonList.ofIds(ids))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Returns the next ids of consistent collections that may have expired records. */

@@ -8,6 +8,7 @@ import io.restante.engine.resource.TemporaryResource;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
+import io.restante.topic.group.GroupDirectory;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.store.TopicDirectory;
 import io.restante.topic.store.TopicEntry;
@@ -39,6 +40,7 @@ public class TemporaryTopics {
   @Inject private TopicStore store;
   @Inject private GroupStore groups;
   @Inject private TopicDirectory directory;
+  @Inject private GroupDirectory groupDirectory;
   @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -73,9 +75,9 @@ public class TemporaryTopics {
         .flatMap(topic -> store.lockToChange(topic.id()))
         .ifPresent(
             locked -> {
-              groups.lockAll(locked.id());
+              groups.lockAll(locked.id()).forEach(groupDirectory::changed);
               store.delete(locked);
-              directory.forget(address);
+              directory.changed(locked.id());
               audit.record(
                   AuditEntry.of(principalId, "topic.delete").on(address).withDetail("temporary"));
             });

@@ -23,6 +23,7 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
 import io.restante.topic.WhenFull;
+import io.restante.topic.group.GroupDirectory;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.service.Purged;
 import io.restante.topic.service.TopicPurge;
@@ -58,6 +59,7 @@ public class TopicAdministration {
   @Inject private TopicTruncation truncation;
   @Inject private GroupStore groups;
   @Inject private TopicDirectory directory;
+  @Inject private GroupDirectory groupDirectory;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
@@ -90,7 +92,7 @@ public class TopicAdministration {
       TopicSettings earlier = topic.settings();
       apply(topic, settings);
       topic.protect(after);
-      directory.forget(address);
+      directory.changed(topic.id());
       audit.record(
           entry(caller, "topic.change", address)
               .withDetail(detail)
@@ -262,9 +264,9 @@ public class TopicAdministration {
             "The topic has groups. Delete them, or delete the topic with force=true.");
       }
     }
-    groups.lockAll(topic.id());
+    groups.lockAll(topic.id()).forEach(groupDirectory::changed);
     store.delete(topic);
-    directory.forget(address);
+    directory.changed(topic.id());
     record(caller, force ? "topic.delete.force" : "topic.delete", address);
   }
 
@@ -287,6 +289,7 @@ public class TopicAdministration {
     requireManager(caller, address);
     Topic topic = requireLocked(address);
     change.accept(topic);
+    directory.changed(topic.id());
     record(caller, action, address);
     return state(address, topic);
   }

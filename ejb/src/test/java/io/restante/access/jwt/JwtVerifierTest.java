@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.restante.platform.change.ChangeListener;
+import io.restante.platform.change.ChangeNotifier;
 import io.restante.platform.config.ConfigurationException;
 import io.restante.platform.config.MapConfig;
 import java.io.IOException;
@@ -392,6 +394,41 @@ class JwtVerifierTest {
         .isInstanceOf(ConfigurationException.class)
         .hasMessageStartingWith("Setting " + key + " is \"")
         .hasMessageContaining(allowed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"removed key", "lapsed keys", "other audience"})
+  void cacheVerifiesOnceUntilTheKeysOrTheSettingsChange(String change) throws IOException {
+    AtomicInteger notifications = new AtomicInteger();
+    ChangeNotifier notifier = new ChangeNotifier();
+    JwtVerifier verifier = verifier();
+    JwtCache cache = new JwtCache(verifier, notifier, Clock.fixed(NOW, ZoneOffset.UTC));
+    String token = Provider.sign(ec, "ES256", provider.claims("anna"));
+    assertThat(verifier.verify(token)).isPresent();
+    VerifiedSubject first = cache.verify(token, "hash").orElseThrow();
+    cache.refresh();
+    notifier.subscribe(
+        new ChangeListener() {
+          @Override
+          public void accessChanged() {
+            notifications.incrementAndGet();
+          }
+        });
+
+    pass(Duration.ofHours(1));
+    cache.refresh();
+    assertThat(cache.verify(token, "hash")).containsSame(first);
+    assertThat(notifications).hasValue(0);
+
+    switch (change) {
+      case "removed key" -> Files.writeString(publish(), "{\"keys\":[" + rsa.toJson() + "]}");
+      case "lapsed keys" -> Files.writeString(publish(), "damaged");
+      default -> settings.put("restante.jwt.audience", "another");
+    }
+    pass(Duration.ofHours(1));
+    cache.refresh();
+    assertThat(notifications).hasValue(1);
+    assertThat(cache.verify(token, "hash")).isEmpty();
   }
 
   private boolean accepts(Consumer<JwtClaims> change) {

@@ -228,6 +228,7 @@ public class GroupAdministration {
       store.save(List.of(progress.withPause(progress.pause())));
     }
     group.apply(wanted);
+    directory.changed(entry.id());
   }
 
   /**
@@ -248,6 +249,7 @@ public class GroupAdministration {
               present -> present.withFilter(present.filter().withSelector(selector))));
       // Notifies the consumers that wait.
       store.save(List.of(progress.withPause(progress.pause())));
+      directory.changed(entry.id());
       audit.record(entry(caller, "group.change", address).withDetail("selector"));
     }
   }
@@ -282,6 +284,7 @@ public class GroupAdministration {
     if (progress.pause() == null || locked.group().settings().deadLetterQueue() != null) {
       store.save(List.of(progress.withPause(Pause.ADMINISTRATOR)));
     }
+    directory.changed(progress.groupId());
     record(caller, "group.pause", address);
     return state(address);
   }
@@ -300,6 +303,7 @@ public class GroupAdministration {
           "The group is paused because of a dead letter. Redrive or discard it first.");
     }
     store.save(List.of(progress.withPause(null)));
+    directory.changed(progress.groupId());
     record(caller, "group.resume", address);
     return state(address);
   }
@@ -325,6 +329,7 @@ public class GroupAdministration {
     EventFilter filter = group.settings().filter();
     topics.requireFilterable(topic.topicId(), filter, checkpoint);
     restart.run(progress, checkpoint, !resume);
+    directory.changed(progress.groupId());
     record(caller, "group.seek", address);
     return state(address);
   }
@@ -373,7 +378,7 @@ public class GroupAdministration {
             .toList();
     store.delete(entry.id());
     dead.deleteRemoved(entry.topicId(), deadLetters);
-    directory.forget(entry.address());
+    directory.changed(entry.id());
   }
 
   /** A temporary group is expected to end with its events. */

@@ -188,9 +188,13 @@ public class GroupStore {
    *
    * <p>It locks by the primary key. A lock by the index of topics would take the index entry before
    * the row, and deadlock with the deletion of a group.
+   *
+   * @return the ids of the groups
    */
-  public void lockAll(long topicId) {
-    LOCK_ONLY.lock(entities, new TreeSet<>(IDS.list(entities, ResultRow::number, topicId)), true);
+  public List<Long> lockAll(long topicId) {
+    List<Long> ids = IDS.list(entities, ResultRow::number, topicId);
+    LOCK_ONLY.lock(entities, new TreeSet<>(ids), true);
+    return ids;
   }
 
   /** Returns the ids of those groups that exist, read without a lock. */

@@ -1,0 +1,235 @@
+package io.restante.test.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.LiveSettings;
+import io.restante.test.harness.OnTwoNodes;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Reply;
+import io.restante.test.harness.RestClient;
+import io.restante.test.harness.TwoNodes;
+import io.restante.test.mailbox.RestMailbox;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * Revokes access in each way, beside requests that load the caches of both nodes, and beside
+ * faults. No request succeeds that begins two seconds after the answer to its revocation. This
+ * holds on a machine of any speed. {@code -Drestante.test.seed} repeats an order.
+ */
+@OnTwoNodes
+@Isolated
+class SeededRevocationOnTwoNodesIT {
+  private static final Duration PROMISE = Duration.ofSeconds(2);
+  private static final Duration KEY_FILE_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final List<Integer> NODES = List.of(0, 1);
+
+  private enum Revocation {
+    TOKEN,
+    GRANT,
+    PRINCIPAL,
+    SUBJECT,
+    SIGNING_KEY
+  }
+
+  private enum Fault {
+    NONE,
+    LOG_IS_LOCKED,
+    WRITER_IS_KILLED,
+    DATABASE_IS_KILLED
+  }
+
+  private final long seed = Long.getLong("restante.test.seed", new Random().nextLong());
+  private final Random random = new Random(seed);
+  private final OwnServer own = TwoNodes.running();
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
+  private final List<Device> devices = new CopyOnWriteArrayList<>();
+  private final List<String> violations = new CopyOnWriteArrayList<>();
+  private final ScheduledExecutorService load = Executors.newScheduledThreadPool(NODES.size());
+  private IdentityProvider provider;
+
+  @AfterEach
+  void stop() {
+    load.shutdownNow();
+    own.startMissing();
+    NODES.forEach(node -> introduce(node).close());
+  }
+
+  @Test
+  void revokedCallerGetsNothingAfterTwoSeconds(@TempDir Path directory) throws SQLException {
+    provider = IdentityProvider.withoutServer(directory);
+    for (Fault fault : Fault.values()) {
+      provider.addKey(fault.name(), "EC", 256);
+    }
+    provider.write();
+    for (int node : NODES) {
+      introduce(node);
+      var unused =
+          load.scheduleWithFixedDelay(
+              () -> devices.forEach(device -> device.pull(node)), 0, 20, TimeUnit.MILLISECONDS);
+    }
+    Device bystander = new Device(Revocation.SUBJECT, Fault.NONE);
+
+    for (Fault fault : shuffled(Fault.values())) {
+      revokeBeside(fault);
+
+      assertThat(violations).as("%s with the seed %d", fault, seed).isEmpty();
+      awaitOnNodes(node -> bystander.pull(node) == 200);
+    }
+  }
+
+  private void revokeBeside(Fault fault) throws SQLException {
+    devices.clear();
+    shuffled(Revocation.values()).forEach(way -> devices.add(new Device(way, fault)));
+    awaitOnNodes(node -> devices.stream().allMatch(device -> device.pull(node) == 200));
+    int writer = random.nextInt(NODES.size());
+    int other = 1 - writer;
+    List<CompletableFuture<Reply>> waiting =
+        devices.stream().map(device -> device.send(other, "?waitSeconds=20")).toList();
+
+    devices.forEach(device -> device.revoke(own.admin(writer)));
+    switch (fault) {
+      case NONE -> awaitLateAnswers(other);
+      case LOG_IS_LOCKED -> {
+        try (Connection connection = own.openAsAdministrator(own.database());
+            Statement statement = connection.createStatement()) {
+          statement.execute("LOCK TABLES change_log WRITE");
+          awaitLateAnswers(other);
+        }
+      }
+      case WRITER_IS_KILLED -> own.node(writer).kill();
+      case DATABASE_IS_KILLED -> {
+        own.database().kill();
+        awaitLateAnswers(other);
+      }
+    }
+    own.startMissing();
+
+    NODES.forEach(this::awaitLateAnswers);
+    awaitOnNodes(node -> devices.stream().allMatch(device -> device.isRefused(node)));
+    devices.forEach(device -> device.mailbox.submit("too-late").expect(201));
+    assertThat(waiting)
+        .as("%s with the seed %d", fault, seed)
+        .noneMatch(poll -> poll.join().text().contains("too-late"));
+  }
+
+  private void awaitLateAnswers(int node) {
+    await()
+        .atMost(LIMIT)
+        .until(() -> devices.stream().allMatch(device -> device.lateAnswers.get(node) > 0));
+  }
+
+  private static void awaitOnNodes(IntPredicate condition) {
+    await().atMost(LIMIT).until(() -> NODES.stream().allMatch(condition::test));
+  }
+
+  private LiveSettings introduce(int node) {
+    return provider.introduce(
+        own.settings(node)
+            .set("restante.ratelimit.unauthenticated.per-minute", "unlimited")
+            .set("restante.ratelimit.refused.per-minute", "unlimited"));
+  }
+
+  private <T> List<T> shuffled(T[] values) {
+    List<T> order = new ArrayList<>(List.of(values));
+    Collections.shuffle(order, random);
+    return order;
+  }
+
+  /** A principal that pulls from its mailbox. */
+  private final class Device {
+    private final RestMailbox mailbox = domain.mailbox();
+    private final TestPrincipal principal = domain.receiver();
+    private final String path = "/principals/" + principal.id();
+    private final AtomicIntegerArray lateAnswers = new AtomicIntegerArray(NODES.size());
+    private final Revocation way;
+    private final String key;
+    private final String token;
+
+    /** Null until the revocation. */
+    private volatile Long deadline;
+
+    Device(Revocation way, Fault fault) {
+      this.way = way;
+      this.key = way == Revocation.SIGNING_KEY ? fault.name() : "ec";
+      String subject = TestDomain.unique("device");
+      domain.admin().put(path + "/subject", Map.of("subject", subject)).expect(200);
+      Map<String, Object> claims = IdentityProvider.claims(subject);
+      claims.put("exp", IdentityProvider.seconds(3_600));
+      boolean hasJwt =
+          switch (way) {
+            case TOKEN -> false;
+            case SUBJECT, SIGNING_KEY -> true;
+            case GRANT, PRINCIPAL -> random.nextBoolean();
+          };
+      this.token = hasJwt ? provider.sign(key, claims) : principal.token();
+    }
+
+    void revoke(RestClient admin) {
+      Duration limit = PROMISE;
+      switch (way) {
+        case TOKEN -> admin.delete(path + "/tokens/" + principal.tokenId()).expect(204);
+        case GRANT ->
+            admin
+                .with("If-Match", "\"2\"")
+                .put(path + "/grants", Map.of("grants", List.of()))
+                .expect(200);
+        case PRINCIPAL -> admin.delete(path).expect(204);
+        case SUBJECT -> admin.delete(path + "/subject").expect(204);
+        case SIGNING_KEY -> {
+          provider.removeKey(key);
+          provider.write();
+          limit = limit.plus(KEY_FILE_INTERVAL);
+        }
+      }
+      deadline = System.nanoTime() + limit.toNanos();
+    }
+
+    boolean isRefused(int node) {
+      return pull(node) == (way == Revocation.GRANT ? 404 : 401);
+    }
+
+    /** Returns the status, or 0 if the node does not answer. */
+    int pull(int node) {
+      Long end = deadline;
+      boolean isLate = end != null && System.nanoTime() - end >= 0;
+      int status = send(node, "").thenApply(Reply::status).exceptionally(killed -> 0).join();
+      if (isLate && status == 200) {
+        violations.add(way + " on node " + node);
+      }
+      if (isLate && status != 0) {
+        lateAnswers.incrementAndGet(node);
+      }
+      return status;
+    }
+
+    CompletableFuture<Reply> send(int node, String query) {
+      return own.admin(node)
+          .withToken(token)
+          .sendAsync("GET", mailbox.path() + "/envelopes" + query, null);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.restante.access.service;
+
+import io.restante.access.Caller;
+import io.restante.platform.change.CacheSource;
+import io.restante.platform.change.Change;
+import io.restante.platform.change.ChangeTracker;
+import io.restante.platform.change.TrackedCache;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Caches tokens, subjects and grants. A change of a principal evicts only its own entries. */
+@ApplicationScoped
+class PolicyCache {
+  /** This number of grants counts as one more entry for the limit of the cache. */
+  private static final int GRANTS_PER_ENTRY = 4;
+
+  @Inject private PolicyReader reader;
+  @Inject private ChangeTracker tracker;
+
+  private TrackedCache<TokenHash, TokenOwner> tokens;
+  private TrackedCache<String, Caller> subjects;
+  private TrackedCache<String, List<Grant>> grants;
+
+  @PostConstruct
+  void createCaches() {
+    tokens = cache(reader::owners, (hash, owner) -> owner.caller().principalId());
+    subjects = cache(reader::callers, (subject, caller) -> caller.principalId());
+    grants = cache(reader::grants, (principalId, held) -> principalId);
+  }
+
+  /** Returns the owner of a token, also if the token has expired. */
+  Optional<TokenOwner> owner(TokenHash hash) {
+    return tokens.get(hash);
+  }
+
+  Optional<Caller> withSubject(String subject) {
+    return subjects.get(subject);
+  }
+
+  List<Grant> grants(Caller caller) {
+    return grants.get(caller.principalId()).orElse(List.of());
+  }
+
+  private <K, V> TrackedCache<K, V> cache(
+      Function<Collection<K>, Map<K, V>> read, BiFunction<K, V, String> principalId) {
+    return tracker.newCache(
+        new CacheSource<K, V>() {
+          @Override
+          public Optional<V> load(K key) {
+            return Optional.ofNullable(read.apply(List.of(key)).get(key));
+          }
+
+          @Override
+          public Map<K, V> reload(Map<K, V> cached) {
+            return read.apply(cached.keySet());
+          }
+
+          @Override
+          public Change evictedBy(K key, V value) {
+            return Change.ofPrincipal(principalId.apply(key, value));
+          }
+
+          @Override
+          public int weight(V value) {
+            return value instanceof List<?> held ? 1 + held.size() / GRANTS_PER_ENTRY : 1;
+          }
+        });
+  }
+}

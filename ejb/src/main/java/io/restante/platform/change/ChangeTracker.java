@@ -1,0 +1,154 @@
+package io.restante.platform.change;
+
+import io.restante.platform.change.ChangePage.Position;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+
+/**
+ * Follows the change log, and decides which entries of the {@link TrackedCache}s are valid. Each
+ * valid entry rests on a read that began within the last two seconds: of its own rows, or of the
+ * log. ADR 71 has the states and the races.
+ */
+@ApplicationScoped
+public class ChangeTracker {
+  /** The time within which a change takes effect on each node. */
+  private static final Duration MAX_DELAY = Duration.ofSeconds(2);
+
+  /** The time within which a change without a row in the log takes effect. */
+  static final Duration MAX_AGE = Duration.ofMinutes(5);
+
+  private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(2);
+
+  /** During a longer time without trust, a node of an earlier build may have come and gone. */
+  private static final Duration MAX_INTERRUPTION = Duration.ofSeconds(10);
+
+  /** Up to this number of changes between two refreshes, a change evicts no other entry. */
+  private static final int REMEMBERED_EVICTIONS = 50_000;
+
+  private final List<TrackedCache<?, ?>> caches = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean allEvicted = new AtomicBoolean();
+  private NotificationSwitch notifications;
+  private ChangeNotifier notifier;
+  private LongSupplier nanos;
+  private EvictionTimes evictions;
+  private volatile long trustedUntil;
+  private volatile long refreshedAt;
+
+  /** Only the thread that follows the log uses it. */
+  private Position position = Position.UNKNOWN;
+
+  /** For the container. */
+  protected ChangeTracker() {}
+
+  @Inject
+  ChangeTracker(NotificationSwitch notifications, ChangeNotifier notifier) {
+    this(notifications, notifier, System::nanoTime, REMEMBERED_EVICTIONS);
+  }
+
+  ChangeTracker(
+      NotificationSwitch notifications,
+      ChangeNotifier notifier,
+      LongSupplier nanos,
+      int rememberedEvictions) {
+    this.notifications = notifications;
+    this.notifier = notifier;
+    this.nanos = nanos;
+    long now = nanos.getAsLong();
+    this.evictions = new EvictionTimes(rememberedEvictions, now);
+    this.trustedUntil = now;
+    this.refreshedAt = now;
+  }
+
+  /** Returns a new cache, which is tracked for as long as the application runs. */
+  public <K, V> TrackedCache<K, V> newCache(CacheSource<K, V> source) {
+    TrackedCache<K, V> cache = new TrackedCache<>(this, source);
+    caches.add(cache);
+    return cache;
+  }
+
+  /** Reads the log once, applies its new changes, and only then renews the trust in it. */
+  void follow(LongFunction<ChangePage> log) {
+    long began = now();
+    Position known = position;
+    // After a failed read, the database may be a restored one that lacks only created rows.
+    position = Position.UNKNOWN;
+    ChangePage page = log.apply(known.number());
+    boolean wasOn = notifications.isOn();
+    List<Change> all = List.of(Change.ALL);
+    boolean wasWatching = wasOn && now() - trustedUntil < MAX_INTERRUPTION.toNanos();
+    apply(page.isOn() && !wasWatching ? all : page.after(known).orElse(all));
+    position = page.end();
+    trustedUntil = page.isOn() ? began + MAX_DELAY.toNanos() : began;
+    if (page.isOn() != wasOn) {
+      notifications.set(page.isOn());
+      notifier.publish(ChangeListener::dispatchChanged);
+    }
+  }
+
+  /** Evicts changes, and notifies the listeners. Of {@link Change#ALL}, the next refresh does. */
+  void apply(Collection<Change> changes) {
+    long now = now();
+    changes.forEach(change -> evictions.evict(change, now));
+    changes.forEach(this::report);
+  }
+
+  void report(Change change) {
+    if (change.equals(Change.ALL)) {
+      allEvicted.set(true);
+    } else {
+      notifier.publish(change::reportTo);
+    }
+  }
+
+  /**
+   * Reads the entries of the caches again if that is due, so that their users need not read them
+   * one by one. A refresh that has failed is not repeated early: the users then read for
+   * themselves, and the end of an outage evicts all again.
+   */
+  void refreshCaches() {
+    long began = now();
+    boolean wereEvicted = allEvicted.getAndSet(false);
+    boolean isDue = wereEvicted || began - refreshedAt >= REFRESH_INTERVAL.toNanos();
+    if (isDue) {
+      refreshedAt = began;
+    }
+    try {
+      for (TrackedCache<?, ?> cache : caches) {
+        if (isDue || (cache.isPolled() && !isTrusted(began))) {
+          cache.refresh();
+        }
+      }
+    } finally {
+      if (wereEvicted) {
+        notifier.publish(ChangeListener::accessChanged);
+      }
+    }
+  }
+
+  long now() {
+    return nanos.getAsLong();
+  }
+
+  /** Returns true if an entry may be used. Reads the trust first, which follows the evictions. */
+  boolean isValid(Change evictedBy, long readAt) {
+    long now = now();
+    Duration limit = isTrusted(now) ? MAX_AGE : MAX_DELAY;
+    return now - readAt < limit.toNanos() && !evictions.isEvictedSince(evictedBy, readAt);
+  }
+
+  /** Returns true if a read that has found nothing may be used. Creations are not in the log. */
+  boolean isAbsenceValid(long readAt) {
+    return now() - readAt < MAX_DELAY.toNanos() && !evictions.isAnyEvictedSince(readAt);
+  }
+
+  private boolean isTrusted(long now) {
+    return trustedUntil - now > 0;
+  }
+}
