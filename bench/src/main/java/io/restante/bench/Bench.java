@@ -44,6 +44,7 @@ public final class Bench {
   }
 
   public static void main(String[] arguments) throws IOException {
+    Runtime.getRuntime().addShutdownHook(new Thread(Bench::killServers));
     BenchForm form = BenchForm.current();
     Path directory = Path.of(System.getProperty("bench.directory", "target"));
     Figures figures = new Figures();
@@ -70,6 +71,11 @@ public final class Bench {
     Report report = new Report(form, figures);
     System.out.println(report.table());
     report.write(directory);
+  }
+
+  /** The servers have their own sessions, so Ctrl-C would not end them. */
+  private static void killServers() {
+    ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Lets the node run message-driven beans, if the form measures them. */
