@@ -24,9 +24,7 @@ final class SaslLogin implements SaslListener {
   private static final List<String> HEADER_MECHANISMS = List.of("ANONYMOUS", "EXTERNAL");
   private static final Pattern BEARER = Pattern.compile("\u0001auth=([^\u0001]*)");
 
-  /** The results of checks are kept for this time, so that a busy connection needs few. */
-  private static final Duration SUCCESS_CACHE_TTL = Duration.ofMillis(100);
-
+  /** Only a failure is cached. A cached success would delay a revocation. */
   private static final Duration FAILURE_CACHE_TTL = Duration.ofSeconds(1);
 
   private final TokenAuthenticator authenticator;
@@ -81,21 +79,21 @@ final class SaslLogin implements SaslListener {
    *     checked
    */
   Caller check() {
-    if (shared.ticker().nanos() - checked
-        >= (lastFailure == null ? SUCCESS_CACHE_TTL : FAILURE_CACHE_TTL).toNanos()) {
+    RestanteException refusal = lastFailure;
+    if (refusal == null || shared.ticker().nanos() - checked >= FAILURE_CACHE_TTL.toNanos()) {
       try {
-        lastFailure =
+        refusal =
             authenticator.reauthenticate(token).isPresent()
                 ? null
                 : new RestanteException(
                     ErrorCode.UNAUTHENTICATED,
                     "The token is revoked or expired. Connect with another one.");
       } catch (RuntimeException failure) {
-        lastFailure = ErrorConditions.refusal(failure);
+        refusal = ErrorConditions.refusal(failure);
       }
+      lastFailure = refusal;
       checked = shared.ticker().nanos();
     }
-    RestanteException refusal = lastFailure;
     if (refusal != null) {
       throw refusal;
     }

@@ -116,7 +116,6 @@ class SaslLoginTest extends NodeCase {
     peer.receiveFrom(0, queue.path(), 1);
 
     tokens.remove(TOKEN);
-    threads.pass(Duration.ofMillis(100));
     queue.add(1);
 
     assertThat(peer.closeCondition()).isEqualTo("amqp:unauthorized-access");
