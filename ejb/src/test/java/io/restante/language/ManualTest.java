@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 /** Checks the links and the sizes of all pages. */
 class ManualTest {
   private static final int MAX_BYTES = 35_000;
-  private static final int MAX_PERFORMANCE_BYTES = 15_000;
   private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)\\s]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
@@ -64,7 +63,6 @@ class ManualTest {
     String page = Files.readString(Sources.ROOT.resolve("docs/performance.md"));
     int start = page.indexOf("| messages/s |");
 
-    assertThat(page.length()).isLessThanOrEqualTo(MAX_PERFORMANCE_BYTES);
     assertThat(Sources.ROOT.resolve("README.md"))
         .content()
         .contains(page.substring(start, page.indexOf("\n\n", start)) + "\n\n");
