@@ -111,12 +111,12 @@ public class TopicService {
       return topic.resource();
     }
 
-    /** Reads after the events that earlier attempts have examined, unless they began at a time. */
     @Override
     public void check() {
       checkReader(caller, address);
     }
 
+    /** Reads after the events that earlier attempts have examined, unless they began at a time. */
     @Override
     public CompletionStage<LongPollRunner.Attempt<EventPage>> read(ResourceId resource) {
       EventPage page = commands.shownTo(caller, topic, reader.page(topic, query));
