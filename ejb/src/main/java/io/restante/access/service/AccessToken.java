@@ -24,6 +24,7 @@ class AccessToken {
 
   @ManyToOne(fetch = FetchType.LAZY, optional = false)
   @JoinColumn(name = "principal", updatable = false)
+  @SuppressWarnings("UnusedVariable") // Only queries read it.
   private Principal principal;
 
   @Column(name = "token_hash", updatable = false)
