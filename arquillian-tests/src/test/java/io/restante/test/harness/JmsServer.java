@@ -19,7 +19,7 @@ public final class JmsServer {
         .script("93-default-jms")
         // So the beans have eight slots together.
         .environment("RESTANTE_DB_POOL_MAX", "16")
-        .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
+        .environment("RESTANTE_PUSH_ALLOWED_HOSTS", "127.0.0.1")
         // Soft references would keep the class loaders of earlier deployments.
         .environment("JDK_JAVA_OPTIONS", "-XX:SoftRefLRUPolicyMSPerMB=0")
         .start();

@@ -159,8 +159,9 @@ class IdleConsumersIT {
         "SELECT TO_SECONDS(received_at) FROM topic_progress WHERE group_id = "
             + idOf("topic_group", group);
     long before = number(received);
+    Timers.activate(management, WAITS_OF_GROUPS);
     Timers.trigger(management, WAITS_OF_GROUPS);
-    assertThat(number(received)).isGreaterThan(before);
+    patiently().until(() -> number(received) > before);
   }
 
   private void requireThatEachGetsAMessage(List<JMSConsumer> links) {
