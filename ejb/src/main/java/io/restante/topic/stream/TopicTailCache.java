@@ -108,6 +108,7 @@ class TopicTailCache {
   }
 
   /** The last stream ends the poll. */
+  @SuppressWarnings("CollectionUndefinedEquality") // A stream is known by its own future.
   private void leave(PageKey place, SharedPoll poll, CompletableFuture<EventPage> stream) {
     synchronized (running) {
       poll.streams.remove(stream);
