@@ -88,7 +88,6 @@ class IdleConsumersIT {
         management;
         jms) {
       own.administerDatabase("SET GLOBAL general_log = OFF");
-      Timers.activate(management, WAITS_OF_GROUPS);
       queues.forEach(queue -> queue.delete(true));
     }
   }
@@ -98,14 +97,20 @@ class IdleConsumersIT {
   void consumersRunNoStatementUntilAMessageArrivesAndEndAtARevocation(@TempDir Path directory)
       throws Exception {
     Path log = directory.resolve("general.log");
-    Timers.suspend(management, WAITS_OF_GROUPS);
     own.administerDatabase("SET GLOBAL general_log_file = '" + log + "'");
     own.administerDatabase("SET GLOBAL general_log = ON");
     List<JMSConsumer> links = startConsumers();
 
-    awaitNoReads(log);
+    Timers.suspend(management, WAITS_OF_GROUPS);
+    long received;
+    try {
+      awaitNoReads(log);
+      received = storedReceiveOfGroup();
+    } finally {
+      Timers.activate(management, WAITS_OF_GROUPS);
+    }
 
-    requireThatWaitsCountAsReceives();
+    requireThatWaitsCountAsReceives(received);
     requireThatEachGetsAMessage(links);
     requireThatEachEndsWithItsGrant(links);
   }
@@ -149,19 +154,20 @@ class IdleConsumersIT {
             });
   }
 
-  private void requireThatWaitsCountAsReceives() throws SQLException {
+  private void requireThatWaitsCountAsReceives(long storedBefore) {
     Instant recently = Instant.now().minusSeconds(2);
     for (RestResource<?> source : List.of(plain, selected, ofBean, pushed, group)) {
       assertThat(Instant.parse(admin.get(source.path() + "/consumers").text("lastReceiveAt")))
           .isAfter(recently);
     }
-    String received =
-        "SELECT TO_SECONDS(received_at) FROM topic_progress WHERE group_id = "
-            + idOf("topic_group", group);
-    long before = number(received);
-    Timers.activate(management, WAITS_OF_GROUPS);
     Timers.trigger(management, WAITS_OF_GROUPS);
-    patiently().until(() -> number(received) > before);
+    patiently().until(() -> storedReceiveOfGroup() > storedBefore);
+  }
+
+  private long storedReceiveOfGroup() throws SQLException {
+    return number(
+        "SELECT TO_SECONDS(received_at) FROM topic_progress WHERE group_id = "
+            + idOf("topic_group", group));
   }
 
   private void requireThatEachGetsAMessage(List<JMSConsumer> links) {
