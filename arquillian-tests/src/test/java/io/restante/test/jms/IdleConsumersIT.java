@@ -99,6 +99,16 @@ class IdleConsumersIT {
     Path log = directory.resolve("general.log");
     own.administerDatabase("SET GLOBAL general_log_file = '" + log + "'");
     own.administerDatabase("SET GLOBAL general_log = ON");
+    // The log lacks the parameters of statements that were prepared before it was on.
+    for (String pool : List.of("RestanteDS", "RestanteOwnDS")) {
+      management.execute(
+          Management.operation(
+              "flush-gracefully-connection-in-pool",
+              "subsystem",
+              "datasources",
+              "data-source",
+              pool));
+    }
     List<JMSConsumer> links = startConsumers();
 
     Timers.suspend(management, WAITS_OF_GROUPS);
