@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Lets concurrent reads share their statements. One batch is read at a time. The next batch has the
- * requests that arrive until then, so each read begins after its request. No batch waits to become
- * larger.
+ * Lets concurrent reads share their statements. One batch is read at a time, unless it stalls. The
+ * next batch has the requests that arrive until then, so each read begins after its request. No
+ * batch waits to become larger.
  *
  * <p>The thread that has read a batch also completes its results, while another thread reads the
  * next batch. So the threads of the executor limit the number of batches in memory.
@@ -27,7 +27,12 @@ final class ReadBatcher<Q, R> {
   private final Queue<Request<Q, R>> waiting = new ArrayDeque<>();
   private boolean isReading;
 
-  record Limits(int batchSize, int waitingRequests, Duration timeout) {}
+  /**
+   * The limits of a batcher.
+   *
+   * @param stallTime after this time, the next batch no longer waits for the running one
+   */
+  record Limits(int batchSize, int waitingRequests, Duration stallTime, Duration timeout) {}
 
   private record Request<Q, R>(Q query, CompletableFuture<R> result) {}
 
@@ -63,6 +68,10 @@ final class ReadBatcher<Q, R> {
   }
 
   private void run(List<Request<Q, R>> batch) {
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    var unused =
+        turn.completeOnTimeout(null, limits.stallTime().toMillis(), TimeUnit.MILLISECONDS)
+            .thenRun(this::startNextBatch);
     List<R> results;
     try {
       results =
@@ -71,7 +80,7 @@ final class ReadBatcher<Q, R> {
       fail(batch, failure);
       return;
     } finally {
-      startNextBatch();
+      turn.complete(null);
     }
     for (int i = 0; i < batch.size(); i++) {
       batch.get(i).result().complete(results.get(i));

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 public class SharedPulls {
   /** The timeout is longer than the 8 seconds after which the driver ends a silent connection. */
   private static final ReadBatcher.Limits LIMITS =
-      new ReadBatcher.Limits(64, 20_000, Duration.ofSeconds(15));
+      new ReadBatcher.Limits(64, 20_000, Duration.ofSeconds(1), Duration.ofSeconds(15));
 
   private static final int BATCH_THREADS = 4;
   private static final int PAGE_THREADS_PER_CORE = 4;

@@ -83,6 +83,18 @@ class ReadBatcherTest {
   }
 
   @Test
+  void stalledBatchDoesNotHoldUpTheNextOne() {
+    ReadBatcher.Limits limits =
+        new ReadBatcher.Limits(3, 4, Duration.ofMillis(50), Duration.ofSeconds(20));
+    batcher = new ReadBatcher<>(this::read, Runnable::run, limits);
+    duringReads.add(() -> assertThat(batcher.read(1).join()).isEqualTo("1"));
+
+    assertThat(batcher.read(0)).isCompletedWithValue("0");
+    assertThat(batcher.read(2).join()).isEqualTo("2");
+    assertThat(batches).containsExactly(List.of(0), List.of(1), List.of(2));
+  }
+
+  @Test
   void stopFailsAllWaitingRequests() {
     isStopped = true;
     requestDuringARead(1, 2, 3, 4);
@@ -93,7 +105,8 @@ class ReadBatcherTest {
   }
 
   private ReadBatcher<Integer, String> batcher(Duration timeout) {
-    return new ReadBatcher<>(this::read, this::execute, new ReadBatcher.Limits(3, 4, timeout));
+    return new ReadBatcher<>(
+        this::read, this::execute, new ReadBatcher.Limits(3, 4, Duration.ofHours(1), timeout));
   }
 
   private List<String> read(List<Integer> batch) {
