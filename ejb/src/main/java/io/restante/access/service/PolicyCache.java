@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /** Caches tokens, subjects and grants. A change of a principal evicts only its own entries. */
 @ApplicationScoped
@@ -30,9 +31,13 @@ class PolicyCache {
 
   @PostConstruct
   void createCaches() {
-    tokens = cache(reader::owners, (hash, owner) -> owner.caller().principalId());
-    subjects = cache(reader::callers, (subject, caller) -> caller.principalId());
-    grants = cache(reader::grants, (principalId, held) -> principalId);
+    tokens = cache(reader::owners, (hash, owner) -> owner.caller().principalId(), owner -> 1);
+    subjects = cache(reader::callers, (subject, caller) -> caller.principalId(), caller -> 1);
+    grants =
+        cache(
+            reader::grants,
+            (principalId, held) -> principalId,
+            held -> 1 + held.size() / GRANTS_PER_ENTRY);
   }
 
   /** Returns the owner of a token, also if the token has expired. */
@@ -49,7 +54,9 @@ class PolicyCache {
   }
 
   private <K, V> TrackedCache<K, V> cache(
-      Function<Collection<K>, Map<K, V>> read, BiFunction<K, V, String> principalId) {
+      Function<Collection<K>, Map<K, V>> read,
+      BiFunction<K, V, String> principalId,
+      ToIntFunction<V> weigher) {
     return tracker.newCache(
         new CacheSource<K, V>() {
           @Override
@@ -69,7 +76,7 @@ class PolicyCache {
 
           @Override
           public int weight(V value) {
-            return value instanceof List<?> held ? 1 + held.size() / GRANTS_PER_ENTRY : 1;
+            return weigher.applyAsInt(value);
           }
         });
   }

@@ -2,6 +2,7 @@ package io.restante.engine.notification;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -23,11 +24,7 @@ public final class LongPoll {
   /** Longer than any wait that a client of the REST API may ask for. */
   static final Duration SHORTENED_WAIT = Duration.ofSeconds(30);
 
-  /**
-   * How soon a receive is repeated if the size of the next message has stopped it. Nothing notifies
-   * it when that message leaves, and a smaller one follows.
-   */
-  public static final Duration BLOCKED_RETRY_DELAY = Duration.ofSeconds(10);
+  private static final Duration BLOCKED_RETRY_DELAY = Duration.ofSeconds(10);
 
   private final AtomicInteger rounds = new AtomicInteger();
   private volatile long end;
@@ -80,6 +77,17 @@ public final class LongPoll {
   public static Duration pause(Instant now, Instant nextDue, Duration longest) {
     Duration untilDue = nextDue == null ? longest : Duration.between(now, nextDue).plusMillis(1);
     return untilDue.compareTo(longest) < 0 ? untilDue : longest;
+  }
+
+  /**
+   * Returns when an empty receive is repeated without a notification, or null for never.
+   *
+   * @param isBlocked whether the size of the next message has stopped the receive. Nothing notifies
+   *     it when that message leaves, and a smaller one follows
+   */
+  public static Instant retryAt(Instant now, Optional<Instant> nextDue, boolean isBlocked) {
+    Instant latest = now.plus(BLOCKED_RETRY_DELAY);
+    return isBlocked ? nextDue.filter(latest::isAfter).orElse(latest) : nextDue.orElse(null);
   }
 
   /** Runs the next round of a request that does not know yet whether there is something to read. */

@@ -1,19 +1,13 @@
 package io.restante.platform.change;
 
-import io.restante.platform.database.DatabaseErrors;
-import io.restante.platform.database.FailureLog;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.job.MaintenanceTask;
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import io.restante.platform.job.PollingThreads;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import org.jboss.logging.Logger;
 
 /**
  * Drives the {@link ChangeTracker}. It reads the log each second on its own thread, because a late
@@ -21,16 +15,13 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class ChangePoller {
-  private static final Logger LOG = Logger.getLogger(ChangePoller.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   @Inject private ChangeTracker tracker;
   @Inject private ChangeLogReader log;
   @Inject private ChangeNotifier notifier;
   @Inject private DispatchGate gate;
-  @Resource private ManagedThreadFactory threads;
-
-  private volatile boolean stopped;
+  @Inject private PollingThreads threads;
 
   @Produces
   static MaintenanceTask refresh(ChangeTracker tracker) {
@@ -42,12 +33,8 @@ public class ChangePoller {
   /** Starts the thread. The schema must be up to date. */
   public void start() {
     gate.onChange(this::dispatchChanged);
-    threads.newThread(this::poll).start();
-  }
-
-  @PreDestroy
-  void stop() {
-    stopped = true;
+    threads.start(
+        "changes", "The read of the change log", INTERVAL, () -> tracker.follow(log::read));
   }
 
   private void dispatchChanged() {
@@ -55,22 +42,5 @@ public class ChangePoller {
       tracker.apply(List.of(Change.ALL));
     }
     notifier.publish(ChangeListener::dispatchChanged);
-  }
-
-  private void poll() {
-    while (!stopped && !Thread.currentThread().isInterrupted()) {
-      long began = System.nanoTime();
-      try {
-        tracker.follow(log::read);
-      } catch (RuntimeException | Error failure) {
-        // During an undeployment, the reader stops before this bean. This is no error.
-        if (failure instanceof Error || DatabaseErrors.isOfDatabase(failure)) {
-          FailureLog.failed("The read of the change log", failure);
-        } else {
-          LOG.debug("No read of the change log", failure);
-        }
-      }
-      LockSupport.parkNanos(INTERVAL.toNanos() - (System.nanoTime() - began));
-    }
   }
 }

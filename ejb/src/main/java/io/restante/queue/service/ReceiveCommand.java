@@ -231,9 +231,7 @@ public record ReceiveCommand(
     if (page.unfinished()) {
       return locked.now();
     }
-    Optional<Instant> due = locked.timers().nextDue();
-    Instant retry = locked.now().plus(LongPoll.BLOCKED_RETRY_DELAY);
-    return isBlocked ? due.filter(retry::isAfter).orElse(retry) : due.orElse(null);
+    return LongPoll.retryAt(locked.now(), locked.timers().nextDue(), isBlocked);
   }
 
   private StoredReceive stored(StoredReceive.Key key, QueueReceiveBatch.Page page, Instant now) {

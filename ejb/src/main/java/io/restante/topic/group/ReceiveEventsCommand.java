@@ -141,9 +141,7 @@ record ReceiveEventsCommand(
       // With room in the window, a receive also ends before an event that a replica does not show
       // yet.
       boolean isBlocked = page.neededBytes() != null || (!atEnd && locked.hasRoom());
-      Optional<Instant> due = groups.nextDue(locked);
-      Instant retry = locked.now().plus(LongPoll.BLOCKED_RETRY_DELAY);
-      nextDue = isBlocked ? due.filter(retry::isAfter).orElse(retry) : due.orElse(null);
+      nextDue = LongPoll.retryAt(locked.now(), groups.nextDue(locked), isBlocked);
     }
     return new Received(
         page,
