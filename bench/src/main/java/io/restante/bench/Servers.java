@@ -61,7 +61,7 @@ public final class Servers implements AutoCloseable {
     this.options = options;
     this.directory = directory;
     this.ear = ear;
-    databases = Databases.start(directory);
+    databases = DatabaseLauncher.start(directory);
     database = databases.get(0);
     server = start("node1", "wildfly", amqpPort).awaitReady();
     nodes.add(server);

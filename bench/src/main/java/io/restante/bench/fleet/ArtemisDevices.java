@@ -28,7 +28,7 @@ final class ArtemisDevices implements AutoCloseable {
   private static final String ID = "id";
 
   private final byte[] body = Texts.ascii(Texts.random(RestSystem.BODY_BYTES));
-  private final Deliveries deliveries = new Deliveries();
+  private final DeliveryTracker deliveries = new DeliveryTracker();
   private final List<Client> senders = new ArrayList<>();
   private final ServerLocator locator;
   private final int devices;
@@ -46,7 +46,7 @@ final class ArtemisDevices implements AutoCloseable {
     }
   }
 
-  /** Runs a {@linkplain Deliveries#round round} of sends to random devices. */
+  /** Runs a {@linkplain DeliveryTracker#round round} of sends to random devices. */
   Load round(Function<IntFunction<Client>, Load> load) {
     return deliveries.round(() -> load.apply(senders::get));
   }

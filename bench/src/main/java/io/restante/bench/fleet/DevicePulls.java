@@ -24,14 +24,14 @@ final class DevicePulls {
   private static final int PAGE = 100;
   private static final int POLL_MILLIS = 100;
 
-  private final Deliveries deliveries;
+  private final DeliveryTracker deliveries;
 
   /** The unanswered hints. Only the first one queues a device, so its pulls never overlap. */
   private final AtomicIntegerArray hints;
 
   private final BlockingQueue<Integer> hinted = new LinkedBlockingQueue<>();
 
-  DevicePulls(int devices, Deliveries deliveries) {
+  DevicePulls(int devices, DeliveryTracker deliveries) {
     this.deliveries = deliveries;
     hints = new AtomicIntegerArray(devices);
   }
@@ -42,7 +42,7 @@ final class DevicePulls {
     }
   }
 
-  /** Runs a {@linkplain Deliveries#round round}, in which the devices answer their hints. */
+  /** Runs a {@linkplain DeliveryTracker#round round}, in which the devices answer their hints. */
   Load round(List<URI> nodes, Supplier<Load> senders) {
     AtomicBoolean running = new AtomicBoolean(true);
     List<Client> clients =

@@ -66,7 +66,7 @@ final class DeviceStreams implements AutoCloseable {
   void connect(List<URI> nodes, int streams, int atOnce) {
     Plan plan = new Plan(nodes, streams, atOnce);
     wanted = plan;
-    Wait.until("all streams are open", () -> plan.equals(reached) || loop.isDone());
+    Await.until("all streams are open", () -> plan.equals(reached) || loop.isDone());
     if (loop.isDone()) {
       loop.join();
     }

@@ -46,7 +46,7 @@ public final class FleetBench {
   private final IdleCosts idle;
   private final StoredDevices stored;
   private final String senderToken;
-  private final Deliveries deliveries = new Deliveries();
+  private final DeliveryTracker deliveries = new DeliveryTracker();
   private final DevicePulls pulls = new DevicePulls(DEVICES, deliveries);
   private final DeviceStreams streams;
   private String previousCase = "";
@@ -111,7 +111,8 @@ public final class FleetBench {
           deliver(streamNodes, this::closed);
         });
     figures.note(
-        "features", new Sql(servers.database()).run("SELECT GROUP_CONCAT(name) FROM feature"));
+        "features",
+        new StatementRunner(servers.database()).run("SELECT GROUP_CONCAT(name) FROM feature"));
     IllegalStateException failures = new IllegalStateException("Some cases have failed.");
     for (String name : names) {
       try {
@@ -174,7 +175,7 @@ public final class FleetBench {
     connectToOneNode(DEVICES);
     measure(name + ".besideStreams", this::envelopes);
     connectToOneNode(0);
-    Wait.during(AFTER_HEARTBEAT);
+    Await.during(AFTER_HEARTBEAT);
     measure(name + ".alone", this::envelopes);
     figures.ratio(name + ".vsAlone", name + ".besideStreams.restante", name + ".alone.restante");
   }

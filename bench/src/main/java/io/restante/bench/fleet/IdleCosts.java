@@ -17,16 +17,16 @@ record IdleCosts(Servers servers, Figures figures, Path directory) {
 
   /** Leaves time for the work that follows a load. */
   void settle() {
-    Wait.during(SETTLE);
+    Await.during(SETTLE);
   }
 
   void measure(String name) {
-    Sql sql = new Sql(servers.database());
+    StatementRunner sql = new StatementRunner(servers.database());
     long statements = sql.status("QUESTIONS");
     long rows = sql.status("ROWS_READ");
     Servers.Cpu before = servers.cpu();
     long start = System.nanoTime();
-    Wait.during(WINDOW);
+    Await.during(WINDOW);
     Servers.Cpu cpu = servers.cpu().since(before);
     double seconds = (System.nanoTime() - start) / 1e9;
     figures.add(name + ".millicoresServer", cpu.server().toMillis() / seconds);

@@ -46,7 +46,7 @@ record StoredDevices(Servers servers, int count, int connected) {
     try (HttpConnection connection = new HttpConnection(servers.wildFly().rootUri(), sender)) {
       servers.rest().submit(connection, ORIGINAL + 1, RestSystem.newId());
     }
-    Sql sql = new Sql(servers.database());
+    StatementRunner sql = new StatementRunner(servers.database());
     List<String> copies = copies(sql);
     for (int first = 0; first < count; first += STEP) {
       String devices = "seq_%d_to_%d".formatted(first, Math.min(count, first + STEP) - 1);
@@ -73,7 +73,7 @@ record StoredDevices(Servers servers, int count, int connected) {
     for (EmbeddedMariaDb database : servers.databases()) {
       books.forEach(
           (query, expected) -> {
-            long found = new Sql(database).number(query + ids);
+            long found = new StatementRunner(database).number(query + ids);
             if (found != expected) {
               throw new IllegalStateException(query + ids + " is " + found + ", not " + expected);
             }
@@ -96,7 +96,7 @@ record StoredDevices(Servers servers, int count, int connected) {
   }
 
   /** Returns statements with a placeholder for the table of device numbers, {@code seq}. */
-  private List<String> copies(Sql sql) {
+  private List<String> copies(StatementRunner sql) {
     String original = "SELECT id FROM %s WHERE name = '" + ORIGINAL + "%d'";
     long principal = sql.number(original.formatted("principal", 0));
     long empty = sql.number(original.formatted("mailbox", 0));
@@ -133,7 +133,8 @@ record StoredDevices(Servers servers, int count, int connected) {
   }
 
   /** Reads the columns from the database, so that the statement fits the schema of each release. */
-  private static String copy(Sql sql, String table, String original, Map<String, String> changes) {
+  private static String copy(
+      StatementRunner sql, String table, String original, Map<String, String> changes) {
     String columns =
         sql.run(
             "SELECT GROUP_CONCAT(column_name) FROM information_schema.columns"

@@ -6,11 +6,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits of the benchmark's own thread. */
-final class Wait {
+final class Await {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
-  private Wait() {}
+  private Await() {}
 
   static void during(Duration time) {
     Load.repeatFor(time, () -> LockSupport.parkNanos(POLL.toNanos()));

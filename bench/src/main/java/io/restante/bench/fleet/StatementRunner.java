@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** Single statements on one database server, each with its own connection and commit. */
-record Sql(EmbeddedMariaDb database) {
+record StatementRunner(EmbeddedMariaDb database) {
   /** Returns the first value of a query, or an empty text for another statement. */
   String run(String sql) {
     try (Connection connection = database.connect();

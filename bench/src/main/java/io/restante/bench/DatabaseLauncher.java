@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /** Starts one MariaDB, or a Galera cluster if {@code bench.galera} has a number of servers. */
-final class Databases {
+final class DatabaseLauncher {
   private static final String PROVIDER = "/usr/lib/galera/libgalera_smm.so";
 
   /** Copies the files to a server that joins. Its address is its data directory. */
@@ -42,7 +42,7 @@ final class Databases {
       fi
       """;
 
-  private Databases() {}
+  private DatabaseLauncher() {}
 
   /** Returns the running servers. The nodes use only the first one. */
   static List<EmbeddedMariaDb> start(Path directory) {

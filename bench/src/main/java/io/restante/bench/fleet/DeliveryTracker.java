@@ -13,7 +13,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /** The messages in flight to devices. A round fails unless each one arrives exactly once. */
-final class Deliveries {
+final class DeliveryTracker {
   /** The most messages in flight. Without a limit, senders would outrun the devices. */
   private static final int WINDOW = 512;
 
