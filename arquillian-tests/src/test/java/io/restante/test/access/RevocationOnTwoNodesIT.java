@@ -1,10 +1,10 @@
 package io.restante.test.access;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.GeneralLog;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
@@ -14,7 +14,6 @@ import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
 import io.restante.test.request.Refusals;
 import io.restante.test.start.Timers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -110,9 +109,8 @@ class RevocationOnTwoNodesIT {
     TestPrincipal principal = fixture.receiver();
     RestClient client = onOtherNode(principal);
     String path = fixture.mailbox().path() + "/envelopes";
-    Path log = directory.resolve("general.log");
     AtomicLong known = new AtomicLong();
-    own.administerDatabase("SET GLOBAL general_log_file = '" + log + "', GLOBAL general_log = ON");
+    GeneralLog log = GeneralLog.startInFile(own, directory);
     try {
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
@@ -122,12 +120,11 @@ class RevocationOnTwoNodesIT {
               () -> {
                 fixture.receiver();
                 client.get(path).expect(200);
-                long reads =
-                    CACHE_LOAD.matcher(Files.readString(log, ISO_8859_1)).results().count();
+                long reads = CACHE_LOAD.matcher(log.text()).results().count();
                 return known.getAndSet(reads) == reads;
               });
     } finally {
-      own.administerDatabase("SET GLOBAL general_log = OFF, GLOBAL general_log_file = DEFAULT");
+      GeneralLog.stop(own);
     }
     assertThat(known).hasPositiveValue();
   }

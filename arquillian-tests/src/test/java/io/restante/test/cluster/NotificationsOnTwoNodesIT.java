@@ -28,7 +28,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -429,14 +428,8 @@ class NotificationsOnTwoNodesIT {
     return connection;
   }
 
-  private static int announcers() throws SQLException {
-    try (Connection connection = own.openDatabase();
-        Statement statement = connection.createStatement();
-        ResultSet row =
-            statement.executeQuery("SELECT COUNT(DISTINCT announcer) FROM announcement")) {
-      row.next();
-      return row.getInt(1);
-    }
+  private static long announcers() throws SQLException {
+    return own.queryNumber("SELECT COUNT(DISTINCT announcer) FROM announcement");
   }
 
   private static void changeTimers(BiConsumer<Management, String> change) {

@@ -1,5 +1,6 @@
 package io.restante.test.harness;
 
+import io.restante.client.database.Sql;
 import io.restante.server.Distribution;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.server.WildFlyHome;
@@ -122,6 +123,13 @@ public final class OwnServer implements AutoCloseable {
     try (Connection connection = openAsAdministrator(server);
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
+    }
+  }
+
+  /** Returns the first value of a query, which may also read the tables of MariaDB. */
+  public long queryNumber(String sql) throws SQLException {
+    try (Connection connection = openAsAdministrator(database)) {
+      return new Sql(connection).number(sql);
     }
   }
 

@@ -1,18 +1,17 @@
 package io.restante.test.jms;
 
 import static io.restante.test.jms.Application.patiently;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.GeneralLog;
 import io.restante.test.harness.JmsServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnJmsServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.ServerLog;
 import io.restante.test.queue.RestQueue;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -50,16 +49,14 @@ class DeliveriesIT {
     application.bean().deploy().awaitState(application.send("first"), "ACKED");
     // The first delivery gives both queues their gates. A snapshot without them lasts a second.
     patiently().during(Duration.ofSeconds(1)).until(() -> gates() == 2);
-    Path log = directory.resolve("general.log");
-    own.administerDatabase("SET GLOBAL general_log_file = '" + log + "'");
-    own.administerDatabase("SET GLOBAL general_log = ON");
+    GeneralLog log = GeneralLog.startInFile(own, directory);
     try {
       application.awaitState(application.send("second"), "ACKED");
     } finally {
-      own.administerDatabase("SET GLOBAL general_log = OFF");
+      GeneralLog.stop(own);
     }
 
-    List<String> statements = transactionWithTheBooking(Files.readString(log, ISO_8859_1));
+    List<String> statements = transactionWithTheBooking(log.text());
     assertThat(statements.get(0)).contains("insert into shop.booking");
     assertThat(statements.subList(1, statements.size()))
         .filteredOn(sql -> !sql.startsWith("select") || sql.contains("for update"))

@@ -1,7 +1,6 @@
 package io.restante.test.jms;
 
 import static io.restante.test.jms.Application.patiently;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.restante.test.fixture.RestResource;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
+import io.restante.test.harness.GeneralLog;
 import io.restante.test.harness.JmsServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnJmsServer;
@@ -23,12 +23,8 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSRuntimeException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -87,7 +83,7 @@ class IdleConsumersIT {
         endpoint;
         management;
         jms) {
-      own.administerDatabase("SET GLOBAL general_log = OFF");
+      GeneralLog.stop(own);
       queues.forEach(queue -> queue.delete(true));
     }
   }
@@ -96,19 +92,7 @@ class IdleConsumersIT {
   @Test
   void consumersRunNoStatementUntilAMessageArrivesAndEndAtARevocation(@TempDir Path directory)
       throws Exception {
-    Path log = directory.resolve("general.log");
-    own.administerDatabase("SET GLOBAL general_log_file = '" + log + "'");
-    own.administerDatabase("SET GLOBAL general_log = ON");
-    // The log lacks the parameters of statements that were prepared before it was on.
-    for (String pool : List.of("RestanteDS", "RestanteOwnDS")) {
-      management.execute(
-          Management.operation(
-              "flush-gracefully-connection-in-pool",
-              "subsystem",
-              "datasources",
-              "data-source",
-              pool));
-    }
+    GeneralLog log = GeneralLog.startInFile(own, directory).withParameters();
     List<JMSConsumer> links = startConsumers();
 
     Timers.suspend(management, WAITS_OF_GROUPS);
@@ -142,7 +126,7 @@ class IdleConsumersIT {
         link(mailbox));
   }
 
-  private void awaitNoReads(Path log) throws Exception {
+  private void awaitNoReads(GeneralLog log) throws Exception {
     List<Pattern> reads = new ArrayList<>();
     for (RestQueue queue : queues) {
       reads.add(lockOf("queue_counter", idOf("queue", queue)));
@@ -175,7 +159,7 @@ class IdleConsumersIT {
   }
 
   private long storedReceiveOfGroup() throws SQLException {
-    return number(
+    return own.queryNumber(
         "SELECT TO_SECONDS(received_at) FROM topic_progress WHERE group_id = "
             + idOf("topic_group", group));
   }
@@ -224,22 +208,15 @@ class IdleConsumersIT {
         "( %1$s .*_id = %2$d|[\\[,]%2$d[,\\]].* %1$s .*) FOR UPDATE".formatted(table, id));
   }
 
-  private static List<String> matches(Path log, List<Pattern> patterns) throws IOException {
-    return Files.readAllLines(log, ISO_8859_1).stream()
+  private static List<String> matches(GeneralLog log, List<Pattern> patterns) throws IOException {
+    return log.text()
+        .lines()
         .filter(line -> patterns.stream().anyMatch(pattern -> pattern.matcher(line).find()))
         .toList();
   }
 
   private long idOf(String table, RestResource<?> resource) throws SQLException {
-    return number("SELECT MAX(id) FROM %s WHERE name = '%s'".formatted(table, resource.name()));
-  }
-
-  private long number(String sql) throws SQLException {
-    try (Connection database = own.openDatabase();
-        Statement query = database.createStatement();
-        ResultSet row = query.executeQuery(sql)) {
-      row.next();
-      return row.getLong(1);
-    }
+    return own.queryNumber(
+        "SELECT MAX(id) FROM %s WHERE name = '%s'".formatted(table, resource.name()));
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.GeneralLog;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
@@ -17,7 +18,6 @@ import io.restante.test.webhook.EventStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -65,7 +65,7 @@ class ManyReceiversIT {
 
   @AfterEach
   void close() throws Exception {
-    server.administerDatabase("SET GLOBAL general_log = OFF, GLOBAL log_output = 'FILE'");
+    GeneralLog.stop(server);
     domain.replaceGrants(receiver);
     for (AutoCloseable each : opened) {
       each.close();
@@ -84,7 +84,7 @@ class ManyReceiversIT {
     RestMailbox damaged = domain.mailbox();
     damaged.submit(damaged.name()).expect(201);
     reverseBody(damaged.name());
-    beginLog();
+    GeneralLog.startInTable(server);
 
     Connection lock = lock("envelope");
     List<RawHttp> pulls = small.stream().map(each -> get(each, "/envelopes")).toList();
@@ -128,7 +128,7 @@ class ManyReceiversIT {
         ENDRULE
         """
                 .formatted(FaultServer.rules().nextNumber()));
-    beginLog();
+    GeneralLog.startInTable(server);
 
     assertThat(mailbox.pendingIds()).containsExactly("m1");
     assertThat(statements(ENVELOPES)).isZero();
@@ -136,7 +136,7 @@ class ManyReceiversIT {
 
   @Test
   void longPullWithoutMailReadsOnce() throws Exception {
-    beginLog();
+    GeneralLog.startInTable(server);
 
     assertThat(RestMailbox.ids(mailbox.as(receiver).pull("waitSeconds=1"))).isEmpty();
     assertThat(statements(RANGES)).isOne();
@@ -148,7 +148,7 @@ class ManyReceiversIT {
     reverseBody(mailbox.name());
     mailbox.quarantine(1).expect(200);
     reverseBody(mailbox.name());
-    beginLog();
+    GeneralLog.startInTable(server);
     RawHttp waiting = get(mailbox, "/envelopes?waitSeconds=25");
     await().atMost(LIMIT).until(() -> statements(RANGES) == 1);
 
@@ -160,7 +160,7 @@ class ManyReceiversIT {
   @Test
   void heartbeatsReadNeitherMailboxNorTopic() throws Exception {
     RestTopic topic = RestTopic.in(domain, Map.of());
-    beginLog();
+    GeneralLog.startInTable(server);
     EventStream mail = stream(mailbox.path() + "/events");
     EventStream events = stream(topic.path() + "/stream");
     awaitHeartbeats(mail, events);
@@ -188,7 +188,7 @@ class ManyReceiversIT {
         .until(() -> pulls.stream().noneMatch(CompletableFuture::isDone));
     List<RawHttp> streams = Stream.generate(() -> get(mailbox, "/events")).limit(60).toList();
 
-    // One pull waits for the table, and the other one for the first pull.
+    // The pull on a request thread waits for the table. The other one has a time limit.
     Reply late = pulls.get(0).applyToEither(pulls.get(1), reply -> reply).get(1, TimeUnit.MINUTES);
     lock.close();
 
@@ -249,23 +249,11 @@ class ManyReceiversIT {
     return resource;
   }
 
-  private void beginLog() throws SQLException {
-    server.administerDatabase("SET GLOBAL general_log_file = DEFAULT");
-    server.administerDatabase("TRUNCATE mysql.general_log");
-    server.administerDatabase("SET GLOBAL log_output = 'TABLE', GLOBAL general_log = ON");
-  }
-
   private long statements(String part) throws SQLException {
-    try (Connection database = server.openAsAdministrator(server.database());
-        Statement statement = database.createStatement();
-        ResultSet row =
-            statement.executeQuery(
-                "SELECT COUNT(*) FROM mysql.general_log WHERE command_type <> 'Prepare'"
-                    + " AND argument NOT LIKE '%general_log%' AND argument LIKE '%"
-                    + part
-                    + "%'")) {
-      row.next();
-      return row.getLong(1);
-    }
+    return server.queryNumber(
+        "SELECT COUNT(*) FROM mysql.general_log WHERE command_type <> 'Prepare'"
+            + " AND argument NOT LIKE '%general_log%' AND argument LIKE '%"
+            + part
+            + "%'");
   }
 }

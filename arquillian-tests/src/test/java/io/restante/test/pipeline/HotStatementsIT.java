@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.GeneralLog;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
@@ -140,20 +141,10 @@ class HotStatementsIT {
 
   @BeforeAll
   static void sendEveryKind() throws Exception {
-    Path log = directory.resolve("general.log");
     own = FaultServer.running();
-    own.administerDatabase("SET GLOBAL general_log_file = '" + log + "'");
-    own.administerDatabase("SET GLOBAL general_log = ON");
+    GeneralLog log = GeneralLog.startInFile(own, directory).withParameters();
     try (Management management = own.management(0)) {
       OF_ALL_RESOURCES.forEach(task -> Timers.suspend(management, task));
-      // The log lacks the parameters of statements that were prepared before it was on.
-      management.execute(
-          Management.operation(
-              "flush-gracefully-connection-in-pool",
-              "subsystem",
-              "datasources",
-              "data-source",
-              "RestanteOwnDS"));
     }
     TestDomain fixture = TestDomain.newDomain(own.admin(0));
     RestMailbox mailbox = fill(fixture);
@@ -175,7 +166,7 @@ class HotStatementsIT {
               + " topic, topic_counter, topic_event, topic_body, topic_latest, collection, record");
     }
     // Read before the rows become old, because a timer may delete them at once.
-    long from = Files.size(log);
+    int from = log.text().length();
     OLD_ROWS.forEach(own::executeBesideTheNodes);
     use(fixture, mailbox);
     useQueues();
@@ -186,9 +177,9 @@ class HotStatementsIT {
     Awaitility.await().atMost(Duration.ofMinutes(2)).until(records::expired);
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(() -> assertThat(missing(text(log, from))).isEmpty());
+        .untilAsserted(() -> assertThat(missing(log.text().substring(from))).isEmpty());
     try (Connection connection = own.openDatabase()) {
-      sent = text(log, from);
+      sent = log.text().substring(from);
       statements = HotStatement.explained(sent, connection);
     }
     Path written =
@@ -202,7 +193,7 @@ class HotStatementsIT {
 
   @AfterAll
   static void stopLog() throws SQLException {
-    own.administerDatabase("SET GLOBAL general_log = OFF");
+    GeneralLog.stop(own);
     try (Management management = own.management(0)) {
       OF_ALL_RESOURCES.forEach(task -> Timers.activate(management, task));
     }
@@ -407,10 +398,5 @@ class HotStatementsIT {
           .forEach(task -> Timers.activate(management, task));
       assertThat(replies).map(reply -> RestQueue.deliveries(reply).get(0).id()).containsOnly("m20");
     }
-  }
-
-  private static String text(Path log, long from) throws Exception {
-    byte[] all = Files.readAllBytes(log);
-    return new String(all, (int) from, all.length - (int) from, StandardCharsets.ISO_8859_1);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.GeneralLog;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
@@ -151,14 +152,11 @@ class ManyQueuesIT {
     Function<RestQueue, Supplier<CompletableFuture<Reply>>> receive =
         queue -> () -> queue.receiveAsync(Map.of("requestId", "gathered", "leaseSeconds", 300));
     List<Reply> replies;
-    // MariaDB also opens the file, which an earlier test may have deleted with its directory.
-    own.administerDatabase("SET GLOBAL general_log_file = DEFAULT");
-    own.administerDatabase("TRUNCATE mysql.general_log");
-    own.administerDatabase("SET GLOBAL log_output = 'TABLE', GLOBAL general_log = ON");
+    GeneralLog.startInTable(own);
     try {
       replies = Gathering.at(own, queues, "last").send(queues.stream().map(receive).toList());
     } finally {
-      own.administerDatabase("SET GLOBAL general_log = OFF, GLOBAL log_output = 'FILE'");
+      GeneralLog.stop(own);
     }
     assertThat(replies).map(reply -> RestQueue.deliveries(reply).get(0).id()).containsOnly("next");
     requireConsistent(queues);

@@ -11,6 +11,7 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,26 @@ class MailEventsIT {
   }
 
   @Test
+  @Tag("slow")
+  void idleStreamCountsAsAUseOfItsToken() {
+    EventStream stream = open(mailbox);
+    await().atMost(Duration.ofSeconds(20)).until(() -> stream.signsOfLife() > 2);
+    Instant opened = TestServer.now();
+    String tokens = "/principals/" + receiver.id() + "/tokens";
+
+    TestServer.advanceClock(Duration.ofDays(1));
+
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(
+            () ->
+                assertThat(domain.admin().get(tokens).json().findValuesAsText("lastUsedAt"))
+                    .anyMatch(day -> Instant.parse(day).isAfter(opened)));
+    assertThat(stream.isOpen()).isTrue();
+  }
+
+  @Test
   void streamEndsWhenTheGrantIsRemoved() {
     EventStream stream = open(mailbox);
 
@@ -161,7 +182,7 @@ class MailEventsIT {
   void streamAboveTheLimitOfTheNodeIsRefused() {
     settings.set("restante.stream.maximum", "1").apply();
     // The server notices at the next heartbeat that other tests have closed their streams.
-    await().atMost(Duration.ofSeconds(20)).until(() -> findUndecryptable(mailbox).status() == 200);
+    await().atMost(Duration.ofSeconds(20)).until(() -> tryOpen(mailbox).status() == 200);
 
     Refusals.require(
         domain.receiver().client().get(mailbox.path() + "/events"), 429, "RESOURCE_EXHAUSTED");
@@ -186,12 +207,12 @@ class MailEventsIT {
   }
 
   private EventStream open(RestMailbox watched) {
-    EventStream stream = findUndecryptable(watched);
+    EventStream stream = tryOpen(watched);
     assertThat(stream.status()).isEqualTo(200);
     return stream;
   }
 
-  private EventStream findUndecryptable(RestMailbox watched) {
+  private EventStream tryOpen(RestMailbox watched) {
     EventStream stream = EventStream.open(TestServer.baseUri(), watched.path(), receiver.token());
     streams.add(stream);
     return stream;
