@@ -34,9 +34,10 @@ public final class FleetBench {
   private static final int PACED_PER_SECOND = 100;
   private static final int PROBES_PER_SECOND = 5;
   private static final String BUSY = "busy-";
+  private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
   /** A node notices a closed stream at its next heartbeat. */
-  private static final Duration AFTER_HEARTBEAT = Duration.ofSeconds(17);
+  private static final Duration AFTER_HEARTBEAT = HEARTBEAT.plusSeconds(2);
 
   private final BenchForm form;
   private final Costs costs;
@@ -107,7 +108,7 @@ public final class FleetBench {
     Load.repeatFor(
         form.warmUp(),
         () -> {
-          envelopes();
+          envelopes(form.round());
           deliver(streamNodes, this::closed);
         });
     figures.note(
@@ -173,11 +174,21 @@ public final class FleetBench {
 
   private void envelopesBesideStreams(String name) {
     connectToOneNode(DEVICES);
-    measure(name + ".besideStreams", this::envelopes);
-    connectToOneNode(0);
-    Await.during(AFTER_HEARTBEAT);
-    measure(name + ".alone", this::envelopes);
+    warmUp(name, () -> envelopes(form.round()));
+    form.alternate(
+        () -> envelopesBeside(DEVICES, name + ".besideStreams"),
+        () -> envelopesBeside(0, name + ".alone"));
+    figures.print(name + ".");
     figures.ratio(name + ".vsAlone", name + ".besideStreams.restante", name + ".alone.restante");
+  }
+
+  /** A round includes one heartbeat of each stream. */
+  private void envelopesBeside(int devices, String figure) {
+    if (devices != connected) {
+      connectToOneNode(devices);
+      envelopes(AFTER_HEARTBEAT);
+    }
+    costs.measure(figure, () -> envelopes(HEARTBEAT));
   }
 
   private void offline(String name) {
@@ -294,8 +305,8 @@ public final class FleetBench {
     }
   }
 
-  private Load envelopes() {
-    return closed(i -> servers.rest().life(BUSY + i, 1));
+  private Load envelopes(Duration time) {
+    return Load.closed(form.connections(), time, i -> servers.rest().life(BUSY + i, 1));
   }
 
   /** Submits at these nodes to random connected devices, which pull and acknowledge. */
