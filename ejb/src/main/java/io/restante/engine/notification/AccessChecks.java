@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Checks the tokens and grants of waiting consumers: after a change of access, and once a minute.
@@ -26,20 +27,32 @@ final class AccessChecks {
   /** Many checks with cold caches delay those of a changed principal by at most this time. */
   static final Duration MAX_RUN_TIME = Duration.ofMillis(250);
 
+  private static final Duration SCAN_INTERVAL = Duration.ofSeconds(5);
+
   private final LongSupplier nanoTime;
   private final Set<Check> checks = ConcurrentHashMap.newKeySet();
+
+  /** The checks that are due before the next scan. Most runs look only at these. */
+  private final Set<Check> upcoming = ConcurrentHashMap.newKeySet();
+
   private final Set<String> changedPrincipals = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean allChanged = new AtomicBoolean();
+  private long nextScan;
 
   AccessChecks(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
+    this.nextScan = nanoTime.getAsLong();
   }
 
   /** Registers a check, and returns the task that removes it. */
   Runnable add(String principalId, Runnable requirement, Runnable onFailure) {
     Check check = new Check(principalId, requirement, onFailure);
     checks.add(check);
-    return () -> checks.remove(check);
+    upcoming.add(check);
+    return () -> {
+      checks.remove(check);
+      upcoming.remove(check);
+    };
   }
 
   void principalChanged(String principalId) {
@@ -56,18 +69,31 @@ final class AccessChecks {
     boolean all = allChanged.getAndSet(false);
     Set<String> principals = new HashSet<>();
     changedPrincipals.removeIf(principals::add);
+    if (all || !principals.isEmpty() || begun - nextScan >= 0) {
+      scan(begun, principalId -> all || principals.contains(principalId));
+    }
     Deque<Check> due = new ArrayDeque<>();
-    for (Check check : checks) {
+    for (Check check : upcoming) {
       if (principals.contains(check.principalId)) {
-        check.dueAt = begun;
         due.addFirst(check);
-      } else if (all || begun - check.dueAt >= 0) {
-        check.dueAt = begun;
+      } else if (begun - check.dueAt >= 0) {
         due.addLast(check);
       }
     }
     while (!due.isEmpty() && nanoTime.getAsLong() - begun < MAX_RUN_TIME.toNanos()) {
       due.remove().run();
+    }
+  }
+
+  private void scan(long now, Predicate<String> hasChanged) {
+    nextScan = now + SCAN_INTERVAL.toNanos();
+    for (Check check : checks) {
+      if (hasChanged.test(check.principalId)) {
+        check.dueAt = now;
+      }
+      if (nextScan - check.dueAt >= 0) {
+        upcoming.add(check);
+      }
     }
   }
 
@@ -84,6 +110,10 @@ final class AccessChecks {
     }
 
     void run() {
+      upcoming.remove(this);
+      if (!checks.contains(this)) {
+        return;
+      }
       dueAt =
           nanoTime.getAsLong()
               + ThreadLocalRandom.current()

@@ -41,6 +41,10 @@ public class ArrivalNotifier implements ChangeListener {
   private static final Duration MIN_IDLE_WAIT = Duration.ofHours(2);
 
   private final Map<ResourceKind, Map<ResourceId, Set<Waiter>>> waiting = new ConcurrentHashMap<>();
+
+  /** The same waiters, because a pass over thousands of small sets is slow. */
+  private final Set<Waiter> allWaiters = ConcurrentHashMap.newKeySet();
+
   private final AtomicLong endsOfWaits = new AtomicLong();
   private final List<Runnable> otherWaits = new CopyOnWriteArrayList<>();
   private final AtomicInteger readers = new AtomicInteger();
@@ -77,6 +81,7 @@ public class ArrivalNotifier implements ChangeListener {
               present.add(waiter);
               return present;
             });
+    allWaiters.add(waiter);
     return waiter;
   }
 
@@ -149,7 +154,7 @@ public class ArrivalNotifier implements ChangeListener {
 
   @Override
   public void dispatchChanged() {
-    notifyEach(allWaiters());
+    notifyEach(allWaiters.stream());
   }
 
   /** Returns true if a consumer on this node has found nothing in the resource, and waits. */
@@ -175,7 +180,7 @@ public class ArrivalNotifier implements ChangeListener {
 
   void endWaits() {
     endsOfWaits.incrementAndGet();
-    notifyEach(allWaiters());
+    notifyEach(allWaiters.stream());
     otherWaits.forEach(Runnable::run);
   }
 
@@ -188,7 +193,7 @@ public class ArrivalNotifier implements ChangeListener {
   }
 
   boolean hasWaiters() {
-    return waiting.values().stream().anyMatch(ofKind -> !ofKind.isEmpty());
+    return !allWaiters.isEmpty();
   }
 
   Set<ResourceId> awaited(ResourceKind kind) {
@@ -211,7 +216,7 @@ public class ArrivalNotifier implements ChangeListener {
   /** Notifies by the wall clock, which may jump ahead of the timers. */
   void notifyOfDueTimes() {
     Instant now = clock.instant();
-    notifyEach(allWaiters().filter(waiter -> waiter.due.get().isBefore(now)));
+    notifyEach(allWaiters.stream().filter(waiter -> waiter.due.get().isBefore(now)));
   }
 
   /**
@@ -219,14 +224,12 @@ public class ArrivalNotifier implements ChangeListener {
    * comparisons find a commit that became visible only after its notification.
    */
   void countSecond(Consumer<ResourceId> toCompare) {
-    allWaiters()
-        .forEach(
-            waiter -> {
-              int seconds = ++waiter.seconds;
-              if (seconds == 2 || seconds == 5 || seconds % 60 == 0) {
-                toCompare.accept(waiter.resource);
-              }
-            });
+    for (Waiter waiter : allWaiters) {
+      int seconds = ++waiter.seconds;
+      if (seconds == 2 || seconds == 5 || seconds % 60 == 0) {
+        toCompare.accept(waiter.resource);
+      }
+    }
   }
 
   private void notifyEach(Stream<Waiter> waiters) {
@@ -235,10 +238,6 @@ public class ArrivalNotifier implements ChangeListener {
             .filter(waiter -> !waiter.notified.getAndSet(true))
             .<Runnable>map(waiter -> waiter::complete)
             .toList());
-  }
-
-  private Stream<Waiter> allWaiters() {
-    return waiting.keySet().stream().flatMap(this::waitersOf);
   }
 
   private Stream<Waiter> waitersOf(ResourceKind kind) {
@@ -335,6 +334,7 @@ public class ArrivalNotifier implements ChangeListener {
     public void leave() {
       endReading();
       removeCheck.run();
+      allWaiters.remove(this);
       waiting(resource.kind())
           .computeIfPresent(
               resource,

@@ -27,6 +27,19 @@ class AccessChecksTest {
   }
 
   @Test
+  void frequentRunsRepeatEachCheckOnceWithinItsInterval() {
+    IntStream.range(0, 100).forEach(i -> add("p" + i, () -> {}));
+    runAfter(AccessChecks.FIRST_DELAY);
+    List<String> repeated = new ArrayList<>();
+
+    for (int second = 0; second < AccessChecks.MAX_INTERVAL.toSeconds(); second++) {
+      repeated.addAll(runAfter(Duration.ofSeconds(1)));
+    }
+
+    assertThat(repeated).hasSize(100).doesNotHaveDuplicates();
+  }
+
+  @Test
   void changeChecksOnlyItsPrincipal() {
     add("a", () -> {});
     add(
