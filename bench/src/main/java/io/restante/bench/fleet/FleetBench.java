@@ -208,6 +208,8 @@ public final class FleetBench {
     List<URI> nodes = servers.scaleTo(2);
     connect(nodes.subList(0, 1), DEVICES);
     warmUp(name, () -> deliver(nodes.subList(1, 2), this::closed));
+    // Single requests run other code than full batches.
+    warmUp(name + ".paced", () -> deliver(nodes.subList(1, 2), this::paced));
     figures.addMillis(name, deliver(nodes.subList(1, 2), this::paced));
     figures.print(name + ".");
     checkBooks(name);
