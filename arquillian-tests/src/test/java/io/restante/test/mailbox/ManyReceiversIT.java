@@ -12,6 +12,7 @@ import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RawHttp;
 import io.restante.test.harness.Reply;
+import io.restante.test.harness.ServerLog;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
 import io.restante.test.webhook.EventStream;
@@ -200,6 +201,30 @@ class ManyReceiversIT {
       assertThat(get(mailbox, "/events").readStatus()).isEqualTo(200);
     }
     mailbox.pull("").expect(200);
+  }
+
+  /** A node with thousands of streams stops faster than it can end them all. */
+  @Test
+  void streamThatEndsAfterThePoolOfBuffersIsClosedLogsNoError() {
+    EventStream stream = stream(mailbox.path() + "/events");
+    ServerLog log = ServerLog.fromNow(server);
+    FaultServer.rules()
+        .add(
+            """
+            RULE closed pool %d
+            CLASS io.undertow.conduits.ChunkedStreamSinkConduit
+            METHOD createLastChunk
+            AT ENTRY
+            IF flag("closed pool")
+            DO throw new java.lang.IllegalStateException("UT000131: Buffer pool is closed")
+            ENDRULE
+            """
+                .formatted(FaultServer.rules().nextNumber()));
+
+    mailbox.delete(false).expect(204);
+
+    stream.awaitEnd();
+    assertThat(log.lines()).noneMatch(line -> line.contains("UT000131"));
   }
 
   /** Damages a body, or repairs it again. */

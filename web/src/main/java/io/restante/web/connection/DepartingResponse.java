@@ -240,7 +240,13 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
   private void passOnTheEnd() throws IOException {
     if (!endPassedOn) {
       endPassedOn = true;
-      next.terminateWrites();
+      try {
+        next.terminateWrites();
+      } catch (IllegalStateException poolIsClosed) {
+        // A stopping server closes its pool of buffers, while thousands of streams may be ending.
+        close();
+        throw new IOException(poolIsClosed);
+      }
     }
   }
 
