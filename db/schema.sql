@@ -9,6 +9,7 @@ CREATE TABLE `access_grant` (
   `resource` varchar(160) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `access_grant_once` (`principal`,`domain`,`capability`,`resource`),
+  KEY `access_grant_capability` (`capability`,`domain`),
   CONSTRAINT `access_grant_principal` FOREIGN KEY (`principal`) REFERENCES `principal` (`id`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
@@ -120,6 +121,17 @@ CREATE TABLE `dead_letter_route` (
   KEY `dead_letter_route_group` (`group_id`),
   CONSTRAINT `dead_letter_route_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE,
   CONSTRAINT `dead_letter_route_queue` FOREIGN KEY (`queue_id`) REFERENCES `queue` (`id`) ON DELETE CASCADE
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `device` (
+  `domain_id` bigint(20) NOT NULL,
+  `name` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `principal` bigint(20) NOT NULL,
+  `mailbox_id` bigint(20) NOT NULL,
+  PRIMARY KEY (`domain_id`,`name`),
+  UNIQUE KEY `device_principal` (`principal`),
+  UNIQUE KEY `device_mailbox` (`mailbox_id`),
+  CONSTRAINT `device_principal` FOREIGN KEY (`principal`) REFERENCES `principal` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `domain` (

@@ -66,7 +66,13 @@ public enum Capability {
   /** Reads the protected fields and headers of a queue, a topic or a collection. */
   PROTECTED_READ("protected:read"),
   /** Sends content with protected fields or headers, and writes to a protected collection. */
-  PROTECTED_WRITE("protected:write");
+  PROTECTED_WRITE("protected:write"),
+  /** Enrols and shows the devices with these mailboxes, and lets devices submit to them. */
+  DEVICE_ENROL("device:enrol"),
+  /** Gives a device a subject of the identity provider. Also needs {@link #DEVICE_ENROL}. */
+  DEVICE_BIND("device:bind"),
+  /** Erases the devices with these mailboxes. */
+  DEVICE_ERASE("device:erase");
 
   private final String text;
 

@@ -63,7 +63,7 @@ public final class GrantWarnings {
       case "queue", "transfer" -> List.of(QUEUE);
       case "topic" -> List.of(TOPIC);
       case "group" -> List.of(GROUP);
-      case "mailbox" -> List.of("mailboxes/NAME");
+      case "mailbox", "device" -> List.of("mailboxes/NAME");
       case "record" -> List.of(COLLECTION);
       case "schedule" -> List.of("schedules/NAME");
       case "saga" -> List.of("sagas/NAME");
