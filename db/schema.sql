@@ -142,6 +142,21 @@ CREATE TABLE `domain` (
   UNIQUE KEY `domain_name` (`name`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `domain_webhook` (
+  `domain_id` bigint(20) NOT NULL,
+  `principal` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `target` varbinary(2560) NOT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `created_at` datetime(3) NOT NULL,
+  `succeeded_at` datetime(3) DEFAULT NULL,
+  `failed_at` datetime(3) DEFAULT NULL,
+  `failing_since` datetime(3) DEFAULT NULL,
+  `last_error` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `delay_seconds` int(11) NOT NULL DEFAULT 0,
+  PRIMARY KEY (`domain_id`),
+  CONSTRAINT `domain_webhook_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`) ON DELETE CASCADE
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `encryption_key_use` (
   `id` bigint(20) NOT NULL AUTO_INCREMENT,
   `table_name` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
@@ -172,6 +187,7 @@ CREATE TABLE `envelope` (
   `expires_at` datetime(3) DEFAULT NULL,
   `encryption_key` int(10) unsigned DEFAULT NULL,
   `body` mediumblob NOT NULL,
+  `wake` tinyint(1) NOT NULL DEFAULT 1,
   PRIMARY KEY (`mailbox_id`,`sequence`),
   UNIQUE KEY `envelope_identity` (`mailbox_id`,`sender`,`message_id`),
   KEY `envelope_expires_at` (`expires_at`),
@@ -278,6 +294,7 @@ CREATE TABLE `mailbox` (
   `max_pending_bytes_per_sender` bigint(20) DEFAULT NULL,
   `expired_count` bigint(20) NOT NULL DEFAULT 0,
   `prepared` text CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `woken_sequence` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
   UNIQUE KEY `mailbox_name` (`domain_id`,`name`),
   UNIQUE KEY `mailbox_opaque_id` (`opaque_id`),
@@ -316,6 +333,7 @@ CREATE TABLE `mailbox_webhook` (
   `failed_at` datetime(3) DEFAULT NULL,
   `failing_since` datetime(3) DEFAULT NULL,
   `last_error` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `delay_seconds` int(11) NOT NULL DEFAULT 0,
   PRIMARY KEY (`mailbox_id`),
   CONSTRAINT `mailbox_webhook_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`) ON DELETE CASCADE,
   CONSTRAINT `mailbox_webhook_failing` CHECK (`failing_since` is null or `failed_at` is not null and `failed_at` >= `failing_since` and `last_error` is not null)
@@ -448,6 +466,7 @@ CREATE TABLE `quarantined_envelope` (
   `kind` tinyint(4) NOT NULL,
   `acknowledge_to` bigint(20) DEFAULT NULL,
   `quarantined_at` datetime(3) NOT NULL,
+  `wake` tinyint(1) NOT NULL DEFAULT 1,
   PRIMARY KEY (`mailbox_id`,`sequence`),
   UNIQUE KEY `quarantined_envelope_identity` (`mailbox_id`,`sender`,`message_id`),
   KEY `quarantined_envelope_expires_at` (`expires_at`),

@@ -81,6 +81,7 @@ public sealed interface SendItem {
    * @param contentType the content type, or null
    * @param ttlSeconds the time to live, or null
    * @param acknowledgeTo the mailbox for the acknowledgement, or null
+   * @param wake false if the envelope must cause no call of a webhook. True is kept as null
    */
   record ToMailbox(
       String mailbox,
@@ -88,13 +89,27 @@ public sealed interface SendItem {
       int protocolVersion,
       String contentType,
       Long ttlSeconds,
-      String acknowledgeTo)
+      String acknowledgeTo,
+      Boolean wake)
       implements SendItem {
+    /** Creates an envelope that wakes its recipient. */
+    public ToMailbox(
+        String mailbox,
+        byte[] body,
+        int protocolVersion,
+        String contentType,
+        Long ttlSeconds,
+        String acknowledgeTo) {
+      this(mailbox, body, protocolVersion, contentType, ttlSeconds, acknowledgeTo, null);
+    }
+
     /**
      * @throws ValidationFailedException if the name is not valid
      */
     public ToMailbox {
       Identifiers.require("mailbox", mailbox);
+      // The default is null, so that stored hashes of items stay the same.
+      wake = Boolean.TRUE.equals(wake) ? null : wake;
     }
 
     @Override

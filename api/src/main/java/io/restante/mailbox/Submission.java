@@ -23,6 +23,7 @@ import java.util.Objects;
  * @param acknowledgeTo the name of a mailbox in the same domain that gets an acknowledgement when
  *     the envelope is finalized, or null. The sender must be allowed to receive from it. Must be
  *     null if the mailbox sends no acknowledgements
+ * @param wake false if the envelope must cause no call of a webhook
  */
 public record Submission(
     MailboxAddress mailbox,
@@ -31,7 +32,8 @@ public record Submission(
     int protocolVersion,
     String contentType,
     Long ttlSeconds,
-    String acknowledgeTo) {
+    String acknowledgeTo,
+    boolean wake) {
   /** The default version of the content. */
   public static final int DEFAULT_PROTOCOL_VERSION = 1;
 
@@ -58,6 +60,18 @@ public record Submission(
     }
   }
 
+  /** Creates a submission that wakes its recipient. */
+  public Submission(
+      MailboxAddress mailbox,
+      String messageId,
+      byte[] body,
+      int protocolVersion,
+      String contentType,
+      Long ttlSeconds,
+      String acknowledgeTo) {
+    this(mailbox, messageId, body, protocolVersion, contentType, ttlSeconds, acknowledgeTo, true);
+  }
+
   /** Returns a submission with default values, and without an acknowledgement. */
   public static Submission of(MailboxAddress mailbox, String messageId, byte[] body) {
     return new Submission(mailbox, messageId, body, DEFAULT_PROTOCOL_VERSION, null, null, null);
@@ -70,7 +84,13 @@ public record Submission(
    */
   public Submission acknowledgedTo(String ownMailbox) {
     return new Submission(
-        mailbox, messageId, body, protocolVersion, contentType, ttlSeconds, ownMailbox);
+        mailbox, messageId, body, protocolVersion, contentType, ttlSeconds, ownMailbox, wake);
+  }
+
+  /** Returns the same submission without a call of a webhook. Streams and pulls still get it. */
+  public Submission withoutWake() {
+    return new Submission(
+        mailbox, messageId, body, protocolVersion, contentType, ttlSeconds, acknowledgeTo, false);
   }
 
   private static boolean isPrintableAscii(String text) {

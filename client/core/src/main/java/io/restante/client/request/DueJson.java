@@ -89,7 +89,8 @@ final class DueJson {
           .with("protocolVersion", envelope.protocolVersion())
           .with("contentType", envelope.contentType())
           .with("ttlSeconds", envelope.ttlSeconds())
-          .with("acknowledgeTo", envelope.acknowledgeTo());
+          .with("acknowledgeTo", envelope.acknowledgeTo())
+          .with("wake", envelope.wake());
     }
     return null;
   }

@@ -82,7 +82,8 @@ public final class ItemJson {
         .with("protocolVersion", envelope.protocolVersion())
         .with("contentType", envelope.contentType())
         .with("ttlSeconds", envelope.ttlSeconds())
-        .with("acknowledgeTo", envelope.acknowledgeTo());
+        .with("acknowledgeTo", envelope.acknowledgeTo())
+        .with("wake", envelope.wake() ? null : false);
   }
 
   /** Returns the domain of the items of a request. */

@@ -160,7 +160,16 @@ public final class MailboxRequests {
 
   /** Registers the webhook of a mailbox. Only this answer has its {@code secret}. */
   public JsonObject putWebhook(MailboxAddress mailbox, String url) {
-    return transport.send(path(mailbox).below("/webhook").put(JsonObject.of("url", url))).body();
+    return putWebhook(mailbox, url, Duration.ZERO);
+  }
+
+  /**
+   * Registers a webhook that is called only if an envelope is still pending after a delay.
+   *
+   * @param delay whole seconds, up to 300. With zero, the webhook is called at once
+   */
+  public JsonObject putWebhook(MailboxAddress mailbox, String url, Duration delay) {
+    return transport.send(path(mailbox).below("/webhook").put(webhook(url, delay))).body();
   }
 
   /** Returns the webhook and the results of its last calls. */
@@ -171,6 +180,26 @@ public final class MailboxRequests {
   /** Removes the webhook of a mailbox. */
   public void deleteWebhook(MailboxAddress mailbox) {
     transport.send(path(mailbox).below("/webhook").delete());
+  }
+
+  /**
+   * Registers the webhook for all mailboxes of a domain that have none of their own. Only this
+   * answer has its {@code secret}.
+   *
+   * @param delay as in {@link #putWebhook(MailboxAddress, String, Duration)}
+   */
+  public JsonObject putDomainWebhook(String domain, String url, Duration delay) {
+    return transport.send(path("/domains/{}/webhook", domain).put(webhook(url, delay))).body();
+  }
+
+  /** Returns the webhook of a domain and the results of its last calls. */
+  public Optional<JsonObject> findDomainWebhook(String domain) {
+    return transport.find(path("/domains/{}/webhook", domain).get(), Function.identity());
+  }
+
+  /** Removes the webhook of a domain. */
+  public void deleteDomainWebhook(String domain) {
+    transport.send(path("/domains/{}/webhook", domain).delete());
   }
 
   /**
@@ -232,6 +261,14 @@ public final class MailboxRequests {
 
   private static List<PendingEnvelope> drained(JsonObject answer) {
     return answer.objects("envelopes", ItemJson::envelope);
+  }
+
+  private static JsonObject webhook(String url, Duration delay) {
+    if (delay.toNanosPart() != 0) {
+      throw new IllegalArgumentException("The delay of a webhook must be whole seconds.");
+    }
+    return JsonObject.of("url", url)
+        .with("delaySeconds", delay.isZero() ? null : delay.toSeconds());
   }
 
   private static Request single(Submission envelope) {
