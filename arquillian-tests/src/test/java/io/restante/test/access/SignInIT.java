@@ -1,5 +1,6 @@
 package io.restante.test.access;
 
+import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -118,6 +119,15 @@ class SignInIT {
                 .has("authorizationEndpoint"))
         .isFalse();
     assertThat(signIn("code", "verifier").expect(503).code()).isEqualTo("UNAVAILABLE");
+  }
+
+  @Test
+  void withoutTheKeysOfTheProviderTheSignInIsUnavailable(@TempDir Path other) throws IOException {
+    provider.moveKeysTo(Files.writeString(other.resolve("jwks.json"), "damaged"));
+
+    Reply refused = signIn(provider.code("verifier", REDIRECT), "verifier").expect(503);
+
+    assertThat(refused.text("detail")).contains("keys of the identity provider");
   }
 
   private static Reply signIn(String code, String verifier) {

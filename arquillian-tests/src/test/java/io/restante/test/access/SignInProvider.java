@@ -1,5 +1,6 @@
 package io.restante.test.access;
 
+import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -41,7 +42,7 @@ public final class SignInProvider implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/.well-known/openid-configuration", this::discover);
     server.createContext("/authorize", this::authorize);
-    server.createContext("/token", this::token);
+    server.createContext("/token", this::exchangeCode);
     server.start();
     claims = new ConcurrentHashMap<>(IdentityProvider.claims(subject));
     claims.put("iss", issuer());
@@ -69,6 +70,13 @@ public final class SignInProvider implements AutoCloseable {
             "console"));
   }
 
+  /** Returns a new token, in which these claims are added or replaced. */
+  String token(Map<String, Object> changes) {
+    Map<String, Object> changed = new HashMap<>(claims);
+    changed.putAll(changes);
+    return keys.sign("ec", changed);
+  }
+
   void claim(String name, Object value) {
     claims.put(name, value);
   }
@@ -86,6 +94,10 @@ public final class SignInProvider implements AutoCloseable {
   /** Returns the parameter {@code prompt} of each authorization request, or an empty text. */
   public List<String> prompts() {
     return prompts;
+  }
+
+  void moveKeysTo(Path file) {
+    settings.set("restante.jwt.jwks", file.toString()).apply();
   }
 
   void stop() {
@@ -126,7 +138,7 @@ public final class SignInProvider implements AutoCloseable {
     answer(exchange, 302, Map.of());
   }
 
-  private void token(HttpExchange exchange) throws IOException {
+  private void exchangeCode(HttpExchange exchange) throws IOException {
     clientAuthorization = exchange.getRequestHeaders().getFirst("Authorization");
     Map<String, String> form = form(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
     Map<String, String> asked = requests.remove(form.get("code"));

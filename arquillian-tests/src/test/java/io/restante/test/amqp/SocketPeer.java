@@ -16,13 +16,13 @@ import java.net.Socket;
 import java.net.SocketException;
 
 /** A {@link RawPeer} on a TCP connection to the test server. */
-final class SocketPeer extends RawPeer {
+public final class SocketPeer extends RawPeer {
   private static final int WAIT_MILLIS = 20_000;
 
   private final Socket socket = new Socket();
   private final DataInputStream input;
 
-  SocketPeer() throws IOException {
+  public SocketPeer() throws IOException {
     // A small buffer lets the server notice soon if this peer does not read.
     socket.setReceiveBufferSize(16 << 10);
     socket.connect(

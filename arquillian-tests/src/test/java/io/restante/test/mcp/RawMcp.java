@@ -8,7 +8,7 @@ import io.restante.test.harness.TestServer;
 import java.util.regex.Matcher;
 
 /** A client of the revision 2026-07-28 that sends JSON as it is written. */
-record RawMcp(RestClient client) {
+public record RawMcp(RestClient client) {
 
   static final String VERSION = "MCP-Protocol-Version";
   static final String META =
@@ -39,7 +39,7 @@ record RawMcp(RestClient client) {
         .with("Mcp-Method", method);
   }
 
-  Reply request(String method) {
+  public Reply request(String method) {
     return headers(method).post("/mcp", message(method, META));
   }
 

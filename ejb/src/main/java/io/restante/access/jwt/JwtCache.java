@@ -15,15 +15,23 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Caches the valid tokens of the identity provider, so that a signature is verified once. An entry
- * is valid until its token expires, or until the settings or the signing keys change.
+ * Caches the well-signed tokens of the identity provider, so that a signature is verified once, and
+ * once more after its token has expired. An entry ends if the settings or the signing keys change.
  */
 @ApplicationScoped
 public class JwtCache {
   private static final int MAX_ENTRIES = 100_000;
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
 
-  private record Verification(VerifiedSubject subject, TrustAnchors anchors) {}
+  /**
+   * @param anchors null if it is unknown which ones have verified the token
+   * @param valid false if the token had expired
+   */
+  private record Verification(VerifiedSubject subject, TrustAnchors anchors, boolean valid) {
+    Optional<VerifiedSubject> validSubject() {
+      return valid ? Optional.of(subject) : Optional.empty();
+    }
+  }
 
   private final Cache<Object, Verification> verified =
       Caffeine.newBuilder().maximumSize(MAX_ENTRIES).expireAfterAccess(IDLE_TIMEOUT).build();
@@ -52,23 +60,33 @@ public class JwtCache {
    * Returns the subject of a token, if the token is valid now.
    *
    * @param hash a cryptographic hash of the token, as the key of the cache
+   * @throws io.restante.error.RestanteException UNAVAILABLE if this node has no signing keys
    */
   public Optional<VerifiedSubject> verify(String token, Object hash) {
     TrustAnchors anchors = verifier.trustAnchors();
     Verification known = verified.getIfPresent(hash);
     if (known != null
-        && known.anchors().equals(anchors)
-        && known.subject().expiresAt().isAfter(clock.instant())) {
-      return Optional.of(known.subject());
+        && anchors.equals(known.anchors())
+        && known.valid() == known.subject().isValidAt(clock.instant())) {
+      return known.validSubject();
     }
-    Optional<VerifiedSubject> subject = verifier.verify(token);
-    // If the anchors have changed during the verification, it is unknown which ones it has used.
-    if (subject.isPresent()
-        && !anchors.keys().isEmpty()
-        && anchors.equals(verifier.trustAnchors())) {
-      verified.put(hash, new Verification(subject.get(), anchors));
+    VerifiedSubject subject = verifier.verifyExceptExpiry(token).orElse(null);
+    if (subject == null) {
+      verified.invalidate(hash);
+      return Optional.empty();
     }
-    return subject;
+    boolean sameAnchors = !anchors.keys().isEmpty() && anchors.equals(verifier.trustAnchors());
+    Verification current =
+        new Verification(subject, sameAnchors ? anchors : null, subject.isValidAt(clock.instant()));
+    verified.put(hash, current);
+    return current.validSubject();
+  }
+
+  /** Returns the subject of a token that {@link #verify} has refused only for its expiry. */
+  public Optional<String> expiredSubject(Object hash) {
+    return Optional.ofNullable(verified.getIfPresent(hash))
+        .filter(known -> !known.valid())
+        .map(known -> known.subject().subject());
   }
 
   /** Reads the settings and the keys if they are old, and notifies the listeners of a change. */

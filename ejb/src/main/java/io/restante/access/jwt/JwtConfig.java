@@ -18,6 +18,8 @@ import java.util.Set;
  * @param clockSkew the allowed difference between the clocks of the provider and this node
  * @param algorithms the algorithms with which a token may be signed
  * @param type the {@code typ} that a token must have; empty if any is accepted
+ * @param deviceClaim the claim that tells the devices of a user apart; empty if only {@code sub}
+ *     counts
  */
 record JwtConfig(
     Optional<String> issuer,
@@ -25,7 +27,8 @@ record JwtConfig(
     JwksLocation jwks,
     Duration clockSkew,
     List<String> algorithms,
-    Optional<String> type) {
+    Optional<String> type,
+    Optional<String> deviceClaim) {
   private static final String ISSUER = "restante.jwt.issuer";
   private static final String AUDIENCE = "restante.jwt.audience";
   private static final String JWKS = "restante.jwt.jwks";
@@ -60,7 +63,8 @@ record JwtConfig(
             Duration.ZERO,
             Duration.ofMinutes(5)),
         algorithms(settings.text(ALGORITHMS).orElse("RS256,ES256")),
-        settings.text("restante.jwt.type").map(JwtConfig::normalType));
+        settings.text("restante.jwt.type").map(JwtConfig::normalType),
+        settings.text("restante.jwt.device-claim").map(String::strip));
   }
 
   /** Returns true if the value of a {@code typ}, which may be null, is the required one. */
@@ -100,6 +104,7 @@ record JwtConfig(
     return issuer
         .map(i -> "tokens of " + i + " for " + audiences + ", signed with " + algorithms)
         .map(text -> text + type.map(required -> ", with the type " + required).orElse(""))
+        .map(text -> text + deviceClaim.map(name -> ", with the device in " + name).orElse(""))
         .orElse("no tokens of an identity provider");
   }
 }

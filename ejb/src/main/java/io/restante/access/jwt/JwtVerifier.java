@@ -1,5 +1,9 @@
 package io.restante.access.jwt;
 
+import org.jose4j.jwt.consumer.JwtConsumer;
+import java.math.BigInteger;
+import io.restante.access.DeviceSubjects;
+import io.restante.error.RestanteException;
 import io.restante.platform.config.LiveConfig;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.time.Ticker;
@@ -66,8 +70,17 @@ public class JwtVerifier {
     this.nanos = nanos;
   }
 
-  /** Returns the subject of a token, if it is valid now and from the configured provider. */
+  /**
+   * Returns the subject of a token, if it is valid now and from the configured provider.
+   *
+   * @throws RestanteException UNAVAILABLE if this node has no keys of the provider
+   */
   public Optional<VerifiedSubject> verify(String token) {
+    return verifyExceptExpiry(token).filter(subject -> subject.isValidAt(clock.instant()));
+  }
+
+  /** Does {@link #verify}, but also returns the subject of a token that has only expired. */
+  Optional<VerifiedSubject> verifyExceptExpiry(String token) {
     JwtConfig provider = config.get();
     if (provider.issuer().isEmpty()
         || token.length() > MAX_LENGTH
@@ -107,6 +120,21 @@ public class JwtVerifier {
   }
 
   private JwtContext process(JwtConfig provider, String token) throws InvalidJwtException {
+    try {
+      return consumer(provider).process(token);
+    } catch (InvalidJwtException e) {
+      if (e.getCause() instanceof RestanteException noKeys) {
+        throw noKeys;
+      }
+      // jose4j checks the claims after the signature, and reports each wrong one.
+      if (e.hasExpired() && e.getErrorDetails().size() == 1) {
+        return e.getJwtContext();
+      }
+      throw e;
+    }
+  }
+
+  private JwtConsumer consumer(JwtConfig provider) {
     SigningKeys known = keysOf(provider);
     return new JwtConsumerBuilder()
         .setExpectedIssuer(provider.issuer().orElseThrow())
@@ -118,8 +146,7 @@ public class JwtVerifier {
         .setJwsAlgorithmConstraints(
             ConstraintType.PERMIT, provider.algorithms().toArray(String[]::new))
         .setVerificationKeyResolver((jws, outer) -> key(known, jws, outer))
-        .build()
-        .process(token);
+        .build();
   }
 
   /** RFC 9068 puts the type of an access token into the header, and Keycloak into the claims. */
@@ -145,16 +172,30 @@ public class JwtVerifier {
 
   private Optional<VerifiedSubject> verified(JwtConfig provider, JwtClaims claims)
       throws MalformedClaimException {
-    String subject = claims.getSubject();
-    if (subject.isBlank() || subject.length() > MAX_SUBJECT) {
-      return Optional.empty();
-    }
     long seconds =
         Math.min(
             claims.getExpirationTime().getValue(),
             clock.instant().getEpochSecond() + MAX_VALIDITY_SECONDS);
-    Instant expiresAt = Instant.ofEpochSecond(seconds);
-    return Optional.of(new VerifiedSubject(subject, expiresAt.plus(provider.clockSkew())));
+    Instant expiresAt = Instant.ofEpochSecond(Math.max(0, seconds)).plus(provider.clockSkew());
+    Object device = provider.deviceClaim().map(claims::getClaimValue).orElse(null);
+    return subject(claims.getSubject(), device)
+        .filter(subject -> subject.length() <= MAX_SUBJECT)
+        .map(subject -> new VerifiedSubject(subject, expiresAt));
+  }
+
+  /** Refuses a malformed device. With {@code sub} alone, it would get the access of its user. */
+  private static Optional<String> subject(String sub, Object device) {
+    if (!DeviceSubjects.isValidPart(sub)) {
+      return Optional.empty();
+    }
+    if (device == null) {
+      return Optional.of(sub);
+    }
+    boolean isId =
+        device instanceof Long
+            || device instanceof BigInteger
+            || (device instanceof String text && DeviceSubjects.isValidPart(text));
+    return isId ? Optional.of(DeviceSubjects.of(sub, device.toString())) : Optional.empty();
   }
 
   private SigningKeys keysOf(JwtConfig provider) {

@@ -1,5 +1,7 @@
 package io.restante.access.jwt;
 
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -56,15 +58,31 @@ final class SigningKeys {
     return reading.isLocked() ? usable() : keys();
   }
 
-  /** Returns the keys. Reads them first, unless this was tried within the last ten seconds. */
+  /**
+   * Returns the keys. Reads them first, unless this was tried within the last ten seconds.
+   *
+   * @throws RestanteException UNAVAILABLE if no read has succeeded within the last hour
+   */
   List<JsonWebKey> newestKeys() {
     readAgain();
-    return usable();
+    CachedKeys now = known;
+    if (!isUsable(now)) {
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE,
+          "The token cannot be checked, because the keys of the identity provider cannot be read."
+              + " Try again later.",
+          Duration.ofNanos(MIN_READ_INTERVAL_NANOS));
+    }
+    return now.keys();
   }
 
   private List<JsonWebKey> usable() {
     CachedKeys now = known;
-    return now.present() && age(now) < MAX_AGE_NANOS ? now.keys() : List.of();
+    return isUsable(now) ? now.keys() : List.of();
+  }
+
+  private boolean isUsable(CachedKeys now) {
+    return now.present() && age(now) < MAX_AGE_NANOS;
   }
 
   private void readAgain() {

@@ -10,6 +10,8 @@ public enum RateLimit {
   ADDRESS(120_000, 4_000, "requests from this address"),
   /** Requests of a client address without a token, or with one that is not valid. */
   UNAUTHENTICATED(600, 100, "requests without a valid token from this address"),
+  /** Requests of a subject with a JWT that is well signed, but has expired. */
+  EXPIRED(600, 100, "requests with an expired token of this subject. Renew the token"),
   /** Envelopes that a principal submits. A batch counts all its items. */
   SUBMIT(60_000, 2_000, "submits of this principal"),
   /** Requests of a principal that change nothing. */

@@ -1,5 +1,6 @@
 package io.restante.access.service;
 
+import io.restante.access.jwt.JwtCache;
 import io.restante.access.Caller;
 import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.ratelimit.RequestRateLimiter;
@@ -16,12 +17,16 @@ import java.util.Optional;
  * <p>If an address has sent too many requests without a valid token, its next token is refused
  * without a look-up. A token that was valid within the last ten minutes is still looked up, so that
  * other clients with this address can continue.
+ *
+ * <p>A well-signed JWT that has expired counts for its subject, and not for its address. It is no
+ * guess, and many phones share one address.
  */
 @ApplicationScoped
 public class TokenAuthenticator {
   private static final String SCHEME = "Bearer ";
 
   @Inject private AccessControl access;
+  @Inject private JwtCache jwts;
   @Inject private RequestRateLimiter limits;
   @Inject private DispatchGate gate;
 
@@ -30,7 +35,8 @@ public class TokenAuthenticator {
    *
    * @param address the address of the client
    * @throws io.restante.error.RestanteException RATE_LIMITED if the address has sent too many
-   *     requests without a valid token
+   *     requests without a valid token, or the subject too many with an expired one; UNAVAILABLE if
+   *     the token cannot be checked
    */
   public Optional<Caller> authenticate(String address, Optional<String> token) {
     if (limits.isExceeded(RateLimit.UNAUTHENTICATED, address)
@@ -39,7 +45,12 @@ public class TokenAuthenticator {
     }
     Optional<Caller> caller = token.flatMap(this::reauthenticate);
     if (caller.isEmpty()) {
-      limits.spend(RateLimit.UNAUTHENTICATED, address);
+      token
+          .map(TokenHash::of)
+          .flatMap(jwts::expiredSubject)
+          .ifPresentOrElse(
+              subject -> limits.take(RateLimit.EXPIRED, subject),
+              () -> limits.spend(RateLimit.UNAUTHENTICATED, address));
       access.recordUnauthenticated(address);
     }
     return caller;

@@ -1,9 +1,13 @@
 package io.restante.access.jwt;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import io.restante.platform.change.ChangeListener;
 import io.restante.platform.change.ChangeNotifier;
 import io.restante.platform.config.ConfigurationException;
@@ -311,7 +315,8 @@ class JwtVerifierTest {
     pass(Duration.ofMinutes(59));
     assertThat(verifier.verify(token)).isPresent();
     pass(Duration.ofMinutes(1));
-    assertThat(verifier.verify(token)).isEmpty();
+    requireUnavailable(() -> verifier.verify(token));
+    assertThat(verifier.verify("a.b.c")).isEmpty();
 
     publish();
     pass(Duration.ofSeconds(10));
@@ -344,7 +349,7 @@ class JwtVerifierTest {
       server.stop(0);
     }
     pass(Duration.ofMinutes(6));
-    assertThat(verifier().verify(Provider.sign(rsa, "RS256", provider.claims("anna")))).isEmpty();
+    requireUnavailable(() -> accepts(claims -> {}));
   }
 
   @Test
@@ -357,12 +362,12 @@ class JwtVerifierTest {
     JwtVerifier verifier = verifier();
     String token = Provider.sign(rsa, "RS256", provider.claims("anna"));
 
-    assertThat(verifier.verify(token)).isEmpty();
+    requireUnavailable(() -> verifier.verify(token));
     HttpServer again = HttpServer.create(new InetSocketAddress("localhost", port), 0);
     again.createContext("/keys", exchange -> answer(exchange, reads));
     again.start();
     try {
-      assertThat(verifier.verify(token)).isEmpty();
+      requireUnavailable(() -> verifier.verify(token));
       assertThat(reads).hasValue(0);
       pass(Duration.ofSeconds(10));
       assertThat(verifier.verify(token)).isPresent();
@@ -428,7 +433,101 @@ class JwtVerifierTest {
     pass(Duration.ofHours(1));
     cache.refresh();
     assertThat(notifications).hasValue(1);
+    if (change.equals("lapsed keys")) {
+      requireUnavailable(() -> cache.verify(token, "hash"));
+    } else {
+      assertThat(cache.verify(token, "hash")).isEmpty();
+    }
+  }
+
+  @Test
+  void providerThatPublishesNoKeyIsNotUnavailable() throws IOException {
+    Files.writeString(publish(), "{\"keys\":[]}");
+
+    assertThat(accepts(claims -> {})).isFalse();
+  }
+
+  @Test
+  void expiredTokenHasASubjectOnlyIfAllElseIsRight() {
+    assertThat(expiredSubject(ec, claims -> {})).contains("anna");
+    assertThat(expiredSubject(ec, claims -> claims.setAudience("others"))).isEmpty();
+    assertThat(expiredSubject(ec, claims -> claims.setIssuer("another"))).isEmpty();
+    assertThat(expiredSubject(ec, claims -> claims.unsetClaim("sub"))).isEmpty();
+    assertThat(expiredSubject(ec, claims -> claims.unsetClaim("exp"))).isEmpty();
+    assertThat(expiredSubject(new Provider(NOW).addEcKey("ec-1"), claims -> {})).isEmpty();
+    assertThat(accepts(claims -> claims.setClaim("exp", Long.MIN_VALUE))).isFalse();
+  }
+
+  @Test
+  void repeatedExpiredTokenIsVerifiedOnce() {
+    JwtVerifier verifier = verifier();
+    JwtCache cache = cache(verifier);
+    JwtClaims claims = provider.claims("anna");
+    claims.setExpirationTime(provider.at(-60));
+    String token = Provider.sign(ec, "ES256", claims);
+    assertThat(verifier.verify(token)).isEmpty();
     assertThat(cache.verify(token, "hash")).isEmpty();
+    String first = cache.expiredSubject("hash").orElseThrow();
+
+    assertThat(cache.verify(token, "hash")).isEmpty();
+
+    assertThat(cache.expiredSubject("hash")).containsSame(first);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "anna                   ; \"phone\"               ; anna/restante-device:phone",
+        "auth0|7                ; \"a1:b2/ä\"             ; auth0|7/restante-device:a1:b2/ä",
+        "anna                   ; 7                       ; anna/restante-device:7",
+        "anna                   ; \"7\"                   ; anna/restante-device:7",
+        "anna                   ; 18446744073709551615    ; anna/restante-device:18446744073709551615",
+        "anna                   ; null                    ; anna",
+        "anna                   ; \" \"                   ;",
+        "anna                   ; 7.5                     ;",
+        "anna                   ; true                    ;",
+        "anna                   ; [\"phone\"]             ;",
+        "anna                   ; {}                      ;",
+        "anna                   ; \"a/restante-device:b\" ;",
+        "anna/restante-device:a ; \"b\"                   ;",
+        "anna/restante-device:a ; null                    ;",
+      })
+  void subjectIsMadeOfSubAndTheDeviceClaim(String sub, String device, String subject) {
+    settings.put("restante.jwt.device-claim", "urn:bank.example/device");
+    String claims =
+        "{\"urn:bank.example/device\":" + device + "," + provider.claims(sub).toJson().substring(1);
+    String token = Provider.sign(ec.getPrivateKey(), "ec-1", "ES256", claims, jws -> {});
+
+    assertThat(verifier().verify(token).map(VerifiedSubject::subject))
+        .isEqualTo(Optional.ofNullable(subject));
+  }
+
+  @Test
+  void subjectOfADeviceHasAtMost255Characters() {
+    settings.put("restante.jwt.device-claim", "device");
+
+    assertThat(accepts(claims -> claims.setClaim("device", "x".repeat(234)))).isTrue();
+    assertThat(accepts(claims -> claims.setClaim("device", "x".repeat(235)))).isFalse();
+  }
+
+  private Optional<String> expiredSubject(PublicJsonWebKey key, Consumer<JwtClaims> change) {
+    JwtClaims claims = provider.claims("anna");
+    claims.setExpirationTime(provider.at(-30));
+    change.accept(claims);
+    JwtCache cache = cache(verifier());
+    assertThat(cache.verify(Provider.sign(key, "ES256", claims), "hash")).isEmpty();
+    return cache.expiredSubject("hash");
+  }
+
+  private static JwtCache cache(JwtVerifier verifier) {
+    return new JwtCache(verifier, new ChangeNotifier(), Clock.fixed(NOW, ZoneOffset.UTC));
+  }
+
+  private static void requireUnavailable(ThrowingCallable verification) {
+    assertThatThrownBy(verification)
+        .isInstanceOfSatisfying(
+            RestanteException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
   }
 
   private boolean accepts(Consumer<JwtClaims> change) {

@@ -33,6 +33,10 @@ final class SaslLogin implements SaslListener {
   private String token;
   private Caller caller;
   private boolean refused;
+
+  /** Null if the WebSocket request had no token. */
+  private Sasl.SaslOutcome headerOutcome;
+
   private volatile long checked;
   private volatile RestanteException lastFailure;
 
@@ -48,12 +52,14 @@ final class SaslLogin implements SaslListener {
    * @param ofHeader the token of the WebSocket request. If it is valid, the client needs no other
    */
   void offer(Sasl sasl, Optional<String> ofHeader) {
-    boolean known = ofHeader.isPresent() && logIn(ofHeader) == Sasl.SaslOutcome.PN_SASL_OK;
+    headerOutcome = ofHeader.isPresent() ? logIn(ofHeader) : null;
+    // A client that finds no mechanism would not learn that it can try again.
+    boolean byHeader = caller != null || headerOutcome == Sasl.SaslOutcome.PN_SASL_TEMP;
     sasl.server();
-    sasl.allowSkip(known);
+    sasl.allowSkip(caller != null);
     sasl.setMechanisms(
         Stream.concat(
-                TOKEN_MECHANISMS.stream(), known ? HEADER_MECHANISMS.stream() : Stream.empty())
+                TOKEN_MECHANISMS.stream(), byHeader ? HEADER_MECHANISMS.stream() : Stream.empty())
             .toArray(String[]::new));
     sasl.setListener(this);
   }
@@ -115,8 +121,8 @@ final class SaslLogin implements SaslListener {
     sasl.recv(response, 0, response.length);
     String mechanism = mechanism(sasl);
     Sasl.SaslOutcome outcome =
-        caller != null && HEADER_MECHANISMS.contains(mechanism)
-            ? Sasl.SaslOutcome.PN_SASL_OK
+        headerOutcome != null && !refused && HEADER_MECHANISMS.contains(mechanism)
+            ? headerOutcome
             : logIn(token(mechanism, new String(response, UTF_8)));
     refused = outcome != Sasl.SaslOutcome.PN_SASL_OK;
     sasl.done(outcome);

@@ -94,6 +94,7 @@ class SaslLoginTest extends NodeCase {
     earlier.stayFor(Duration.ofMinutes(1));
 
     assertThat(connect().logIn("PLAIN", "\0test\0" + TOKEN)).isEqualTo(SaslCode.SYS_TEMP);
+    assertThat(connect(Optional.of(TOKEN)).logIn("ANONYMOUS", "")).isEqualTo(SaslCode.SYS_TEMP);
     assertThat(earlier.hasEnded()).isFalse();
   }
 

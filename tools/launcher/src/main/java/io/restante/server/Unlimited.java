@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class Unlimited {
   private static final List<String> OF_VALID_CALLERS =
       List.of("address", "submit", "read", "write", "administration");
-  private static final List<String> OF_OTHERS = List.of("unauthenticated", "refused");
+  private static final List<String> OF_OTHERS = List.of("unauthenticated", "expired", "refused");
 
   private Unlimited() {}
 
