@@ -9,9 +9,10 @@ import io.restante.mailbox.MailboxState;
  *     above 100 if the quota was lowered
  * @param webhook null if the mailbox has none
  * @param nearLimit the name of a quota or share of which 90 % or more is used, or null
+ * @param enrolled whether it is the mailbox of an enrolled device
  */
 public record ListedMailbox(
-    MailboxState state, long fullPercent, Webhook webhook, String nearLimit) {
+    MailboxState state, long fullPercent, Webhook webhook, String nearLimit, boolean enrolled) {
   /** The result of the last calls of a webhook. */
   public enum Webhook {
     OK,

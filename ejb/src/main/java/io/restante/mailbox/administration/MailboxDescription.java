@@ -85,7 +85,8 @@ public class MailboxDescription
         + " r.pending_bytes, r.quarantined_count, r.created_at, r.expired_count, r.id, v.seen_at, "
         + FULL_PERCENT
         + ", w.mailbox_id, w.failing_since, "
-        + MailboxLimits.NEAR_LIMIT;
+        + MailboxLimits.NEAR_LIMIT
+        + ", (SELECT 1 FROM device WHERE device.mailbox_id = r.id) IS NOT NULL";
   }
 
   @Override
@@ -125,7 +126,7 @@ public class MailboxDescription
             row.number(),
             receivers.lastSeen(row.number(), row.instant()));
     return new ListedMailbox(
-        state, row.number(), webhook(row.numberOrNull(), row.instant()), row.text());
+        state, row.number(), webhook(row.numberOrNull(), row.instant()), row.text(), row.flag());
   }
 
   private static ListedMailbox.Webhook webhook(Long present, Instant failingSince) {

@@ -17,6 +17,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param fullPercent only in lists: the used percentage of the quota that is used more
  * @param webhook only in lists: the result of the last call; absent if there is no webhook
  * @param nearLimit only in lists: the quota or share of which 90 % or more is used
+ * @param enrolled only in lists: true for the mailbox of an enrolled device, and otherwise absent
  */
 @Schema(name = "Mailbox")
 public record MailboxView(
@@ -39,13 +40,17 @@ public record MailboxView(
     Instant createdAt,
     Long fullPercent,
     ListedMailbox.Webhook webhook,
-    String nearLimit) {
+    String nearLimit,
+    Boolean enrolled) {
   static MailboxView of(MailboxState state) {
-    return of(state, null, null, null);
+    return of(state, null);
   }
 
-  private static MailboxView of(
-      MailboxState state, Long fullPercent, ListedMailbox.Webhook webhook, String nearLimit) {
+  static MailboxView listed(ListedMailbox item) {
+    return of(item.state(), item);
+  }
+
+  private static MailboxView of(MailboxState state, ListedMailbox listed) {
     MailboxSettings settings = state.settings();
     return new MailboxView(
         state.address().domain(),
@@ -65,9 +70,10 @@ public record MailboxView(
         state.expiredCount(),
         state.receiverSeenAt(),
         state.createdAt(),
-        fullPercent,
-        webhook,
-        nearLimit);
+        listed == null ? null : listed.fullPercent(),
+        listed == null ? null : listed.webhook(),
+        listed == null ? null : listed.nearLimit(),
+        listed != null && listed.enrolled() ? true : null);
   }
 
   @Schema(deprecated = true, description = "The same as `encrypted`")
@@ -80,12 +86,7 @@ public record MailboxView(
   public record Page(List<MailboxView> mailboxes, long total, boolean hasMore, String nextCursor) {
     static Page of(ResourcePage<ListedMailbox> page) {
       return new Page(
-          page.items().stream()
-              .map(
-                  item ->
-                      MailboxView.of(
-                          item.state(), item.fullPercent(), item.webhook(), item.nearLimit()))
-              .toList(),
+          page.items().stream().map(MailboxView::listed).toList(),
           page.total(),
           page.hasMore(),
           page.nextCursor());
