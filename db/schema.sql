@@ -213,6 +213,7 @@ CREATE TABLE `idempotency_record` (
   `resource` varchar(256) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `created_at` datetime(3) NOT NULL,
   `expires_at` datetime(3) NOT NULL,
+  `owners` varbinary(1024) DEFAULT NULL,
   PRIMARY KEY (`key_hash`),
   KEY `idempotency_record_expires_at` (`expires_at`),
   CONSTRAINT `idempotency_record_status` CHECK (`status` between 200 and 499),
@@ -411,10 +412,12 @@ CREATE TABLE `principal` (
   `policy_epoch` bigint(20) NOT NULL,
   `created_at` datetime(3) NOT NULL,
   `disabled_at` datetime(3) DEFAULT NULL,
+  `erasing_since` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `principal_principal_id` (`principal_id`),
   UNIQUE KEY `principal_name` (`name`),
   UNIQUE KEY `principal_subject` (`subject`),
+  KEY `principal_erasing` (`erasing_since`),
   CONSTRAINT `principal_kind` CHECK (`kind` in ('DEVICE','APPLICATION','OPERATOR')),
   CONSTRAINT `principal_epoch` CHECK (`policy_epoch` >= 1)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
