@@ -57,7 +57,7 @@ class ApplicationAccess {
   @Inject private TransactionRetry retry;
   @Inject private PreparedCommits commits;
 
-  /** A name keeps its principal, except in a restore. */
+  /** A name keeps its principal, except in a restore or an erasure. */
   private final Cache<String, Caller> callers =
       Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(Duration.ofSeconds(10)).build();
 

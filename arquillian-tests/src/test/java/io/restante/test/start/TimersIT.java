@@ -16,6 +16,7 @@ class TimersIT {
     "delete old tombstones, */10",
     "store when receivers were seen, 8/10",
     "delete expired answers, 5/10",
+    "erase principals, 1/2",
     "delete old audit records, 30",
     "refresh known resources, */2",
     "refresh the signing keys, *",

@@ -39,6 +39,9 @@ class Principal {
   @Column(name = "disabled_at")
   private Instant disabledAt;
 
+  @Column(name = "erasing_since")
+  private Instant erasingSince;
+
   /** The subject in the principal's tokens of the identity provider, or null. */
   private String subject;
 
@@ -66,6 +69,7 @@ class Principal {
    * @throws RestanteException REVISION_CONFLICT if the current epoch is not the expected one
    */
   long changePolicy(long expectedEpoch) {
+    requireNotErasing();
     if (policyEpoch != expectedEpoch) {
       throw new RestanteException(
           ErrorCode.REVISION_CONFLICT,
@@ -84,7 +88,27 @@ class Principal {
 
   /** Sets the subject in the principal's tokens of the identity provider; null for none. */
   void setSubject(String newSubject) {
+    requireNotErasing();
     subject = newSubject;
+  }
+
+  /** Disables the principal, and marks it for erasure. Returns false if it was marked before. */
+  boolean beginErasure(Instant now) {
+    if (erasingSince != null) {
+      return false;
+    }
+    disable(now);
+    erasingSince = now;
+    return true;
+  }
+
+  /** Refuses a change whose stored answer the erasure could miss. */
+  void requireNotErasing() {
+    if (erasingSince != null) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "The principal is being erased. Wait until it is gone, and create a new one.");
+    }
   }
 
   boolean isDisabled() {
@@ -92,6 +116,6 @@ class Principal {
   }
 
   PrincipalState state() {
-    return new PrincipalState(principalId, name, kind, policyEpoch, createdAt, disabledAt, subject);
+    return new PrincipalState(principalId, name, kind, policyEpoch, createdAt, disabledAt, subject, erasingSince);
   }
 }

@@ -11,6 +11,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
+import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.database.MixedVersions;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -74,6 +75,33 @@ public class PrincipalService {
     principal.disable(clock.instant());
     record(caller, "principal.disable", principal);
     changed(principalId);
+  }
+
+  /**
+   * Disables a principal, and marks it for erasure. Checks no grant.
+   *
+   * @return false if its erasure has begun before
+   * @throws RestanteException CONFLICT if the principal is the last administrator
+   */
+  public boolean beginErasure(String principalId) {
+    Principal principal = store.lock(principalId);
+    requireAnotherAdministrator(principal);
+    changed(principalId);
+    return principal.beginErasure(clock.instant());
+  }
+
+  /**
+   * Deletes a batch of the tokens of a marked principal. The last batch deletes the principal, and
+   * frees its name and subject. Checks no grant. Returns true if the principal is gone.
+   */
+  public boolean eraseBatch(String principalId) {
+    Principal principal = store.lock(principalId);
+    if (store.deleteTokens(principal, BoundedSweep.BATCH_SIZE) == BoundedSweep.BATCH_SIZE) {
+      return false;
+    }
+    store.deleteWithGrants(principal);
+    audit.record(AuditEntry.of(null, "principal.erased").on("principals/" + principalId));
+    return true;
   }
 
   /**
@@ -194,6 +222,7 @@ public class PrincipalService {
     Instant now = clock.instant();
     Instant end = tokens.end(now, expiresAt);
     Principal principal = store.require(principalId);
+    principal.requireNotErasing();
     IssuedToken issued = new IssuedToken(newId(), SecretToken.generate());
     store.add(
         new AccessToken(

@@ -14,4 +14,5 @@ public record PrincipalState(
     long policyEpoch,
     Instant createdAt,
     Instant disabledAt,
-    String subject) {}
+    String subject,
+    Instant erasingSince) {}

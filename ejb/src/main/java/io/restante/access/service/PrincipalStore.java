@@ -27,6 +27,9 @@ class PrincipalStore {
               AND p.id <> ? AND p.disabled_at IS NULL LIMIT 1 FOR UPDATE
           """);
 
+  private static final SqlStatement DELETE_TOKENS =
+      new SqlStatement("DELETE FROM access_token WHERE principal = ? LIMIT ?");
+
   /** Names have only visible ASCII characters. */
   private static final char PREFIX_RANGE_END = '\u007f';
 
@@ -172,6 +175,16 @@ class PrincipalStore {
         .setMaxResults(limit)
         .setParameter("principal", principal)
         .getResultList();
+  }
+
+  int deleteTokens(Principal principal, int limit) {
+    return DELETE_TOKENS.execute(entities, principal.id(), limit);
+  }
+
+  /** Deletes a principal that has no tokens. A foreign key deletes its row in {@code device}. */
+  void deleteWithGrants(Principal principal) {
+    replaceGrants(principal, List.of());
+    entities.remove(principal);
   }
 
   AccessToken requireToken(Principal principal, String tokenId) {

@@ -2,6 +2,7 @@ package io.restante.engine.idempotency;
 
 import io.restante.platform.format1.Format1Answers;
 import io.restante.platform.keys.KeyedDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ public final class IdempotencyKey {
   private final KeyedDigest fingerprint;
   private final Supplier<KeyedDigest> formerFingerprint;
   private final Supplier<byte[]> format1Fingerprint;
+  private final List<AnswerOwner> owners;
 
   /**
    * @param hashes one for each hashing key, the primary key first
@@ -30,11 +32,24 @@ public final class IdempotencyKey {
       List<byte[]> hashes,
       KeyedDigest fingerprint,
       Supplier<KeyedDigest> formerFingerprint,
-      Supplier<byte[]> format1Fingerprint) {
+      Supplier<byte[]> format1Fingerprint,
+      List<AnswerOwner> owners) {
     this.hashes = hashes.stream().map(byte[]::clone).toList();
     this.fingerprint = fingerprint;
     this.formerFingerprint = formerFingerprint;
     this.format1Fingerprint = format1Fingerprint;
+    this.owners = owners;
+  }
+
+  /** Returns the same key, whose answer has further owners besides the caller. */
+  public IdempotencyKey alsoOwnedBy(List<AnswerOwner> others) {
+    List<AnswerOwner> all = new ArrayList<>(owners);
+    all.addAll(others);
+    return new IdempotencyKey(hashes, fingerprint, formerFingerprint, format1Fingerprint, all);
+  }
+
+  byte[] owners() {
+    return AnswerOwner.encode(owners);
   }
 
   List<byte[]> hashes() {

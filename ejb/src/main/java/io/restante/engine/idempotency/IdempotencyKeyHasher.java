@@ -6,6 +6,7 @@ import io.restante.platform.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Derives the stored form of an Idempotency-Key. */
 @ApplicationScoped
@@ -62,6 +63,7 @@ public class IdempotencyKeyHasher {
         keys.hashes(input.getBytes(StandardCharsets.UTF_8)),
         keys.digest(scope, request.sorted()),
         () -> keys.digest(scope, request.beforeSubqueues()),
-        request::asSent);
+        request::asSent,
+        List.of(AnswerOwner.principal(caller.principalId())));
   }
 }

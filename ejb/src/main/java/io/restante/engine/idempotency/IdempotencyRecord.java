@@ -37,18 +37,22 @@ class IdempotencyRecord {
   @Column(name = "encryption_key")
   private Long encryptionKey;
 
+  /** See {@link AnswerOwner}. */
+  @Immutable private byte[] owners;
+
   protected IdempotencyRecord() {}
 
   IdempotencyRecord(
       byte[] keyHash,
-      byte[] fingerprint,
+      IdempotencyKey key,
       StoredAnswer answer,
       boolean encrypted,
       String resource,
       Instant createdAt,
       Instant expiresAt) {
     this.keyHash = keyHash;
-    this.fingerprint = fingerprint;
+    this.fingerprint = key.fingerprint();
+    this.owners = key.owners();
     this.status = (short) answer.status();
     this.response = answer.body();
     this.encrypted = encrypted;

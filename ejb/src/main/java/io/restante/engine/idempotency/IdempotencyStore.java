@@ -167,7 +167,7 @@ public class IdempotencyStore {
       for (byte[] hash : key.hashes()) {
         StoredAnswer stored = encrypted ? encrypt(hash, answer) : answer;
         IdempotencyRecord kept =
-            new IdempotencyRecord(hash, key.fingerprint(), stored, encrypted, resource, now, end);
+            new IdempotencyRecord(hash, key, stored, encrypted, resource, now, end);
         added.add(kept);
         records.put(ByteBuffer.wrap(hash), kept);
       }

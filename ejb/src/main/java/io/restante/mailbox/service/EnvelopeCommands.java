@@ -92,7 +92,12 @@ public class EnvelopeCommands {
   /** Requires that the caller may receive from the mailbox. Returns the id of the mailbox. */
   long requireReceiver(Caller caller, MailboxAddress mailbox) {
     access.require(caller, Capability.MAILBOX_RECEIVE, mailbox);
-    return directory.require(mailbox).id();
+    long id = directory.require(mailbox).id();
+    // If the look-up has taken as long as an erasure, it has found the mailbox of a new device.
+    if (!access.allows(caller, Capability.MAILBOX_RECEIVE, mailbox)) {
+      throw new NotFoundException();
+    }
+    return id;
   }
 
   /** Does the same for a request that finalizes, and notes that the receiver is alive. */

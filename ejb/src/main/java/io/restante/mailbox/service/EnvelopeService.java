@@ -5,6 +5,8 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandBus;
 import io.restante.engine.command.ItemOrder;
+import io.restante.engine.idempotency.AnswerOwner;
+import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.idempotency.ReplayableRequest;
 import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.engine.notification.LongPollRunner;
@@ -84,7 +86,7 @@ public class EnvelopeService {
                 mailbox,
                 id,
                 commands.requireItems(identities),
-                replay.map(r -> r.on(mailbox.resource(), false))));
+                replay.map(r -> ofReceiver(r, mailbox, false))));
   }
 
   public CompletionStage<WriteAnswer<DiscardReceipt>> discard(
@@ -98,7 +100,7 @@ public class EnvelopeService {
         mailbox,
         id ->
             new DiscardCommand(
-                mailbox, id, identity, reason, replay.map(r -> r.on(mailbox.resource(), false))));
+                mailbox, id, identity, reason, replay.map(r -> ofReceiver(r, mailbox, false))));
   }
 
   /**
@@ -114,7 +116,7 @@ public class EnvelopeService {
         caller,
         mailbox,
         id ->
-            new DrainCommand(mailbox, id, limit, replay.map(r -> r.on(mailbox.resource(), true))));
+            new DrainCommand(mailbox, id, limit, replay.map(r -> ofReceiver(r, mailbox, true))));
   }
 
   /**
@@ -182,6 +184,14 @@ public class EnvelopeService {
   private <T> CompletionStage<WriteAnswer<T>> onMailbox(
       Caller caller, MailboxAddress mailbox, LongFunction<Command<T>> command) {
     return bus.run(command.apply(commands.admitReceiver(caller, mailbox)));
+  }
+
+  /** Lets the erasure of the mailbox delete the stored answer, whichever principal has received. */
+  private static <T> ReplayOptions<T> ofReceiver(
+      ReplayableRequest<T> request, MailboxAddress mailbox, boolean encrypted) {
+    AnswerOwner owner = AnswerOwner.mailbox(mailbox.domain(), mailbox.mailbox());
+    return new ReplayOptions<>(
+        request.key().alsoOwnedBy(List.of(owner)), request.renderer(), mailbox.resource(), encrypted);
   }
 
   private static String resource(List<RequestDecision<Submission>> submissions) {

@@ -19,6 +19,7 @@ import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.MailboxContentEraser;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.SenderStore;
@@ -45,6 +46,7 @@ public class MailboxService {
   private static final int SHARES_MIGRATION = 31;
 
   @Inject private MailboxStore store;
+  @Inject private MailboxContentEraser content;
   @Inject private SenderStore senders;
   @Inject private ReceiverActivity receivers;
   @Inject private MixedVersions versions;
@@ -128,10 +130,27 @@ public class MailboxService {
             "The mailbox has envelopes. Finalize them, or delete the mailbox with force=true.");
       }
     }
+    deleteWithContent(mailbox);
+    audit.record(entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address));
+  }
+
+  /**
+   * Deletes a batch of the content of an erased device's mailbox, and with the last batch the
+   * mailbox. Checks no grant. Returns true if the mailbox is gone.
+   */
+  public boolean eraseBatch(long mailboxId) {
+    Optional<Mailbox> mailbox = store.lockToChange(mailboxId);
+    if (mailbox.isPresent() && content.eraseFullBatch(mailboxId)) {
+      return false;
+    }
+    mailbox.ifPresent(this::deleteWithContent);
+    return true;
+  }
+
+  private void deleteWithContent(Mailbox mailbox) {
     store.deleteWithContent(mailbox);
     receivers.forget(mailbox.id());
     directory.changed(mailbox.id());
-    audit.record(entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address));
   }
 
   /** Reads outside the caller's transaction, whose snapshot may be old. */

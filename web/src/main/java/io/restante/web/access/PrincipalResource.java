@@ -9,8 +9,10 @@ import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
 import io.restante.engine.resource.CursorCodec;
 import io.restante.error.ValidationFailedException;
+import io.restante.mailbox.erasure.ErasureService;
 import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.idempotency.ErasureRequest;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
@@ -22,6 +24,7 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -54,6 +57,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class PrincipalResource {
   @Inject private PrincipalService principals;
   @Inject private CursorCodec cursors;
+  @Inject private ErasureService erasures;
   @Inject private Writes writes;
   @Inject private LongLists lists;
 
@@ -143,13 +147,29 @@ public class PrincipalResource {
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
       operationId = "disablePrincipal",
-      summary = "Disable a principal for good",
-      description = "Its tokens become invalid. Its envelopes stay.")
+      summary = "Disable a principal for good, or erase it",
+      description = "Its tokens become invalid. The envelopes that it has sent stay.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Disabled")
+  @APIResponse(responseCode = "202", description = "With `erase`: disabled, and being erased")
   public Response disable(
-      @PathParam("principal") String principal, @Context HttpServletRequest http) {
+      @PathParam("principal") String principal,
+      @Parameter(description = "Also erase the principal, and the mailbox of an enrolled device")
+          @QueryParam("erase")
+          @DefaultValue("false")
+          boolean erase,
+      @Context HttpServletRequest http) {
     RequestFacts facts = RequestFacts.of(http);
+    if (erase) {
+      return writes.run(
+          facts,
+          new ErasureRequest(true),
+          AuthorizationCheck.administrator("principal.erase"),
+          () -> {
+            erasures.erasePrincipal(facts.caller(), principal);
+            return Responses.ACCEPTED;
+          });
+    }
     return writes.run(
         facts,
         AuthorizationCheck.administrator("principal.disable"),

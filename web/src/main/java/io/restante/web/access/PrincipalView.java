@@ -22,7 +22,8 @@ public record PrincipalView(
     long policyEpoch,
     Instant createdAt,
     Instant disabledAt,
-    String subject) {
+    String subject,
+    Instant erasingSince) {
   static PrincipalView of(PrincipalState state) {
     return new PrincipalView(
         state.principalId(),
@@ -31,7 +32,8 @@ public record PrincipalView(
         state.policyEpoch(),
         state.createdAt(),
         state.disabledAt(),
-        state.subject());
+        state.subject(),
+        state.erasingSince());
   }
 
   /** All principals, or a page of them with the other components. */

@@ -15,6 +15,7 @@ import java.util.function.Function;
 /** The conversion of results to stored answers, and of stored answers to HTTP responses. */
 public final class Responses {
   public static final StoredAnswer NO_CONTENT = new StoredAnswer(204, null);
+  public static final StoredAnswer ACCEPTED = new StoredAnswer(202, null);
 
   private static final int FIRST_PROBLEM = 400;
 

@@ -2,6 +2,7 @@ package io.restante.web.idempotency;
 
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.idempotency.AnswerOwner;
 import io.restante.engine.idempotency.IdempotentWrite;
 import io.restante.engine.idempotency.IdempotentWriteRunner;
 import io.restante.engine.idempotency.StoredAnswer;
@@ -10,6 +11,8 @@ import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -122,7 +125,23 @@ public class Writes {
   private IdempotentWrite write(
       RequestFacts request, Record body, AuthorizationCheck authorization, boolean secret) {
     authorization.check(access, request.caller());
-    return new IdempotentWrite(idempotency.key(request, body), secret, null);
+    return new IdempotentWrite(
+        idempotency.key(request, body).map(key -> key.alsoOwnedBy(owners(request, body))),
+        secret,
+        null);
+  }
+
+  /** Returns the principals and mailboxes whose names or secrets the answer may contain. */
+  private static List<AnswerOwner> owners(RequestFacts request, Record body) {
+    Map<String, String> path = request.parameters();
+    if (body instanceof OwnedRequest owned) {
+      return owned.ownersIn(path.get("domain"));
+    }
+    if (path.containsKey("principal")) {
+      return List.of(AnswerOwner.principal(path.get("principal")));
+    }
+    String mailbox = path.getOrDefault("mailbox", path.get("device"));
+    return mailbox == null ? List.of() : List.of(AnswerOwner.mailbox(path.get("domain"), mailbox));
   }
 
   private record Nothing() {}

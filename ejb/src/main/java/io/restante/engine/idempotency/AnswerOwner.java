@@ -1,0 +1,58 @@
+package io.restante.engine.idempotency;
+
+import io.restante.platform.keys.Sha256;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A principal or a mailbox whose erasure deletes a stored answer. An answer can have several
+ * owners. It stores only their hashes.
+ */
+public record AnswerOwner(long hash) {
+  /** The column {@code owners} has room for this number. */
+  private static final int MAX_OWNERS = 128;
+
+  public static AnswerOwner principal(String principalId) {
+    return of("principal\n" + principalId);
+  }
+
+  /** Returns the owner for the request that creates a principal, which cannot name its id. */
+  public static AnswerOwner principalNamed(String name) {
+    return of("name\n" + name);
+  }
+
+  public static AnswerOwner mailbox(String domain, String name) {
+    return of("mailbox\n" + domain + "\n" + name);
+  }
+
+  private static AnswerOwner of(String text) {
+    return new AnswerOwner(ByteBuffer.wrap(Sha256.of(text)).getLong());
+  }
+
+  /** Returns the stored form. Only the refusal of an oversized batch has too many owners. */
+  static byte[] encode(List<AnswerOwner> owners) {
+    int count = Math.min(owners.size(), MAX_OWNERS);
+    ByteBuffer column = ByteBuffer.allocate(count * Long.BYTES);
+    owners.subList(0, count).forEach(owner -> column.putLong(owner.hash()));
+    return column.array();
+  }
+
+  /**
+   * Returns true if the stored form has one of the wanted owners.
+   *
+   * @param column null if an earlier build has stored the answer
+   */
+  static boolean hasAny(byte[] column, Set<AnswerOwner> wanted) {
+    if (column == null) {
+      return false;
+    }
+    ByteBuffer hashes = ByteBuffer.wrap(column);
+    while (hashes.remaining() >= Long.BYTES) {
+      if (wanted.contains(new AnswerOwner(hashes.getLong()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

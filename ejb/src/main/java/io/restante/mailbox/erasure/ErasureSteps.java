@@ -1,0 +1,75 @@
+package io.restante.mailbox.erasure;
+
+import io.restante.access.service.PrincipalService;
+import io.restante.engine.idempotency.AnswerEraser;
+import io.restante.engine.idempotency.AnswerOwner;
+import io.restante.engine.outbox.DeadEventEraser;
+import io.restante.mailbox.service.MailboxService;
+import io.restante.mailbox.store.MailboxNames;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The steps of an erasure. Each call is one bounded transaction, and is safe to repeat on any node.
+ *
+ * <p>A step locks its principals first, and skips those that are gone. Their names may belong to
+ * new devices, whose data must stay. Then it locks a mailbox, stored answers or outbox events.
+ */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+public class ErasureSteps {
+  @Inject private ErasureStore store;
+  @Inject private MailboxService mailboxes;
+  @Inject private AnswerEraser answers;
+  @Inject private DeadEventEraser events;
+  @Inject private PrincipalService principals;
+
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public List<Erasure> oldest(int limit) {
+    return store.oldest(limit);
+  }
+
+  /** Deletes a batch of the mailbox. Returns true if the mailbox is gone. */
+  public boolean eraseMailbox(Erasure erasure) {
+    return erasure.mailboxId() == null
+        || isFinished(erasure)
+        || mailboxes.eraseBatch(erasure.mailboxId());
+  }
+
+  /** Runs a batch of {@link AnswerEraser#eraseAfter}. */
+  public Optional<byte[]> eraseAnswers(List<Erasure> erasures, byte[] after) {
+    Set<AnswerOwner> owners =
+        store.lock(erasures).stream().flatMap(Erasure::answerOwners).collect(Collectors.toSet());
+    return owners.isEmpty() ? Optional.empty() : answers.eraseAfter(after, owners);
+  }
+
+  /** Deletes a batch of dead outbox events. Returns true if none is left. */
+  public boolean eraseDeadEvents(List<Erasure> erasures) {
+    return events.erase(
+        MailboxNames.SUBJECT_TYPE,
+        store.lock(erasures).stream()
+            .filter(erasure -> erasure.mailbox() != null)
+            .collect(Collectors.toMap(Erasure::mailboxId, Erasure::mailbox)));
+  }
+
+  /** Returns true if a prepared commit has mail, or if a restore has brought the mailbox back. */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public boolean hasMail(Erasure erasure) {
+    return store.hasMail(erasure);
+  }
+
+  /** Deletes a batch of tokens, and with the last one the principal. Returns true if it is gone. */
+  public boolean erasePrincipal(Erasure erasure) {
+    return isFinished(erasure) || principals.eraseBatch(erasure.principalId());
+  }
+
+  private boolean isFinished(Erasure erasure) {
+    return store.lock(List.of(erasure)).isEmpty();
+  }
+}

@@ -1,0 +1,83 @@
+package io.restante.mailbox.erasure;
+
+import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds erasures in the tables {@code principal} and {@code device}. The row of the principal is
+ * the lock of its erasure, and keeps its names reserved.
+ */
+@ApplicationScoped
+class ErasureStore {
+  private static final SqlStatement OF_DEVICE =
+      new SqlStatement(
+          """
+          SELECT p.principal_id FROM domain d JOIN device v ON v.domain_id = d.id
+            JOIN principal p ON p.id = v.principal WHERE d.name = ? AND v.name = ?
+          """);
+  private static final SqlStatement OLDEST =
+      new SqlStatement(
+          """
+          SELECT d.name, v.name, p.id, p.principal_id, p.name, v.mailbox_id
+            FROM principal p FORCE INDEX (principal_erasing)
+            LEFT JOIN device v ON v.principal = p.id LEFT JOIN domain d ON d.id = v.domain_id
+            WHERE p.erasing_since IS NOT NULL ORDER BY p.erasing_since LIMIT ?
+          """);
+  private static final SqlStatement LOCK =
+      new SqlStatement(
+          """
+          SELECT p.principal_id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+            STRAIGHT_JOIN principal p FORCE INDEX (PRIMARY) ON p.id = k.id
+            WHERE p.erasing_since IS NOT NULL FOR UPDATE
+          """);
+  private static final SqlStatement MAIL =
+      SqlStatement.numbered(
+          """
+          SELECT 1 FROM mailbox WHERE id = ?1
+          UNION ALL SELECT 1 FROM prepared_part WHERE kind = 'MAILBOX' AND resource_id = ?1 LIMIT 1
+          """);
+
+  @PersistenceContext private EntityManager entities;
+
+  Optional<String> principalOf(MailboxAddress device) {
+    return OF_DEVICE.list(entities, ResultRow::text, device.domain(), device.mailbox()).stream()
+        .findAny();
+  }
+
+  List<Erasure> oldest(int limit) {
+    return OLDEST.list(entities, ErasureStore::read, limit);
+  }
+
+  /** Locks erasures by ascending id, and returns those that no other node has finished. */
+  List<Erasure> lock(List<Erasure> erasures) {
+    String ids = JsonList.ofIds(erasures.stream().map(Erasure::id).sorted().toList());
+    Set<String> locked = Set.copyOf(LOCK.list(entities, ResultRow::text, ids));
+    return erasures.stream().filter(erasure -> locked.contains(erasure.principalId())).toList();
+  }
+
+  /** Returns true if the mailbox exists, or if a prepared commit has an envelope for it. */
+  boolean hasMail(Erasure erasure) {
+    return erasure.mailboxId() != null
+        && !MAIL.list(entities, ResultRow::number, erasure.mailboxId()).isEmpty();
+  }
+
+  private static Erasure read(ResultRow row) throws SQLException {
+    String domain = row.text();
+    String device = row.text();
+    return new Erasure(
+        row.number(),
+        row.text(),
+        row.text(),
+        row.numberOrNull(),
+        domain == null ? null : new MailboxAddress(domain, device));
+  }
+}

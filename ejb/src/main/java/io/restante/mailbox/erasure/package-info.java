@@ -1,0 +1,2 @@
+/** Erases principals, and devices with their mailboxes. Begin to read at {@code ErasureRunner}. */
+package io.restante.mailbox.erasure;
