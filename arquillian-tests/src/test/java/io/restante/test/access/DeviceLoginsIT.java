@@ -121,7 +121,7 @@ class DeviceLoginsIT {
     bind(domain.receiver(), subject("phone")).expect(200);
     limitFailedLogins();
     String token = valid("phone");
-    String refusals = "restante_amqp_refusals_total{code=\"UNAVAILABLE\"";
+    String refusals = "restante_amqp_refusals_total\\{[^}]*code=\"UNAVAILABLE\"[^}]*}";
     double before = Metrics.of(refusals);
 
     loseKeys();
@@ -198,7 +198,7 @@ class DeviceLoginsIT {
   }
 
   private static double limited(String limit) {
-    return Metrics.of("restante_ratelimit_refusals_total{limit=\"" + limit + "\"");
+    return Metrics.of("restante_ratelimit_refusals_total\\{[^}]*limit=\"" + limit + "\"[^}]*}");
   }
 
   private static Reply whoami(String token) {

@@ -68,10 +68,12 @@ public final class ApiCalls {
     if (route.template().contains("{saga}")) {
       client = client.with("If-Match", "\"1\"");
     }
+    String query =
+        route.template().endsWith("/stale-mailboxes") ? "?seenBefore=2999-01-01T00:00:00Z" : "";
     Reply reply =
         client.send(
             route.method(),
-            route.path(parameters),
+            route.path(parameters) + query,
             body == null ? null : Route.fill(body, parameters));
     if (route.equals(AdministrationCalls.PAUSE) && reply.status() == 204) {
       Dispatch.resume(caller.without("Idempotency-Key"));

@@ -31,6 +31,7 @@ public final class MailboxCalls {
               SUBMIT,
               "{\"envelopes\":[{\"mailbox\":\"{mailbox}\",\"messageId\":\"atomic\",\"body\":\"\"}]}"),
           new Sample("GET", "/restante/v1/domains/{domain}/mailboxes", MANAGE, null),
+          new Sample("GET", "/restante/v1/domains/{domain}/stale-mailboxes", MANAGE, null),
           new Sample("GET", MAILBOX + "/samples", MANAGE, null),
           new Sample("PUT", MAILBOX, MANAGE, "{\"maxPendingCount\":7}"),
           new Sample("GET", MAILBOX, MANAGE, null),

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
  *
  * @param sql from {@code FROM} on, with a question mark for each parameter
  */
-record ListFromClause(String sql, List<Object> parameters) {
+public record ListFromClause(String sql, List<Object> parameters) {
   /**
    * Returns the rows of a domain.
    *
    * @param granted the patterns of the resources that the caller may read
    */
-  static ListFromClause of(
+  public static ListFromClause of(
       ListedKind<?> kind, long domainId, List<String> granted, ResourceQuery query) {
     String collection = kind.collection();
     NameRanges names =
@@ -43,7 +43,7 @@ record ListFromClause(String sql, List<Object> parameters) {
   }
 
   /** Returns the parameters, followed by those of the rest of the statement. */
-  Object[] parametersAnd(Object... more) {
+  public Object[] parametersAnd(Object... more) {
     return Stream.concat(parameters.stream(), Stream.of(more)).toArray();
   }
 

@@ -1,5 +1,6 @@
 package io.restante.test.client.request;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.RestanteClient;
@@ -83,7 +84,9 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
 
     assertThat(mailboxes.discardOfSender(mailbox, selection).number("discarded")).isOne();
     assertThat(mailboxes.drain(mailbox, 1)).isEmpty();
-    assertThat(mailboxes.find(mailbox).orElseThrow().receiverSeenAt()).isNotNull();
+    Instant seenAt = mailboxes.find(mailbox).orElseThrow().receiverSeenAt();
+    assertThat(mailboxes.listStale(mailbox.domain(), seenAt.plusSeconds(1)))
+        .anyMatch(stale -> stale.address().equals(mailbox));
   }
 
   private void quarantine() {

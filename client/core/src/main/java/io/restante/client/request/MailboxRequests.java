@@ -19,6 +19,7 @@ import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -151,6 +152,16 @@ public final class MailboxRequests {
   public Listing<MailboxState> list(String domain) {
     return Listing.of(
         transport, path("/domains/{}/mailboxes", domain), "mailboxes", StateJson::mailbox);
+  }
+
+  /**
+   * Lists the mailboxes whose receiver was last seen before a time. If no receiver was ever seen,
+   * the creation counts. A page can be empty although more follow. Parameter: {@code prefix}.
+   */
+  public Listing<MailboxState> listStale(String domain, Instant seenBefore) {
+    return Listing.of(
+            transport, path("/domains/{}/stale-mailboxes", domain), "mailboxes", StateJson::mailbox)
+        .where("seenBefore", seenBefore);
   }
 
   /** Deletes a mailbox. If it has envelopes, this needs {@code force}. */
