@@ -124,6 +124,7 @@
         <bench.groups />
         <bench.snapshot />
         <bench.devices />
+        <bench.enrolled />
         <bench.settle />
         <bench.window />
         <bench.galera />
@@ -180,6 +181,7 @@
                     <argument>-Dbench.groups=${bench.groups}</argument>
                     <argument>-Dbench.snapshot=${bench.snapshot}</argument>
                     <argument>-Dbench.devices=${bench.devices}</argument>
+                    <argument>-Dbench.enrolled=${bench.enrolled}</argument>
                     <argument>-Dbench.settle=${bench.settle}</argument>
                     <argument>-Dbench.window=${bench.window}</argument>
                     <argument>-Dbench.galera=${bench.galera}</argument>

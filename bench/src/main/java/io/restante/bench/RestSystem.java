@@ -1,5 +1,7 @@
 package io.restante.bench;
 
+import java.util.ArrayList;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -8,7 +10,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Random;
-import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -129,17 +130,33 @@ public final class RestSystem {
     String path = mailbox(mailbox);
     connection.expect(200, "GET", path + "/envelopes?limit=" + limit, null, new byte[0]);
     JsonNode envelopes = parse(connection.body()).path("envelopes");
-    StringJoiner items = new StringJoiner(",", "{\"items\":[", "]}");
-    for (JsonNode envelope : envelopes) {
-      String sender = envelope.path("sender").asText();
-      String id = envelope.path("messageId").asText();
-      received.accept(id);
-      items.add("{\"sender\":\"" + sender + "\",\"messageId\":\"" + id + "\"}");
+    List<String> identities = new ArrayList<>();
+    envelopes.forEach(envelope -> identities.add(identity(envelope, received)));
+    return acknowledge(connection, mailbox, identities);
+  }
+
+  /**
+   * Reads an envelope of a stream. Returns its identity, for {@link #acknowledge}.
+   *
+   * @param received gets the id of the envelope
+   */
+  public static String receive(String envelope, Consumer<String> received) {
+    return identity(parse(bytes(envelope)), received);
+  }
+
+  private static String identity(JsonNode envelope, Consumer<String> received) {
+    String id = envelope.path("messageId").asText();
+    received.accept(id);
+    return "{\"sender\":\"" + envelope.path("sender").asText() + "\",\"messageId\":\"" + id + "\"}";
+  }
+
+  /** Acknowledges envelopes, if there are any. Returns their number. */
+  public static int acknowledge(HttpConnection connection, String mailbox, List<String> identities) {
+    if (!identities.isEmpty()) {
+      String items = "{\"items\":[" + String.join(",", identities) + "]}";
+      connection.expect(200, "POST", mailbox(mailbox) + "/acknowledgements", JSON, bytes(items));
     }
-    if (!envelopes.isEmpty()) {
-      connection.expect(200, "POST", path + "/acknowledgements", JSON, bytes(items.toString()));
-    }
-    return envelopes.size();
+    return identities.size();
   }
 
   /** Submits one envelope. */
@@ -192,7 +209,7 @@ public final class RestSystem {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  private static JsonNode parse(byte[] json) {
+  public static JsonNode parse(byte[] json) {
     try {
       return MAPPER.readTree(json);
     } catch (IOException e) {

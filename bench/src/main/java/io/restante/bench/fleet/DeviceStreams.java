@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -29,31 +28,37 @@ final class DeviceStreams implements AutoCloseable {
   private static final int RETRY_SECONDS = 3;
   private static final int SELECT_MILLIS = 100;
   private static final String RETRY_AFTER = "retry-after:";
+  private static final String EVENT = "event: ";
+  private static final String DATA = "data: ";
 
   private final Selector selector = Selector.open();
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(4_096);
   private final Map<String, Integer> retries = new ConcurrentHashMap<>();
   private final List<Device> devices;
-  private final IntConsumer hints;
+  private final Listener listener;
   private final CompletableFuture<Void> loop;
-  private volatile Plan wanted = new Plan(List.of(), 0, 0);
+  private volatile Plan wanted = new Plan(List.of(), 0, 0, 0);
 
   /** The plan whose streams are all open, or null. */
   private volatile Plan reached;
 
   private volatile boolean closed;
 
-  private record Plan(List<URI> nodes, int streams, int atOnce) {
+  /** Gets the events of all devices, on the thread of the streams. */
+  interface Listener {
+    void onHint(int device);
+
+    void onEnvelope(int device, String json);
+  }
+
+  private record Plan(List<URI> nodes, int streams, int withContent, int atOnce) {
     URI node(int device) {
       return device < streams ? nodes.get(device % nodes.size()) : null;
     }
   }
 
-  /**
-   * @param hints gets the number of each device that has the event {@code mail}
-   */
-  DeviceStreams(int count, IntConsumer hints) throws IOException {
-    this.hints = hints;
+  DeviceStreams(int count, Listener listener) throws IOException {
+    this.listener = listener;
     devices = IntStream.range(0, count).mapToObj(Device::new).toList();
     loop = CompletableFuture.runAsync(this::run, task -> new Thread(task, "streams").start());
   }
@@ -61,10 +66,11 @@ final class DeviceStreams implements AutoCloseable {
   /**
    * Spreads the streams of the first devices over the nodes, closes all others, and waits for that.
    *
+   * @param withContent how many of them get envelopes in place of hints. They are the first ones
    * @param atOnce the most devices that wait for the head of their response
    */
-  void connect(List<URI> nodes, int streams, int atOnce) {
-    Plan plan = new Plan(nodes, streams, atOnce);
+  void connect(List<URI> nodes, int streams, int withContent, int atOnce) {
+    Plan plan = new Plan(nodes, streams, withContent, atOnce);
     wanted = plan;
     Await.until("all streams are open", () -> plan.equals(reached) || loop.isDone());
     if (loop.isDone()) {
@@ -99,7 +105,8 @@ final class DeviceStreams implements AutoCloseable {
     long now = System.nanoTime();
     for (Device device : devices) {
       URI node = plan.node(device.number);
-      if (device.channel != null && !device.node.equals(node)) {
+      boolean content = device.number < plan.withContent();
+      if (device.channel != null && (!device.node.equals(node) || device.hasContent != content)) {
         device.disconnect();
       }
       if (device.isOpen) {
@@ -107,7 +114,7 @@ final class DeviceStreams implements AutoCloseable {
       } else if (device.channel != null) {
         connecting++;
       } else if (node != null && connecting < plan.atOnce() && now - device.retryAt >= 0) {
-        device.connect(node);
+        device.connect(node, content);
         connecting++;
       }
     }
@@ -122,7 +129,11 @@ final class DeviceStreams implements AutoCloseable {
 
   private final class Device {
     private final int number;
-    private final StringBuilder line = new StringBuilder();
+    private final StringBuilder httpLine = new StringBuilder();
+    private final StringBuilder eventLine = new StringBuilder();
+    private int chunkBytesLeft;
+    private boolean isNamedEvent;
+    private boolean hasContent;
     private URI node;
     private SocketChannel channel;
     private String status;
@@ -134,11 +145,14 @@ final class DeviceStreams implements AutoCloseable {
       this.number = number;
     }
 
-    void connect(URI to) throws IOException {
+    void connect(URI to, boolean content) throws IOException {
+      hasContent = content;
       node = to;
       status = null;
       retryAfter = -1;
-      line.setLength(0);
+      httpLine.setLength(0);
+      eventLine.setLength(0);
+      chunkBytesLeft = 0;
       channel = SocketChannel.open();
       // After a reset, the port is free at once, and the node's next heartbeat fails.
       channel.setOption(StandardSocketOptions.SO_LINGER, 0).configureBlocking(false);
@@ -167,8 +181,8 @@ final class DeviceStreams implements AutoCloseable {
     private void request(SelectionKey key) throws IOException {
       String path = RestSystem.mailbox(StoredDevices.mailbox(number));
       String request =
-          "GET %s/events HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n\r\n"
-              .formatted(path, node.getAuthority(), StoredDevices.token(number));
+          "GET %s/events%s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n\r\n"
+              .formatted(path, hasContent ? "?content=true" : "", node.getAuthority(), StoredDevices.token(number));
       // The empty buffer of a new socket takes the whole request.
       channel.write(ByteBuffer.wrap(Texts.ascii(request)));
       key.interestOps(SelectionKey.OP_READ);
@@ -180,22 +194,46 @@ final class DeviceStreams implements AutoCloseable {
       }
       for (int i = 0; i < buffer.position() && channel != null; i++) {
         char next = (char) buffer.get(i);
-        line.append(next);
-        if (next == '\n') {
-          onLine(line.toString().strip().toLowerCase(Locale.ROOT));
-          line.setLength(0);
+        if (chunkBytesLeft > 0) {
+          chunkBytesLeft--;
+          if (endsLine(eventLine, next)) {
+            onEventLine(take(eventLine));
+          }
+        } else if (endsLine(httpLine, next)) {
+          onHttpLine(take(httpLine).toLowerCase(Locale.ROOT));
         }
       }
     }
 
-    /** Reads the sizes of chunks as lines too. The size 0 ends the response. */
-    private void onLine(String text) {
+    private static boolean endsLine(StringBuilder line, char next) {
+      line.append(next);
+      return next == '\n';
+    }
+
+    private static String take(StringBuilder line) {
+      String text = line.toString().strip();
+      line.setLength(0);
+      return text;
+    }
+
+    /** Only envelopes are events without a name. */
+    private void onEventLine(String text) {
+      isNamedEvent = !text.isEmpty() && (isNamedEvent || text.startsWith(EVENT));
+      if (text.equals(EVENT + "mail")) {
+        listener.onHint(number);
+      } else if (!isNamedEvent && text.startsWith(DATA)) {
+        listener.onEnvelope(number, text.substring(DATA.length()));
+      }
+    }
+
+    /** Reads a line of the head, or one between two chunks. The size 0 ends the response. */
+    private void onHttpLine(String text) {
       if (status == null) {
         status = text.substring(9, 12);
-      } else if (text.equals("event: mail")) {
-        hints.accept(number);
       } else if (text.equals("0")) {
         retry("stream ended");
+      } else if (isOpen) {
+        chunkBytesLeft = text.isEmpty() ? 0 : Integer.parseInt(text, 16);
       } else if (text.startsWith(RETRY_AFTER)) {
         retryAfter = Integer.parseInt(text.substring(RETRY_AFTER.length()).strip());
       } else if (text.isEmpty() && status.equals("200")) {

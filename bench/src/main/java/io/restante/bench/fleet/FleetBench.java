@@ -1,5 +1,6 @@
 package io.restante.bench.fleet;
 
+import org.HdrHistogram.Histogram;
 import io.restante.bench.ArtemisServer;
 import io.restante.bench.BenchForm;
 import io.restante.bench.Client;
@@ -30,6 +31,11 @@ import java.util.function.Supplier;
 /** The cases of the form {@code fleet}. They share the servers, the devices and their streams. */
 public final class FleetBench {
   private static final int DEVICES = BenchForm.number("bench.devices", 10_000);
+  private static final int ENROLLED = BenchForm.number("bench.enrolled", 100_000);
+
+  /** Release 5 has neither streams with content nor enrolment. */
+  private static final boolean EARLIER = !System.getProperty("bench.earlier", "").isEmpty();
+
   private static final int FEW = 10;
   private static final int PACED_PER_SECOND = 100;
   private static final int PROBES_PER_SECOND = 5;
@@ -48,7 +54,7 @@ public final class FleetBench {
   private final StoredDevices stored;
   private final String senderToken;
   private final DeliveryTracker deliveries = new DeliveryTracker();
-  private final DevicePulls pulls = new DevicePulls(DEVICES, deliveries);
+  private final DeviceReceivers receivers = new DeviceReceivers(DEVICES, deliveries);
   private final DeviceStreams streams;
   private String previousCase = "";
   private List<URI> streamNodes = List.of();
@@ -64,7 +70,7 @@ public final class FleetBench {
     stored = new StoredDevices(servers, Math.max(DEVICES + 1, form.stored()[0]), DEVICES);
     servers.rest().makeMailboxes(BUSY, form.connections());
     senderToken = stored.store();
-    streams = new DeviceStreams(DEVICES, pulls::onHint);
+    streams = new DeviceStreams(DEVICES, receivers);
   }
 
   /** Raises the limits of a node for connections and streams. */
@@ -84,6 +90,7 @@ public final class FleetBench {
     cases.put("sleeping", this::sleeping);
     cases.put("streams", this::idleStreams);
     cases.put("one-node", name -> nodes(name, 1));
+    cases.put("content", this::contentBesideHints);
     cases.put("peer", this::besideArtemis);
     cases.put("envelopes", this::envelopesBesideStreams);
     cases.put("offline", this::offline);
@@ -91,7 +98,11 @@ public final class FleetBench {
     cases.put("two-nodes", name -> nodes(name, 2));
     cases.put("four-nodes", name -> nodes(name, 4));
     cases.put("restart", this::restart);
+    cases.put("enrolment", this::enrolment);
     cases.put("consumers", this::idleConsumers);
+    if (EARLIER) {
+      cases.keySet().removeAll(List.of("content", "enrolment"));
+    }
     return cases;
   }
 
@@ -215,8 +226,43 @@ public final class FleetBench {
     checkBooks(name);
   }
 
+  private void enrolment(String name) {
+    connectToOneNode(0);
+    String token = stored.principal("sign-up", "APPLICATION", "device:enrol", "*");
+    SignUpService signUp = new SignUpService(streamNodes.get(0), token);
+    Load load = costs.measure(name, () -> signUp.enrol(ENROLLED));
+    long found = new StatementRunner(servers.database()).number("SELECT COUNT(*) FROM device");
+    if (found != ENROLLED) {
+      throw new IllegalStateException(found + " devices are enrolled, and not " + ENROLLED);
+    }
+    figures.add(name + ".seconds", ENROLLED / load.perSecond());
+    figures.addMillis(name + ".batch", load);
+    figures.print(name + ".");
+  }
+
+  /** Each side has half of the devices, so that no stream opens or closes between the rounds. */
+  private void contentBesideHints(String name) {
+    int half = DEVICES / 2;
+    connectToOneNode(DEVICES, half);
+    Side content = new Side(name + ".stream", 0, half);
+    Side hints = new Side(name + ".hintAndPull", half, DEVICES);
+    if (!form.warmUp().isZero()) {
+      new WarmUp(figures, form.warmUp())
+          .rounds(
+              form.warmUp(),
+              dropped -> List.of(content, hints).forEach(side -> side.warmUp(dropped)));
+    }
+    form.alternate(content::measureRate, hints::measureRate);
+    form.alternate(content::measureLatency, hints::measureLatency);
+    content.addLatency();
+    hints.addLatency();
+    figures.print(name + ".");
+    figures.ratio(name + ".vsHintAndPull", content.name + ".restante", hints.name + ".restante");
+    checkBooks(name);
+  }
+
   private void besideArtemis(String name) {
-    connectToOneNode(DEVICES);
+    connectToOneNode(DEVICES, EARLIER ? 0 : DEVICES);
     try (ArtemisServer artemis = new ArtemisServer(directory.resolve("artemis"))) {
       artemis.awaitReady();
       if (!artemis.hasAio()) {
@@ -247,7 +293,7 @@ public final class FleetBench {
     CompletableFuture<Long> allOpen =
         CompletableFuture.supplyAsync(
             () -> {
-              streams.connect(streamNodes, DEVICES, DEVICES);
+              streams.connect(streamNodes, DEVICES, 0, DEVICES);
               return System.nanoTime();
             });
     Client probe =
@@ -280,14 +326,22 @@ public final class FleetBench {
   }
 
   private void connectToOneNode(int devices) {
-    connect(List.of(servers.wildFly().rootUri()), devices);
+    connectToOneNode(devices, 0);
+  }
+
+  private void connectToOneNode(int devices, int withContent) {
+    connect(List.of(servers.wildFly().rootUri()), devices, withContent);
     servers.scaleTo(1);
   }
 
   private void connect(List<URI> nodes, int devices) {
+    connect(nodes, devices, 0);
+  }
+
+  private void connect(List<URI> nodes, int devices, int withContent) {
     streamNodes = nodes;
     connected = devices;
-    streams.connect(nodes, devices, form.connections());
+    streams.connect(nodes, devices, withContent, form.connections());
   }
 
   private void checkBooks(String name) {
@@ -315,7 +369,7 @@ public final class FleetBench {
   private Load deliver(List<URI> nodes, Function<IntFunction<Client>, Load> load) {
     IntFunction<Client> senders =
         i -> sender(nodes.get(i % nodes.size()), 0, connected, deliveries::begin);
-    return pulls.round(streamNodes, () -> load.apply(senders));
+    return receivers.round(streamNodes, () -> load.apply(senders));
   }
 
   private Client sender(URI node, int firstDevice, int endDevice, Supplier<String> ids) {
@@ -338,5 +392,45 @@ public final class FleetBench {
   private Load paced(IntFunction<Client> clients) {
     return Load.paced(
         form.connections(), form.round().multipliedBy(form.rounds()), PACED_PER_SECOND, clients);
+  }
+
+  /** A range of connected devices, which is compared with another one. */
+  private final class Side {
+    private final String name;
+    private final IntFunction<Client> senders;
+
+    /** The latencies of all rounds, because a 99th percentile needs many samples. */
+    private final Histogram micros = new Histogram(3);
+
+    Side(String name, int firstDevice, int endDevice) {
+      this.name = name;
+      senders = i -> sender(streamNodes.get(0), firstDevice, endDevice, deliveries::begin);
+    }
+
+    void warmUp(Figures dropped) {
+      pacedRound(Duration.ofSeconds(1));
+      dropped.add(name + ".warmUp", closedRound().perSecond());
+    }
+
+    void measureRate() {
+      costs.measure(name, this::closedRound);
+    }
+
+    void measureLatency() {
+      micros.add(pacedRound(form.round()).micros());
+    }
+
+    void addLatency() {
+      figures.addMillis(name, new Load(PACED_PER_SECOND, micros.getTotalCount(), micros));
+    }
+
+    private Load closedRound() {
+      return receivers.round(streamNodes, () -> closed(senders));
+    }
+
+    private Load pacedRound(Duration time) {
+      return receivers.round(
+          streamNodes, () -> Load.paced(form.connections(), time, PACED_PER_SECOND, senders));
+    }
   }
 }

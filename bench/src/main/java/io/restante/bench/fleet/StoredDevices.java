@@ -81,7 +81,8 @@ record StoredDevices(Servers servers, int count, int connected) {
     }
   }
 
-  private String principal(String name, String kind, String capability, String mailboxes) {
+  /** Creates a principal with one grant, and returns its token. */
+  String principal(String name, String kind, String capability, String mailboxes) {
     try (RestanteClient client = servers.client()) {
       PrincipalRequests principals = client.principals();
       String id =
