@@ -417,6 +417,7 @@ CREATE TABLE `principal` (
   UNIQUE KEY `principal_principal_id` (`principal_id`),
   UNIQUE KEY `principal_name` (`name`),
   UNIQUE KEY `principal_subject` (`subject`),
+  KEY `principal_kind_name` (`kind`,`name`),
   KEY `principal_erasing` (`erasing_since`),
   CONSTRAINT `principal_kind` CHECK (`kind` in ('DEVICE','APPLICATION','OPERATOR')),
   CONSTRAINT `principal_epoch` CHECK (`policy_epoch` >= 1)

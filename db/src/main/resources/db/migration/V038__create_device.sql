@@ -13,3 +13,6 @@ CREATE TABLE IF NOT EXISTS device (
 
 -- Finds the administrators among the grants of all devices.
 ALTER TABLE access_grant ADD KEY IF NOT EXISTS access_grant_capability (capability, domain);
+
+-- Lists applications and operators without reading all devices.
+ALTER TABLE principal ADD KEY IF NOT EXISTS principal_kind_name (kind, name);

@@ -13,7 +13,8 @@ import java.util.List;
  *     such as {@code team-*}
  * @param mailbox its mailbox, or null if the mailbox was deleted
  * @param createdAt the time of the first enrolment
- * @param disabledAt when its principal was disabled or its erasure began, or null
+ * @param disabledAt when its principal was disabled, or null
+ * @param erasingSince when its erasure began, or null
  */
 public record DeviceState(
     MailboxAddress address,
@@ -22,7 +23,8 @@ public record DeviceState(
     List<String> submitTo,
     MailboxState mailbox,
     Instant createdAt,
-    Instant disabledAt) {
+    Instant disabledAt,
+    Instant erasingSince) {
 
   /** Copies the list. */
   public DeviceState {

@@ -7,6 +7,7 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import org.hibernate.annotations.Immutable;
 
@@ -55,6 +56,12 @@ class AuditRecord {
 
   long id() {
     return id;
+  }
+
+  /** Returns the values for {@link AuditTrail#recordAll}. */
+  List<?> values() {
+    return Arrays.asList(
+        at, principal, action, domain, resource, outcome, requestId, detail, messageId, changes);
   }
 
   RecordedEntry view() {

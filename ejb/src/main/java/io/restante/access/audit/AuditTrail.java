@@ -1,5 +1,6 @@
 package io.restante.access.audit;
 
+import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.OldestEntryFinder;
 import io.restante.platform.database.TimeIndex;
 import jakarta.ejb.Stateless;
@@ -10,6 +11,8 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 
 /**
  * Adds entries to the audit trail.
@@ -20,6 +23,11 @@ import java.time.Duration;
 @Stateless
 public class AuditTrail {
   private static final TimeIndex BY_AGE = TimeIndex.of("audit_record", "audit_record_at", "at");
+
+  private static final BulkInsert<List<?>> INSERT =
+      BulkInsert.ofValues(
+          "audit_record",
+          "at principal action domain resource outcome request_id detail message_id changes");
 
   @PersistenceContext private EntityManager entities;
   @Inject private OldestEntryFinder oldestEntries;
@@ -32,6 +40,15 @@ public class AuditTrail {
   @TransactionAttribute(TransactionAttributeType.MANDATORY)
   public void record(AuditEntry entry) {
     store(entry);
+  }
+
+  /** Stores entries as {@link #record} does, with one statement. */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void recordAll(List<AuditEntry> entries) {
+    Instant now = clock.instant();
+    INSERT.run(
+        entities,
+        entries.stream().<List<?>>map(entry -> new AuditRecord(now, entry).values()).toList());
   }
 
   /** Stores an entry in its own transaction. For events that change nothing, such as refusals. */

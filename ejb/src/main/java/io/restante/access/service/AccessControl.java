@@ -242,6 +242,11 @@ public class AccessControl {
     }
   }
 
+  /** Audits and returns the refusal of a caller that may know the resource. */
+  RestanteException forbidden(Caller caller, AuditEntry entry, String detail) {
+    return refused(entry, caller, new RestanteException(ErrorCode.FORBIDDEN, detail));
+  }
+
   /**
    * Audits a refusal and returns it.
    *

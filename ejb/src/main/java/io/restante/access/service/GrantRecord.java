@@ -34,6 +34,10 @@ class GrantRecord {
     this.resource = grant.resource();
   }
 
+  long principal() {
+    return principal;
+  }
+
   Grant grant() {
     return new Grant(domain, Capability.parse("capability", capability), resource);
   }

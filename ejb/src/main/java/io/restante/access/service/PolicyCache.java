@@ -49,6 +49,11 @@ class PolicyCache {
     return subjects.get(subject);
   }
 
+  /** Removes the entry of a subject on this node only. It may say that the subject is unknown. */
+  void forgetSubject(String subject) {
+    subjects.invalidate(subject);
+  }
+
   List<Grant> grants(Caller caller) {
     return grants.get(caller.principalId()).orElse(List.of());
   }

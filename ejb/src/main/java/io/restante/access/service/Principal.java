@@ -2,6 +2,8 @@ package io.restante.access.service;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.error.ValidationFailedException;
+import io.restante.mailbox.MailboxAddress;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -16,6 +18,8 @@ import java.time.Instant;
 @Entity
 @Table(name = "principal")
 class Principal {
+  private static final int MAX_SUBJECT = 255;
+
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
   private Long id;
@@ -53,6 +57,16 @@ class Principal {
     this.kind = kind;
     this.policyEpoch = 1;
     this.createdAt = createdAt;
+  }
+
+  static void requireSubject(String subject) {
+    if (subject == null
+        || subject.isBlank()
+        || subject.length() > MAX_SUBJECT
+        || subject.chars().anyMatch(Character::isISOControl)) {
+      throw new ValidationFailedException(
+          "subject", "must be 1 to " + MAX_SUBJECT + " characters without control characters");
+    }
   }
 
   Long id() {
@@ -116,6 +130,10 @@ class Principal {
   }
 
   PrincipalState state() {
-    return new PrincipalState(principalId, name, kind, policyEpoch, createdAt, disabledAt, subject, erasingSince);
+    return state(null);
+  }
+
+  PrincipalState state(MailboxAddress device) {
+    return new PrincipalState(principalId, name, kind, policyEpoch, createdAt, disabledAt, subject, erasingSince, device);
   }
 }

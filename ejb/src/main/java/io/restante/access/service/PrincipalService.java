@@ -21,16 +21,20 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Lets administrators manage principals. Each change and its audit record share a transaction. */
 @Stateless
 public class PrincipalService {
-  private static final int MAX_GRANTS = 1_000;
+  static final int MAX_GRANTS = 1_000;
   private static final int CAPABILITIES_MIGRATION = 19;
+  private static final int DEVICES_MIGRATION = 38;
+  private static final Set<Capability> OF_DEVICES =
+      Set.of(Capability.DEVICE_ENROL, Capability.DEVICE_BIND, Capability.DEVICE_ERASE);
   private static final int MAX_LABEL = 128;
-  private static final int MAX_SUBJECT = 255;
 
   @Inject private PrincipalStore store;
+  @Inject private DeviceStore devices;
   @Inject private AccessControl access;
   @Inject private MixedVersions versions;
   @Inject private AuditTrail audit;
@@ -116,7 +120,7 @@ public class PrincipalService {
     assign(subject, principal);
     record(caller, "principal.subject", principal);
     changed(principalId);
-    return principal.state();
+    return state(principal);
   }
 
   /** Removes the subject, so that no token of the identity provider works for the principal. */
@@ -136,7 +140,7 @@ public class PrincipalService {
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public List<PrincipalState> list(Caller caller, String after, int limit) {
     access.requireAdministrator(caller, "principal.list");
-    return store.oldest(after, limit).stream().map(Principal::state).toList();
+    return devices.states(store.oldest(after, limit));
   }
 
   /** A page of principals, and how many the filter selects. */
@@ -152,7 +156,7 @@ public class PrincipalService {
     access.requireAdministrator(caller, "principal.list");
     List<Principal> found = store.page(filter, after, limit + 1);
     return new Page(
-        found.stream().limit(limit).map(Principal::state).toList(),
+        devices.states(found.stream().limit(limit).toList()),
         store.count(filter),
         found.size() > limit);
   }
@@ -163,7 +167,7 @@ public class PrincipalService {
       access.requireAdministrator(caller, "principal.show");
     }
     Principal principal = store.require(principalId);
-    return new PrincipalPolicy(principal.state(), store.grantsOf(principal));
+    return new PrincipalPolicy(state(principal), store.grantsOf(principal));
   }
 
   /**
@@ -190,6 +194,9 @@ public class PrincipalService {
       versions.require(
           CAPABILITIES_MIGRATION, "Grants of queue:read, protected:read and protected:write");
     }
+    if (grants.stream().map(Grant::capability).anyMatch(OF_DEVICES::contains)) {
+      versions.require(DEVICES_MIGRATION, "Grants of device:enrol, device:bind and device:erase");
+    }
     Principal principal = store.lock(principalId);
     principal.changePolicy(expectedEpoch);
     if (grants.stream().noneMatch(Grant::coversInstance)) {
@@ -205,7 +212,7 @@ public class PrincipalService {
             grants)
         .forEach(audit::record);
     changed(principalId);
-    return new PrincipalPolicy(principal.state(), store.grantsOf(principal));
+    return new PrincipalPolicy(state(principal), store.grantsOf(principal));
   }
 
   /**
@@ -313,13 +320,7 @@ public class PrincipalService {
    * second transaction fails with a duplicate key, and its retry is refused.
    */
   private void assign(String subject, Principal principal) {
-    if (subject == null
-        || subject.isBlank()
-        || subject.length() > MAX_SUBJECT
-        || subject.chars().anyMatch(Character::isISOControl)) {
-      throw new ValidationFailedException(
-          "subject", "must be 1 to " + MAX_SUBJECT + " characters without control characters");
-    }
+    Principal.requireSubject(subject);
     if (store
         .findBySubject(subject)
         .filter(other -> !other.principalId().equals(principal.principalId()))
@@ -328,6 +329,10 @@ public class PrincipalService {
           ErrorCode.CONFLICT, "Another principal has this subject. Remove it there first.");
     }
     principal.setSubject(subject);
+  }
+
+  private PrincipalState state(Principal principal) {
+    return devices.states(List.of(principal)).get(0);
   }
 
   /** Lets all nodes evict the principal from their caches after the commit. */
@@ -343,7 +348,7 @@ public class PrincipalService {
     return AuditEntry.of(caller.principalId(), action).on("principals/" + principal.principalId());
   }
 
-  private static String newId() {
+  static String newId() {
     return UuidCreator.getTimeOrderedEpoch().toString();
   }
 }

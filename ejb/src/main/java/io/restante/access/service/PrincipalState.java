@@ -1,11 +1,13 @@
 package io.restante.access.service;
 
+import io.restante.mailbox.MailboxAddress;
 import java.time.Instant;
 
 /**
  * A principal as administrators see it.
  *
  * @param subject the subject in its tokens of the identity provider, or null
+ * @param device the device for which it was enrolled, or null
  */
 public record PrincipalState(
     String principalId,
@@ -15,4 +17,5 @@ public record PrincipalState(
     Instant createdAt,
     Instant disabledAt,
     String subject,
-    Instant erasingSince) {}
+    Instant erasingSince,
+    MailboxAddress device) {}

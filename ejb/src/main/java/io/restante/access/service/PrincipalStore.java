@@ -22,7 +22,8 @@ class PrincipalStore {
   private static final SqlStatement LOCK_ANOTHER_ADMINISTRATOR =
       new SqlStatement(
           """
-          SELECT p.id FROM access_grant g STRAIGHT_JOIN principal p ON p.id = g.principal
+          SELECT p.id FROM access_grant g FORCE INDEX (access_grant_capability)
+          STRAIGHT_JOIN principal p FORCE INDEX (PRIMARY) ON p.id = g.principal
             WHERE g.domain = '*' AND g.capability = 'admin' AND g.resource = '*'
               AND p.id <> ? AND p.disabled_at IS NULL LIMIT 1 FOR UPDATE
           """);
@@ -80,10 +81,18 @@ class PrincipalStore {
                     + " from Principal p"
                     + IN_RANGE
                     + (byGrant ? WITH_GRANT : "")
+                    + (filter.subject() == null ? "" : " and p.subject = :subject")
+                    + (filter.kind() == null ? "" : " and p.kind = :kind")
                     + rest,
                 type)
             .setParameter("lowest", filter.prefix())
             .setParameter("end", filter.prefix() + PREFIX_RANGE_END);
+    if (filter.subject() != null) {
+      query.setParameter("subject", filter.subject());
+    }
+    if (filter.kind() != null) {
+      query.setParameter("kind", filter.kind());
+    }
     return byGrant
         ? query
             .setParameter("domain", filter.domain())

@@ -29,7 +29,7 @@ import java.util.Optional;
 @Stateless
 public class DomainService {
   private static final List<String> KINDS =
-      List.of("queue", "topic", "mailbox", "collection", "schedule", "saga");
+      List.of("queue", "topic", "mailbox", "collection", "schedule", "saga", "device");
   private static final SqlStatement INBOX =
       new SqlStatement("SELECT 1 FROM inbox WHERE domain = ? LIMIT 1");
 

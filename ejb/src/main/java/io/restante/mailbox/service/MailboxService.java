@@ -18,12 +18,9 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.store.Mailbox;
-import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxContentEraser;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
-import io.restante.mailbox.store.SenderStore;
-import io.restante.platform.database.MixedVersions;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -33,7 +30,6 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The administration of mailboxes. Each change locks the row of the mailbox. If two requests create
@@ -43,19 +39,16 @@ import java.util.stream.Stream;
 @Stateless
 public class MailboxService {
   private static final int SWEEP_SIZE = 500;
-  private static final int SHARES_MIGRATION = 31;
 
   @Inject private MailboxStore store;
   @Inject private MailboxContentEraser content;
-  @Inject private SenderStore senders;
+  @Inject private MailboxSetup setup;
   @Inject private ReceiverActivity receivers;
-  @Inject private MixedVersions versions;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private MailboxDirectory directory;
   @Inject private CommandTransaction transaction;
-  @Inject private MailboxConfig config;
   @Inject private Clock clock;
 
   /**
@@ -69,23 +62,12 @@ public class MailboxService {
     access.require(caller, Capability.MAILBOX_MANAGE, address);
     Optional<Mailbox> present = lock(address);
     MailboxSettings base = present.map(Mailbox::settings).orElseGet(MailboxSettings::defaults);
-    MailboxSettings wanted = settings.apply(config.within(base));
-    config.requireAllowed(wanted);
-    if (Stream.of(wanted.maxPendingCountPerSender(), wanted.maxPendingBytesPerSender())
-        .anyMatch(share -> share != null && share > 0)) {
-      versions.require(SHARES_MIGRATION, "The shares of senders");
-    }
+    MailboxSettings wanted = setup.validate(base, settings);
     if (present.isPresent()) {
       Mailbox mailbox = present.get();
       mailbox.requireConsistent();
       sweepExpired(mailbox);
-      boolean hadShare = mailbox.hasShare();
-      mailbox.change(wanted);
-      if (mailbox.hasShare() != hadShare) {
-        senders.recount(mailbox.id());
-      }
-      directory.changed(mailbox.id());
-      audit.record(entry(caller, "mailbox.change", address).withChanges(base, mailbox.settings()));
+      setup.change(caller, address, mailbox, wanted);
       return UpsertResult.existing(mailbox.state(address, receivers.lastSeen(mailbox.id())));
     }
     Identifiers.requireNewName("mailbox", address.mailbox());

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -53,7 +54,7 @@ public class ReceiverActivity {
   }
 
   /** Returns null if no receiver was seen. */
-  Instant lastSeen(long mailboxId) {
+  public Instant lastSeen(long mailboxId) {
     return lastSeen(mailboxId, store.read(mailboxId));
   }
 
@@ -61,6 +62,16 @@ public class ReceiverActivity {
   public Instant lastSeen(long mailboxId, Instant stored) {
     Instant known = noted.get(mailboxId);
     return known != null && (stored == null || known.isAfter(stored)) ? known : stored;
+  }
+
+  /** Returns the times of those mailboxes whose receiver was seen, with one statement. */
+  public Map<Long, Instant> lastSeenOfAll(List<Long> mailboxIds) {
+    Map<Long, Instant> times = new HashMap<>();
+    if (!mailboxIds.isEmpty()) {
+      times.putAll(store.readAll(mailboxIds));
+      mailboxIds.forEach(id -> times.compute(id, this::lastSeen));
+    }
+    return times;
   }
 
   /** Stores up to {@code limit} times. Returns how many. */

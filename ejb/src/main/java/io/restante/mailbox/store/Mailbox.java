@@ -406,6 +406,19 @@ public class Mailbox {
         id, nextSequence, pendingCount, pendingBytes, lastAcceptedAt, firstSequence, expiredCount);
   }
 
+  /** Returns the values for {@link MailboxStore#addAll}. */
+  List<?> insertValues() {
+    return Arrays.asList(domainId, name, opaqueId, retention.name(), defaultTtlSeconds,
+        maxPendingCount, maxPendingBytes, maxPendingCountPerSender, maxPendingBytesPerSender,
+        maxEnvelopeBytes, acknowledgements.name(), encrypted, nextSequence, pendingCount,
+        pendingBytes, createdAt);
+  }
+
+  /** Returns true if these settings would change nothing. A share of 0 is the same as none. */
+  public boolean has(MailboxSettings wanted) {
+    return settings().equals(new Mailbox(domainId, name, wanted, createdAt).settings());
+  }
+
   public MailboxSettings settings() {
     return new MailboxSettings(
         retention,

@@ -2,6 +2,7 @@ package io.restante.mailbox.store;
 
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.BulkUpdate;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.RowLock;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.hibernate.jpa.AvailableHints;
@@ -63,12 +65,45 @@ public class MailboxStore {
           STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = m.domain_id
           """);
 
+  private static final BulkInsert<List<?>> ADD =
+      BulkInsert.ofValues(
+          "mailbox",
+          """
+          domain_id name opaque_id retention default_ttl_seconds max_pending_count max_pending_bytes
+          max_pending_count_per_sender max_pending_bytes_per_sender max_envelope_bytes
+          acknowledgements encrypted next_sequence pending_count pending_bytes created_at
+          """);
+
   @PersistenceContext private EntityManager entities;
   @Inject private EnvelopeStore envelopes;
   @Inject private QuarantineStore quarantine;
 
   public void add(Mailbox mailbox) {
     entities.persist(mailbox);
+  }
+
+  /** Inserts mailboxes of one domain with one statement, and returns them with their ids. */
+  public List<Mailbox> addAll(long domainId, List<Mailbox> added) {
+    if (added.isEmpty()) {
+      return List.of();
+    }
+    ADD.run(entities, added.stream().<List<?>>map(Mailbox::insertValues).toList());
+    return named("m", Mailbox.class, domainId, added.stream().map(Mailbox::name).toList());
+  }
+
+  /** Returns those of the names that mailboxes of a domain have, read without a lock. */
+  public Set<String> takenNames(long domainId, List<String> names) {
+    return Set.copyOf(named("m.name", String.class, domainId, names));
+  }
+
+  private <T> List<T> named(String what, Class<T> type, long domainId, List<String> names) {
+    return entities
+        .createQuery(
+            "select " + what + " from Mailbox m where m.domainId = :domain and m.name in :names",
+            type)
+        .setParameter("domain", domainId)
+        .setParameter("names", names)
+        .getResultList();
   }
 
   /** Writes the counters and the next sequences of locked mailboxes. */
@@ -156,6 +191,18 @@ public class MailboxStore {
   /** Locks a mailbox to change its settings. Returns nothing if it does not exist. */
   public Optional<Mailbox> lockToChange(long id) {
     return Optional.ofNullable(EntityLookup.lock(entities, Mailbox.class, id));
+  }
+
+  /** Locks those mailboxes that exist by ascending id, to change their settings. */
+  @SuppressWarnings("unchecked")
+  public List<Mailbox> lockAllToChange(SortedSet<Long> ids) {
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    return entities
+        .createNativeQuery(LOCK, Mailbox.class)
+        .setParameter("ids", JsonList.ofIds(ids))
+        .getResultList();
   }
 
   /**

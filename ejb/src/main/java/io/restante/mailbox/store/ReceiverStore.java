@@ -1,6 +1,7 @@
 package io.restante.mailbox.store;
 
 import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
@@ -11,7 +12,9 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.ws.rs.DELETE;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Table {@code mailbox_receiver}: when the receiver of each mailbox was last seen. A write locks
@@ -23,6 +26,12 @@ import java.util.Map;
 public class ReceiverStore {
   private static final SqlStatement READ =
       new SqlStatement("SELECT seen_at FROM mailbox_receiver WHERE mailbox_id = ?");
+  private static final SqlStatement READ_ALL =
+      new SqlStatement(
+          """
+          SELECT r.mailbox_id, r.seen_at FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+          STRAIGHT_JOIN mailbox_receiver r FORCE INDEX (PRIMARY) ON r.mailbox_id = k.id
+          """);
   private static final SqlStatement DELETE =
       new SqlStatement("DELETE FROM mailbox_receiver WHERE mailbox_id = ?");
   private static final BulkInsert<Map.Entry<Long, Instant>> SAVE =
@@ -37,6 +46,14 @@ public class ReceiverStore {
   /** Returns null if no receiver was seen. */
   public Instant read(long mailboxId) {
     return READ.list(entities, ResultRow::instant, mailboxId).stream().findFirst().orElse(null);
+  }
+
+  /** Returns the times of those mailboxes whose receiver was seen. */
+  public Map<Long, Instant> readAll(List<Long> mailboxIds) {
+    return READ_ALL
+        .list(entities, row -> Map.entry(row.number(), row.instant()), JsonList.ofIds(mailboxIds))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Stores the times of those mailboxes that still exist. */

@@ -36,6 +36,14 @@ public record BulkInsert<T>(String sql, Binder<T> binder) {
         binder);
   }
 
+  /** Returns an insert whose rows are lists of values. White space separates the columns. */
+  public static BulkInsert<List<?>> ofValues(String table, String columns) {
+    return into(
+        table,
+        List.of(columns.strip().split("\\s+", -1)),
+        (row, parameters) -> SqlStatement.bound(parameters, row.toArray()));
+  }
+
   /** Returns the same insert, which updates these columns if the row exists. */
   public BulkInsert<T> orUpdate(String... columns) {
     return new BulkInsert<>(

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.access.service.PrincipalFilter;
+import io.restante.access.service.PrincipalKind;
 import io.restante.access.service.PrincipalService;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
@@ -18,6 +19,7 @@ import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
 import io.restante.web.request.Preconditions;
 import io.restante.web.request.QueryNumbers;
+import io.restante.web.request.QueryValues;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -102,9 +104,13 @@ public class PrincipalResource {
                   "Only principals that are not disabled, and have a grant on this resource")
           @QueryParam("resource")
           String resource,
+      @Parameter(description = "Only the principal with this subject") @QueryParam("subject")
+          String subject,
+      @Parameter(description = "Only `DEVICE`, `APPLICATION` or `OPERATOR`") @QueryParam("kind")
+          String kind,
       @Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
-    if (Stream.of(prefix, limit, cursor, domain, resource).allMatch(Objects::isNull)) {
+    if (Stream.of(prefix, limit, cursor, domain, resource, subject, kind).allMatch(Objects::isNull)) {
       Iterable<PrincipalView> all =
           lists.of(
               (after, batch) -> principals.list(caller, after, batch),
@@ -113,7 +119,7 @@ public class PrincipalResource {
       return new PrincipalView.Page(all, null, null, null);
     }
     PrincipalFilter filter =
-        new PrincipalFilter(Objects.requireNonNullElse(prefix, ""), domain, resource);
+        new PrincipalFilter(Objects.requireNonNullElse(prefix, ""), domain, resource, subject, QueryValues.constant("kind", kind, PrincipalKind.class));
     String list = "principals?prefix=" + filter.prefix();
     PrincipalService.Page page =
         principals.page(

@@ -23,7 +23,8 @@ public record PrincipalView(
     Instant createdAt,
     Instant disabledAt,
     String subject,
-    Instant erasingSince) {
+    Instant erasingSince,
+    Device device) {
   static PrincipalView of(PrincipalState state) {
     return new PrincipalView(
         state.principalId(),
@@ -33,8 +34,15 @@ public record PrincipalView(
         state.createdAt(),
         state.disabledAt(),
         state.subject(),
-        state.erasingSince());
+        state.erasingSince(),
+        state.device() == null
+            ? null
+            : new Device(state.device().domain(), state.device().mailbox()));
   }
+
+  /** The device for which a principal was enrolled. */
+  @Schema(name = "DeviceAddress")
+  public record Device(String domain, String name) {}
 
   /** All principals, or a page of them with the other components. */
   @Schema(name = "PrincipalList")

@@ -13,6 +13,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -60,6 +61,31 @@ public class Writes {
       AuthorizationCheck authorization,
       Supplier<StoredAnswer> work) {
     return run(request, write(request, body, authorization, true), work);
+  }
+
+  /** The response to a write, and the response without its secrets that a retry gets. */
+  public record ShownOnce(StoredAnswer first, StoredAnswer replay) {}
+
+  /** Runs a write whose secrets are never stored. The replay is stored encrypted. */
+  public Response runShownOnce(
+      RequestFacts request,
+      Record body,
+      AuthorizationCheck authorization,
+      Supplier<ShownOnce> work) {
+    AtomicReference<ShownOnce> lastRun = new AtomicReference<>();
+    WriteAnswer<StoredAnswer> answer =
+        writes.run(
+            write(request, body, authorization, true),
+            refusal -> Responses.problem(refusal, request.requestId()),
+            () -> {
+              lastRun.set(null);
+              lastRun.set(work.get());
+              return lastRun.get().replay();
+            });
+    return Responses.of(
+        answer.replayed() || lastRun.get() == null
+            ? answer
+            : WriteAnswer.<StoredAnswer>fresh(null, lastRun.get().first()));
   }
 
   /**

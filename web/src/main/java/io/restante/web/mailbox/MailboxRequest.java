@@ -27,7 +27,7 @@ public record MailboxRequest(
     }
   }
 
-  MailboxSettings applyTo(MailboxSettings present) {
+  public MailboxSettings applyTo(MailboxSettings present) {
     Retention wanted = or(retention, present.retention());
     if (wanted == Retention.UNTIL_FINALIZED && defaultTtlSeconds != null) {
       throw new ValidationFailedException(

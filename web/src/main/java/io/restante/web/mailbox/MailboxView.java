@@ -42,7 +42,7 @@ public record MailboxView(
     ListedMailbox.Webhook webhook,
     String nearLimit,
     Boolean enrolled) {
-  static MailboxView of(MailboxState state) {
+  public static MailboxView of(MailboxState state) {
     return of(state, null);
   }
 

@@ -1,0 +1,12 @@
+package io.restante.mailbox.device;
+
+import io.restante.access.service.DeviceAccess;
+import io.restante.mailbox.MailboxSettings;
+import java.util.function.UnaryOperator;
+
+/**
+ * The request to enrol one device.
+ *
+ * @param settings returns the settings of the mailbox for the current ones, or for the defaults
+ */
+public record Enrolment(DeviceAccess access, UnaryOperator<MailboxSettings> settings) {}

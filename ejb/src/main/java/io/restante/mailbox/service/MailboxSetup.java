@@ -1,0 +1,79 @@
+package io.restante.mailbox.service;
+
+import io.restante.access.Caller;
+import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.MailboxSettings;
+import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.MailboxStore;
+import io.restante.mailbox.store.SenderStore;
+import io.restante.platform.database.MixedVersions;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Validates and stores the settings of mailboxes in the caller's transaction, and checks no grant.
+ * This is no session bean, so that a refusal does not roll back the other items of a batch.
+ */
+@ApplicationScoped
+public class MailboxSetup {
+
+  private static final int SHARES_MIGRATION = 31;
+
+  @Inject private MailboxStore store;
+  @Inject private SenderStore senders;
+  @Inject private MailboxDirectory directory;
+  @Inject private MixedVersions versions;
+  @Inject private MailboxConfig config;
+  @Inject private AuditTrail audit;
+  @Inject private Clock clock;
+
+  /** Returns the settings after a request, or refuses them. */
+  public MailboxSettings validate(
+      MailboxSettings current, Function<MailboxSettings, MailboxSettings> request) {
+    MailboxSettings wanted = request.apply(config.within(current));
+    config.requireAllowed(wanted);
+    if (Stream.of(wanted.maxPendingCountPerSender(), wanted.maxPendingBytesPerSender())
+        .anyMatch(share -> share != null && share > 0)) {
+      versions.require(SHARES_MIGRATION, "The shares of senders");
+    }
+    return wanted;
+  }
+
+  /** Changes a locked mailbox, and audits the change. A refusal changes nothing. */
+  public void change(
+      Caller caller, MailboxAddress address, Mailbox mailbox, MailboxSettings wanted) {
+    MailboxSettings before = mailbox.settings();
+    boolean hadShare = mailbox.hasShare();
+    mailbox.change(wanted);
+    if (mailbox.hasShare() != hadShare) {
+      senders.recount(mailbox.id());
+    }
+    directory.changed(mailbox.id());
+    audit.record(
+        AuditEntry.of(caller.principalId(), "mailbox.change")
+            .on(address)
+            .withChanges(before, mailbox.settings()));
+  }
+
+  /** Creates mailboxes of one domain with two statements. */
+  public List<Mailbox> createAll(long domainId, Map<MailboxAddress, MailboxSettings> wanted) {
+    Instant now = clock.instant();
+    wanted.keySet().forEach(directory::forget);
+    return store.addAll(
+        domainId,
+        wanted.entrySet().stream()
+            .map(each -> new Mailbox(domainId, each.getKey().mailbox(), each.getValue(), now))
+            .sorted(Comparator.comparing(Mailbox::name))
+            .toList());
+  }
+}
