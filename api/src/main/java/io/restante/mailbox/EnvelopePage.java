@@ -8,10 +8,17 @@ import java.util.List;
  * @param envelopes the envelopes
  * @param position the sequence after which the next page begins
  * @param hasMore whether there were more pending envelopes after this page when it was read
+ * @param beyondEnd whether the query began after a sequence that the mailbox has not reached, for
+ *     example because it was created again. Then pull from the beginning
  */
-public record EnvelopePage(List<PendingEnvelope> envelopes, long position, boolean hasMore) {
+public record EnvelopePage(List<PendingEnvelope> envelopes, long position, boolean hasMore, boolean beyondEnd) {
   public EnvelopePage {
     envelopes = List.copyOf(envelopes);
+  }
+
+  /** Creates a page that is not beyond the end. */
+  public EnvelopePage(List<PendingEnvelope> envelopes, long position, boolean hasMore) {
+    this(envelopes, position, hasMore, false);
   }
 
   /** Returns the position if there were more envelopes after this page, and null otherwise. */

@@ -163,6 +163,7 @@ class ManyReceiversIT {
     RestTopic topic = RestTopic.in(domain, Map.of());
     GeneralLog.startInTable(server);
     EventStream mail = stream(mailbox.path() + "/events");
+    EventStream content = stream(mailbox.path() + "/events?content=true");
     EventStream events = stream(topic.path() + "/stream");
     awaitHeartbeats(mail, events);
     List<Long> atStart = statementsOfStreams();
@@ -174,6 +175,8 @@ class ManyReceiversIT {
     topic.publish("e1").expect(201);
     mail.awaitMails(1);
     events.awaitId(1);
+    content.awaitEnvelopes(List.of("m1"));
+    assertThat(statements(ENVELOPES)).isOne();
   }
 
   @Test

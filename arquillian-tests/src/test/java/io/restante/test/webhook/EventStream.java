@@ -1,5 +1,6 @@
 package io.restante.test.webhook;
 
+import io.restante.client.json.JsonObject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -107,6 +108,28 @@ public final class EventStream implements AutoCloseable {
 
   public void awaitEnd() {
     await().atMost(LIMIT).until(end::isDone);
+  }
+
+  /** Waits for the end, and returns the reason in the last event. */
+  public String awaitReason() {
+    awaitEnd();
+    assertThat(values("event")).endsWith("end");
+    List<String> data = values("data");
+    return JsonObject.parse(data.get(data.size() - 1)).text("reason");
+  }
+
+  /** Waits until exactly these envelopes have followed the last event {@code start}. */
+  public void awaitEnvelopes(List<String> messageIds) {
+    await()
+        .pollDelay(Duration.ZERO)
+        .atMost(LIMIT)
+        .untilAsserted(
+            () -> {
+              List<String> data = values("data");
+              assertThat(data.subList(data.lastIndexOf("{}") + 1, data.size()))
+                  .map(envelope -> JsonObject.parse(envelope).text("messageId"))
+                  .isEqualTo(messageIds);
+            });
   }
 
   public boolean isOpen() {

@@ -16,6 +16,9 @@ import java.time.Duration;
 public record StreamConfig(
     Duration heartbeat, Duration writeTimeout, int perPrincipal, int perNode) {
   static StreamConfig read(SettingsReader settings) {
+    long connections = maxConnections(settings);
+    // With HTTP/1.1, a device has a second connection for its requests. A fifth stays for others.
+    long streams = connections == 0 ? 1_000 : connections * 2 / 5;
     return new StreamConfig(
         settings.duration(
             "restante.stream.heartbeat",
@@ -28,7 +31,12 @@ public record StreamConfig(
             Duration.ofSeconds(1),
             Duration.ofMinutes(2)),
         (int) settings.number("restante.stream.maximum-per-principal", 10, 1, 100_000),
-        (int) settings.number("restante.stream.maximum", 1_000, 1, 100_000));
+        (int) settings.number("restante.stream.maximum", streams, 1, 100_000));
+  }
+
+  /** Returns the setting that the listeners of the server also read, or 0 if it is not set. */
+  static long maxConnections(SettingsReader settings) {
+    return settings.number("restante.max-connections", 0, 100, 250_000);
   }
 
   @Override

@@ -1,34 +1,34 @@
 package io.restante.engine.notification;
 
-import io.restante.error.ErrorCode;
-import io.restante.error.RestanteException;
 import io.restante.platform.config.LiveConfig;
 import io.restante.platform.config.SettingsReader;
+import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import org.jboss.logging.Logger;
 
 /**
- * The limits of open event streams, for each principal and for the node. Streams of mailboxes and
- * of topics count together.
+ * The limits of event streams, and the meters of their use. At the start, it warns if the server
+ * allows fewer connections than the limits need.
  */
 @ApplicationScoped
 public class StreamLimits {
-  private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
+  private static final Logger LOG = Logger.getLogger(StreamLimits.class);
 
   private LiveConfig<StreamConfig> config;
-  private final Map<String, Integer> open = new HashMap<>();
-  private int all;
+  private StreamMetrics metrics;
 
   /** For the container. */
   protected StreamLimits() {}
 
   @Inject
-  StreamLimits(SettingsReader settings, Ticker ticker) {
+  StreamLimits(SettingsReader settings, Ticker ticker, MeterFactory meters) {
     config = new LiveConfig<>(() -> StreamConfig.read(settings), ticker::nanos);
+    metrics = new StreamMetrics(meters);
+    ConnectionCapacity.ofServer()
+        .contradictions(StreamConfig.maxConnections(settings), config.get().perNode())
+        .forEach(LOG::warn);
   }
 
   /** Returns the settings, which may change while the node runs. */
@@ -36,29 +36,7 @@ public class StreamLimits {
     return config.get();
   }
 
-  /**
-   * Counts a new stream. Call {@link #leave} once when it ends.
-   *
-   * @throws RestanteException RESOURCE_EXHAUSTED if the limit of the principal or the node is
-   *     reached
-   */
-  public synchronized void enter(String principalId) {
-    StreamConfig limit = config();
-    int own = open.getOrDefault(principalId, 0);
-    if (own >= limit.perPrincipal() || all >= limit.perNode()) {
-      throw new RestanteException(
-          ErrorCode.RESOURCE_EXHAUSTED,
-          own >= limit.perPrincipal()
-              ? "This principal has too many open event streams. Close one and try again."
-              : "This node has too many open event streams. Try again later.",
-          RETRY_AFTER);
-    }
-    open.put(principalId, own + 1);
-    all++;
-  }
-
-  public synchronized void leave(String principalId) {
-    open.computeIfPresent(principalId, (id, own) -> own == 1 ? null : own - 1);
-    all--;
+  public StreamMetrics metrics() {
+    return metrics;
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.mailbox.administration;
 
+import io.restante.mailbox.service.SequenceRange;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
@@ -37,7 +38,7 @@ public class EnvelopeInspection {
    *
    * @param position the sequence after which the next page begins
    */
-  public record Page(List<InspectedEnvelope> envelopes, long position, boolean hasMore) {}
+  public record Page(List<InspectedEnvelope> envelopes, long position, boolean hasMore, boolean beyondEnd) {}
 
   /** Requires that the caller manages the mailbox, and that it exists. Returns its id. */
   public long require(Caller caller, MailboxAddress address) {
@@ -47,7 +48,8 @@ public class EnvelopeInspection {
 
   public Page page(Caller caller, PullQuery query) {
     long id = require(caller, query.mailbox());
-    List<StoredEnvelope> found = reader.stored(id, query, reader.range(id));
+    SequenceRange range = reader.range(id);
+    List<StoredEnvelope> found = reader.stored(id, query, range);
     List<StoredEnvelope> taken =
         PageByteLimit.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
     return new Page(
@@ -58,6 +60,7 @@ public class EnvelopeInspection {
                         envelope.head(), !decryption.canRead(query.mailbox(), envelope)))
             .toList(),
         taken.isEmpty() ? query.after() : taken.get(taken.size() - 1).head().sequence(),
-        found.size() > taken.size());
+        found.size() > taken.size(),
+        range.isBeyondEnd(query.after()));
   }
 }

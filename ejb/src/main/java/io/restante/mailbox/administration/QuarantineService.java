@@ -1,5 +1,7 @@
 package io.restante.mailbox.administration;
 
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.change.ChangeLog;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
@@ -42,12 +44,13 @@ import java.util.function.Consumer;
  *       it only if they read from the beginning again
  * </ul>
  *
- * <p>Order of locks: the row of the mailbox, the rows of the envelope in both tables, audit. A
+ * <p>Order of locks: the row of the mailbox, the rows of the envelope in both tables, audit, and for a release the change log. A
  * crash leaves the envelope in one of the two tables, with the right counters.
  */
 @Stateless
 public class QuarantineService {
   @Inject private MailboxStore store;
+  @Inject private ChangeLog changes;
   @Inject private PendingEnvelopeStore pending;
   @Inject private EnvelopeDecryption decryption;
   @Inject private QuarantineStore quarantine;
@@ -110,6 +113,8 @@ public class QuarantineService {
           quarantine.release(envelope);
           mailboxes.readmit(envelope);
         });
+    // Restarts the streams with content, on all nodes.
+    changes.record(ResourceKind.MAILBOX.resource(id).change());
     record(caller, address, "envelope.release", sequence);
   }
 

@@ -45,7 +45,8 @@ public class EnvelopeReader {
 
   /** Returns a page of the pending envelopes. */
   public EnvelopePage page(long mailboxId, PullQuery query) {
-    return page(mailboxId, query, range(mailboxId));
+    SequenceRange range = range(mailboxId);
+    return range.markIfBeyondEnd(page(mailboxId, query, range));
   }
 
   /**

@@ -72,7 +72,7 @@ public class SharedPulls {
   }
 
   /** Returns the sequence of the next envelope. Fails with NOT_FOUND if the mailbox was deleted. */
-  public CompletionStage<Long> nextSequence(long mailboxId) {
+  CompletionStage<Long> nextSequence(long mailboxId) {
     return batcher
         .read(new PullBatchReader.Pull(mailboxId, null))
         .thenApply(rows -> range(rows).end())
@@ -86,6 +86,7 @@ public class SharedPulls {
             rows -> {
               SequenceRange range = range(rows);
               return page(mailboxId, query, range, rows.envelopes())
+                  .thenApply(range::markIfBeyondEnd)
                   .thenApply(page -> new Attempt<>(page, !page.envelopes().isEmpty(), range.end()));
             })
         .exceptionallyCompose(this::refusal);

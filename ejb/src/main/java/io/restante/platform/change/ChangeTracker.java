@@ -40,6 +40,7 @@ public class ChangeTracker {
   private EvictionTimes evictions;
   private volatile long trustedUntil;
   private volatile long refreshedAt;
+  private volatile long failedAt;
 
   /** Only the thread that follows the log uses it. */
   private Position position = Position.UNKNOWN;
@@ -64,6 +65,7 @@ public class ChangeTracker {
     this.evictions = new EvictionTimes(rememberedEvictions, now);
     this.trustedUntil = now;
     this.refreshedAt = now;
+    this.failedAt = now;
   }
 
   /** Returns a new cache, which is tracked for as long as the application runs. */
@@ -79,7 +81,13 @@ public class ChangeTracker {
     Position known = position;
     // After a failed read, the database may be a restored one that lacks only created rows.
     position = Position.UNKNOWN;
-    ChangePage page = log.apply(known.number());
+    ChangePage page;
+    try {
+      page = log.apply(known.number());
+    } catch (RuntimeException failure) {
+      failedAt = now();
+      throw failure;
+    }
     boolean wasOn = notifications.isOn();
     List<Change> all = List.of(Change.ALL);
     boolean wasWatching = wasOn && now() - trustedUntil < MAX_INTERRUPTION.toNanos();
@@ -132,7 +140,17 @@ public class ChangeTracker {
     }
   }
 
-  long now() {
+  /**
+   * Returns true if this node has learned of a change since a time, or if the database may have
+   * lost commits. An outage counts from its first failed read of the log.
+   *
+   * @param time a result of {@link #now}
+   */
+  public boolean mayHaveChangedSince(Change change, long time) {
+    return failedAt - time > 0 || evictions.isEvictedSince(change, time);
+  }
+
+  public long now() {
     return nanos.getAsLong();
   }
 

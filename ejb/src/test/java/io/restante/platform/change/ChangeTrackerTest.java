@@ -56,6 +56,25 @@ class ChangeTrackerTest {
   }
 
   @Test
+  void outageCountsAsAChangeBeforeTheDatabaseIsBack() {
+    long before = node.tracker.now();
+    run(1);
+    Change mailbox = Change.ofResource("MAILBOX", 1);
+    assertThat(node.tracker.mayHaveChangedSince(mailbox, before)).isFalse();
+
+    assertThatIllegalStateException()
+        .isThrownBy(
+            () ->
+                node.tracker.follow(
+                    from -> {
+                      throw new IllegalStateException();
+                    }));
+
+    assertThat(node.tracker.mayHaveChangedSince(mailbox, before)).isTrue();
+    assertThat(node.tracker.mayHaveChangedSince(mailbox, node.tracker.now())).isFalse();
+  }
+
+  @Test
   void afterAFailedReadAllAreReloadedInBatchesBeforeTheNotification() {
     assertThatIllegalStateException()
         .isThrownBy(

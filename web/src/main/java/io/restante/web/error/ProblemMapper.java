@@ -85,7 +85,8 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     return refusal(failure).orElseGet(() -> internal(failure, requestId));
   }
 
-  private static Optional<RestanteException> refusal(Throwable failure) {
+  /** Returns the error for a failure, unless the failure is unexpected. Logs nothing. */
+  public static Optional<RestanteException> refusal(Throwable failure) {
     Optional<RestanteException> ours =
         causes(failure)
             .filter(RestanteException.class::isInstance)

@@ -65,13 +65,15 @@ public record EnvelopeView(
       List<EnvelopeView> envelopes,
       String nextCursor,
       boolean hasMore,
-      @JsonInclude(JsonInclude.Include.ALWAYS) @Schema(nullable = true) Long nextAfterSequence) {
+      @JsonInclude(JsonInclude.Include.ALWAYS) @Schema(nullable = true) Long nextAfterSequence,
+      Boolean beyondEnd) {
     static Page of(EnvelopePage page, String nextCursor) {
       return new Page(
           page.envelopes().stream().map(EnvelopeView::of).toList(),
           nextCursor,
           page.hasMore(),
-          page.nextAfterSequence());
+          page.nextAfterSequence(),
+          page.beyondEnd() ? true : null);
     }
 
     static Page of(EnvelopeInspection.Page page, String nextCursor) {
@@ -79,7 +81,8 @@ public record EnvelopeView(
           page.envelopes().stream().map(EnvelopeView::of).toList(),
           nextCursor,
           page.hasMore(),
-          page.hasMore() ? Long.valueOf(page.position()) : null);
+          page.hasMore() ? Long.valueOf(page.position()) : null,
+          page.beyondEnd() ? true : null);
     }
   }
 

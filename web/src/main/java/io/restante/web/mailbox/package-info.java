@@ -1,2 +1,2 @@
-/** Routes for mailboxes and envelopes. Uses the error, idempotency and request packages. */
+/** Routes for mailboxes and envelopes. Uses the error, idempotency, request and stream packages. */
 package io.restante.web.mailbox;

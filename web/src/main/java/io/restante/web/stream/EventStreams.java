@@ -1,5 +1,14 @@
 package io.restante.web.stream;
 
+import java.util.concurrent.CompletionException;
+import java.nio.channels.ClosedChannelException;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.RejectedExecutionException;
+import io.restante.web.request.ClientPresence;
+import io.restante.engine.notification.StreamMetrics;
+import io.restante.engine.notification.StreamEnd;
 import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.notification.StreamClient;
 import io.restante.engine.notification.StreamLimits;
@@ -28,10 +37,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -52,6 +59,7 @@ public class EventStreams {
   private static final Logger LOG = Logger.getLogger(EventStreams.class);
 
   private static final Duration HEARTBEAT_RESOLUTION = Duration.ofMillis(500);
+  private static final Duration LAST_EVENT_TIMEOUT = Duration.ofSeconds(1);
 
   /** Otherwise each stream would hold 16 KiB of Undertow's pool. Larger events pass the buffer. */
   private static final int BUFFER_BYTES = 256;
@@ -64,7 +72,8 @@ public class EventStreams {
   @Inject @DedicatedExecutor private ManagedExecutorService executor;
   @Resource private ManagedThreadFactory threadFactory;
 
-  private final Set<Stream> open = ConcurrentHashMap.newKeySet();
+  private final OpenStreams<Stream> open = new OpenStreams<>(System::nanoTime);
+  private StreamMetrics metrics;
   private ScheduledExecutorService heartbeats;
 
   /** The events of one stream. */
@@ -82,28 +91,52 @@ public class EventStreams {
   public record Page(List<OutboundSseEvent> events, Heartbeat heartbeat, Duration pause) {}
 
   /**
+   * The stream that a client asks for.
+   *
+   * @param address of the mailbox or the topic
+   * @param first the events before those of the source
+   * @param replaces whether the older streams of the principal for this address end
+   * @param reportsEnd whether the client knows the event {@code end}. A replaced stream always gets
+   *     this event
+   */
+  public record Subscription(
+      Record address,
+      Source source,
+      List<OutboundSseEvent> first,
+      boolean replaces,
+      boolean reportsEnd) {
+    public Subscription(Record address, Source source) {
+      this(address, source, List.of(), false, false);
+    }
+  }
+
+  /**
    * Starts a stream. It ends when the client disconnects, its token ends, or the source fails.
    *
-   * @param opening checks the grant and returns the source
+   * @param opening checks the grant
    * @throws RestanteException RESOURCE_EXHAUSTED if too many streams are open
    */
-  public void begin(HttpServletRequest http, SseEventSink sink, Sse sse, Supplier<Source> opening) {
+  public void begin(
+      HttpServletRequest http, SseEventSink sink, Sse sse, Supplier<Subscription> opening) {
     if (HttpMethod.HEAD.equals(http.getMethod())) {
       throw new RestanteException(
           ErrorCode.NOT_ALLOWED, "An event stream does not support HEAD. Send GET.");
     }
-    Stream stream = new Stream(opening.get(), sink, http);
+    Subscription wanted = opening.get();
+    Stream stream = new Stream(wanted, sink, sse, http);
     stream.readTokenExpiry();
     stream.request.getResponse().setBufferSize(BUFFER_BYTES);
-    limits.enter(stream.principalId);
-    open.add(stream);
-    OutboundSseEvent greeting = sse.newEventBuilder().comment("restante").build();
-    stream.send(new Page(List.of(greeting), Heartbeat.WITHOUT_ID, Duration.ZERO));
+    open.add(stream, wanted.replaces(), limits.config());
+    metrics.opened();
+    List<OutboundSseEvent> greeting = new ArrayList<>(wanted.first());
+    greeting.add(0, sse.newEventBuilder().comment("restante").build());
+    stream.send(new Page(greeting, Heartbeat.WITHOUT_ID, Duration.ZERO));
   }
 
   /** A managed executor would log an error for each run while the server is suspended. */
   @PostConstruct
   void start() {
+    metrics = limits.metrics();
     arrivals.whileSuspended(this::endAll);
     heartbeats = Executors.newSingleThreadScheduledExecutor(threadFactory);
     long millis = HEARTBEAT_RESOLUTION.toMillis();
@@ -120,7 +153,7 @@ public class EventStreams {
 
   /** Ends all streams. The clients reconnect, to this node or another one. */
   private void endAll() {
-    open.forEach(Stream::end);
+    open.all().forEach(stream -> stream.end(StreamEnd.STOPPING));
   }
 
   private void sendHeartbeats() {
@@ -129,7 +162,7 @@ public class EventStreams {
       long interval =
           limits.config().heartbeat().minus(HEARTBEAT_RESOLUTION.dividedBy(2)).toNanos();
       Instant now = clock.instant();
-      for (Stream stream : open) {
+      for (Stream stream : open.all()) {
         if (nanos - stream.lastHeartbeat >= interval) {
           stream.sendHeartbeat(nanos);
         }
@@ -143,26 +176,61 @@ public class EventStreams {
     }
   }
 
-  private final class Stream {
+  private static StreamEnd causeOfFailedWrite(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof RejectedExecutionException) {
+      return StreamEnd.STOPPING;
+    }
+    return cause instanceof TimeoutException ? StreamEnd.SLOW : StreamEnd.DISCONNECTED;
+  }
+
+  private final class Stream implements OpenStreams.Member {
     private final Source source;
     private final SseEventSink sink;
     private final AsyncContext request;
-    private final String principalId;
+    private final Sse sse;
+    private final OpenStreams.Key key;
+    private final boolean reportsEnd;
+    private final String requestId;
     private final String authorization;
     private final Supplier<CompletionStage<Void>> sent = SlowClients.whenSent();
     private final StreamClient client = new StreamClient(this::authenticate);
+    private final ClientPresence presence = ClientPresence.current();
+    private final AtomicBoolean ended = new AtomicBoolean();
     private long lastHeartbeat = System.nanoTime();
     private volatile long tokenExpirySecond;
 
     /** Null while events are written, because the id of a heartbeat must follow their ids. */
     private Heartbeat heartbeat;
 
-    Stream(Source source, SseEventSink sink, HttpServletRequest http) {
-      this.source = source;
+    /** The response ends only after a probe, which could otherwise read the next request. */
+    private volatile CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
+
+    Stream(Subscription wanted, SseEventSink sink, Sse sse, HttpServletRequest http) {
+      RequestFacts facts = RequestFacts.of(http);
+      this.source = wanted.source();
+      this.reportsEnd = wanted.reportsEnd();
+      this.sse = sse;
       this.sink = sink;
       this.request = http.getAsyncContext();
-      this.principalId = RequestFacts.of(http).caller().principalId();
+      this.key = new OpenStreams.Key(facts.caller().principalId(), wanted.address());
+      this.requestId = facts.requestId();
       this.authorization = http.getHeader(HttpHeaders.AUTHORIZATION);
+    }
+
+    @Override
+    public OpenStreams.Key key() {
+      return key;
+    }
+
+    @Override
+    public boolean isDisconnected() {
+      synchronized (presence) {
+        probe = new CompletableFuture<>();
+        boolean isGone = !ended.get() && !presence.isThere();
+        probe.complete(null);
+        return isGone;
+      }
     }
 
     private void authenticate() {
@@ -194,11 +262,17 @@ public class EventStreams {
     private CompletionStage<Void> write(List<OutboundSseEvent> events) {
       CompletableFuture<?> written = CompletableFuture.completedFuture(null);
       for (OutboundSseEvent event : events) {
-        written = written.thenCompose(previous -> sink.send(event));
+        written = written.thenCompose(previous -> writeUnlessEnded(event));
       }
       return written
           .thenCompose(last -> sent.get())
           .orTimeout(limits.config().writeTimeout().toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private CompletionStage<?> writeUnlessEnded(OutboundSseEvent event) {
+      return ended.get()
+          ? CompletableFuture.failedStage(new ClosedChannelException())
+          : sink.send(event);
     }
 
     private Executor after(Duration pause) {
@@ -210,25 +284,34 @@ public class EventStreams {
     /** Sends on the thread that has read the events, so that pages do not queue up in memory. */
     private void await(Heartbeat next) {
       setHeartbeat(next);
-      endIfFails(
-          source
-              .next(client)
-              .thenAccept(
-                  page -> {
-                    if (client.isThere()) {
-                      authenticate();
-                      readTokenExpiry();
-                      send(page);
-                    }
-                  }));
+      CompletableFuture.completedStage(client)
+          .thenCompose(source::next)
+          .thenAccept(
+              page -> {
+                if (client.isThere()) {
+                  authenticate();
+                  readTokenExpiry();
+                  send(page);
+                }
+              })
+          .exceptionally(
+              failure -> {
+                endWith(EndView.ofFailedRead(failure, requestId));
+                return null;
+              });
     }
 
-    private void endIfFails(CompletionStage<Void> step) {
-      step.exceptionally(
+    private void endIfFails(CompletionStage<Void> write) {
+      write.exceptionally(
           failure -> {
-            end();
+            end(causeOfFailedWrite(failure));
             return null;
           });
+    }
+
+    @Override
+    public void end(StreamEnd cause) {
+      endWith(new EndView(cause, null));
     }
 
     /**
@@ -238,15 +321,38 @@ public class EventStreams {
      * <p>{@link SseEventSink#close} is no option: RESTEasy 6.2 waits there without a limit for a
      * flush, which never ends if the connection was closed before it became writable.
      */
-    private void end() {
-      if (open.remove(this)) {
-        limits.leave(principalId);
+    private void endWith(EndView last) {
+      if (ended.compareAndSet(false, true)) {
+        open.remove(this);
+        metrics.ended(last.reason());
         client.disconnect();
-        try {
-          request.complete();
-        } catch (RuntimeException failure) {
-          LOG.debug("The request of a stream has ended already.", failure);
-        }
+        var unused =
+            CompletableFuture.allOf(probe, report(last))
+                .whenComplete((nothing, failure) -> completeRequest());
+      }
+    }
+
+    private CompletableFuture<?> report(EndView last) {
+      boolean isReported =
+          switch (last.reason()) {
+            case DISCONNECTED, SLOW -> false;
+            case REPLACED -> true;
+            default -> reportsEnd;
+          };
+      if (!isReported) {
+        return CompletableFuture.completedFuture(null);
+      }
+      return CompletableFuture.completedFuture(last)
+          .thenApply(view -> sse.newEventBuilder().name("end").data(EventData.of(view)).build())
+          .thenCompose(event -> sink.send(event))
+          .orTimeout(LAST_EVENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void completeRequest() {
+      try {
+        request.complete();
+      } catch (RuntimeException failure) {
+        LOG.debug("The request of a stream has ended already.", failure);
       }
     }
   }

@@ -7,7 +7,7 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.stream.TopicWatches;
 import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
-import io.restante.web.json.Json;
+import io.restante.web.stream.EventData;
 import io.restante.web.stream.EventStreams;
 import io.restante.web.stream.Heartbeat;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,7 +24,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +100,7 @@ public class TopicStreamResource {
         call.http(),
         sink,
         sse,
-        () -> source(watches.open(caller, address, selection.query()), sse));
+        () -> new EventStreams.Subscription(address, source(watches.open(caller, address, selection.query()), sse)));
   }
 
   private static EventStreams.Source source(TopicWatches.Watch watch, Sse sse) {
@@ -112,23 +111,10 @@ public class TopicStreamResource {
     List<OutboundSseEvent> events = new ArrayList<>();
     for (PublishedEvent event : step.events()) {
       events.add(
-          sse.newEventBuilder().id(Long.toString(event.position())).data(line(event)).build());
+          sse.newEventBuilder().id(Long.toString(event.position())).data(EventData.of(EventView.of(event))).build());
     }
     // With the id, a client resumes after the events that its filter has excluded.
     return new EventStreams.Page(
         events, new Heartbeat(Long.toString(step.position())), Duration.ZERO);
-  }
-
-  /**
-   * Returns the event as one line. A payload from the session bean may have line breaks. Python
-   * also ends a line at three characters that JSON allows in strings.
-   */
-  private static String line(PublishedEvent event) {
-    return new String(Json.write(EventView.of(event)), StandardCharsets.UTF_8)
-        .replace('\r', ' ')
-        .replace('\n', ' ')
-        .replace("\u0085", "\\u0085")
-        .replace("\u2028", "\\u2028")
-        .replace("\u2029", "\\u2029");
   }
 }

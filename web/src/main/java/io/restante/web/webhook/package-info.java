@@ -1,5 +1,2 @@
-/**
- * Notifications of new mail: the webhook of a mailbox, and its event stream. Uses the error,
- * idempotency, request and stream packages.
- */
+/** The routes of webhooks. Uses the error, idempotency and request packages. */
 package io.restante.web.webhook;

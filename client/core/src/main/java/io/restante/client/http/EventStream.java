@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /**
  * Reads the server-sent events of Restante, which have one line of data. It asks for more bytes
@@ -31,12 +31,13 @@ final class EventStream implements HttpResponse.BodySubscriber<String>, AutoClos
 
   private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-  private final Predicate<JsonObject> handler;
+  private final BiPredicate<String, JsonObject> handler;
+  private String name;
   private String id;
   private String data;
   private String lastCompleteId;
 
-  EventStream(Predicate<JsonObject> handler) {
+  EventStream(BiPredicate<String, JsonObject> handler) {
     this.handler = handler;
   }
 
@@ -111,6 +112,8 @@ final class EventStream implements HttpResponse.BodySubscriber<String>, AutoClos
     line.reset();
     if (text.startsWith("id:")) {
       id = text.substring("id:".length()).strip();
+    } else if (text.startsWith("event:")) {
+      name = text.substring("event:".length()).strip();
     } else if (text.startsWith("data:")) {
       data = text.substring("data:".length());
     }
@@ -118,7 +121,8 @@ final class EventStream implements HttpResponse.BodySubscriber<String>, AutoClos
   }
 
   private boolean endEvent() {
-    boolean wantsMore = data == null || handler.test(JsonObject.parse(data));
+    boolean wantsMore = data == null || handler.test(name == null ? "message" : name, JsonObject.parse(data));
+    name = null;
     data = null;
     lastCompleteId = id;
     return wantsMore;

@@ -1,5 +1,6 @@
 package io.restante.client.http;
 
+import java.util.function.BiPredicate;
 import io.restante.client.error.RequestRejectedException;
 import io.restante.client.error.RestanteClientException;
 import io.restante.client.error.TransientFailureException;
@@ -111,6 +112,12 @@ public final class Transport implements AutoCloseable {
    * false or the stream ends. Returns the last id.
    */
   public Optional<String> stream(Request request, Predicate<JsonObject> handler) {
+    return streamWithNames(request, (name, data) -> handler.test(data));
+  }
+
+  /** Does the same as {@link #stream}, with the name of each event. The default is "message". */
+  public Optional<String> streamWithNames(
+      Request request, BiPredicate<String, JsonObject> handler) {
     Call call = new Call(request);
     try (EventStream stream = new EventStream(handler)) {
       call.stream = stream;

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The requests for mailboxes. Each method whose name ends in {@code Async} does the same as its
@@ -270,6 +271,23 @@ public final class MailboxRequests {
     transport.stream(path(mailbox).below("/events").get(), data -> handler.getAsBoolean());
   }
 
+  /**
+   * Passes the pending envelopes, and then each new one, to a handler on this thread, until the
+   * handler returns false or the stream ends. An envelope can come again, also in the same call, so
+   * recognize it by its sender and message id. Acknowledge each envelope after it is handled. If
+   * the node cannot read the mailbox, this throws the exception of a pull.
+   *
+   * @param replace whether to end the principal's older streams of this mailbox on the same node
+   */
+  public MailStreamEnd stream(
+      MailboxAddress mailbox, boolean replace, Predicate<PendingEnvelope> handler) {
+    MailStreamReader reader = new MailStreamReader(handler);
+    transport.streamWithNames(
+        path(mailbox).below("/events").get().query("content", true).query("replace", replace),
+        reader::accept);
+    return reader.end();
+  }
+
   private static List<PendingEnvelope> drained(JsonObject answer) {
     return answer.objects("envelopes", ItemJson::envelope);
   }
@@ -313,7 +331,8 @@ public final class MailboxRequests {
     return new EnvelopePage(
         envelopes,
         Objects.requireNonNullElse(answer.number("nextAfterSequence"), last),
-        answer.flag("hasMore"));
+        answer.flag("hasMore"),
+        answer.flag("beyondEnd"));
   }
 
   private static Request acknowledgeRequest(
