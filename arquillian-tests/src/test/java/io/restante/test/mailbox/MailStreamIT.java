@@ -1,5 +1,6 @@
 package io.restante.test.mailbox;
 
+import io.restante.test.fixture.EarlierBuild;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -188,7 +189,7 @@ class MailStreamIT {
   @Tag("slow")
   void javaClientReportsWhyItsStreamHasEnded() {
     mailbox.submit("m1").expect(201);
-    MailboxAddress address = new MailboxAddress(domain.name(), mailbox.name());
+    MailboxAddress address = new MailboxAddress(domain.domain(), mailbox.name());
     try (RestanteClient client =
         RestanteClient.builder().endpoint(TestServer.baseUri().toString()).token(receiver::token).build()) {
       var mailboxes = client.mailboxes();
@@ -203,6 +204,17 @@ class MailStreamIT {
               () -> mailboxes.stream(address, true, first -> mailbox.delete(true).status() == 204))
           .isInstanceOf(RequestRejectedException.class);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void contentIsRefusedWhileAnEarlierBuildRuns() {
+    EarlierBuild.during(
+        () -> {
+          Refusals.require(
+              receiver.client().get(mailbox.path() + "/events?content=true"), 503, "UNAVAILABLE");
+          open("replace=true");
+        });
   }
 
   private static double ended(String cause) {
