@@ -21,7 +21,7 @@ final class Operations {
 
   private static final Set<String> NUMBERS =
       Set.of("position", "sequence", "event", "expectedGeneration");
-  private static final Set<String> TIMES = Set.of("from", "to", "before", "since");
+  private static final Set<String> TIMES = Set.of("from", "to", "before", "since", "seenBefore");
 
   /** The routes whose request has a schema of its own. */
   private static final Map<String, String> REQUESTS =
