@@ -1,5 +1,6 @@
 package io.restante.test.access;
 
+import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.mcp.RawMcp;
 import java.net.http.HttpRequest;
 import java.net.URI;
@@ -97,6 +98,17 @@ class DeviceLoginsIT {
         List.of("a/restante-device:", "/restante-device:b", subject("a") + "/restante-device:b")) {
       Refusals.requireInvalid(bind(principal, subject), "subject");
     }
+  }
+
+  @Test
+  void subjectOfADeviceIsRefusedWhileAnEarlierBuildRuns() {
+    TestPrincipal principal = domain.principal();
+
+    EarlierBuild.during(
+        () -> {
+          bind(principal, subject("phone")).expect(503);
+          bind(principal, user).expect(200);
+        });
   }
 
   @Test

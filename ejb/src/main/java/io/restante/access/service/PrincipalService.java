@@ -1,5 +1,6 @@
 package io.restante.access.service;
 
+import io.restante.access.DeviceSubjects;
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
@@ -321,6 +322,9 @@ public class PrincipalService {
    */
   private void assign(String subject, Principal principal) {
     Principal.requireSubject(subject);
+    if (DeviceSubjects.isOfDevice(subject)) {
+      versions.require(DEVICES_MIGRATION, "Subjects with a device");
+    }
     if (store
         .findBySubject(subject)
         .filter(other -> !other.principalId().equals(principal.principalId()))

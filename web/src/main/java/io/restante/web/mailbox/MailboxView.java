@@ -76,10 +76,6 @@ public record MailboxView(
         listed != null && listed.enrolled() ? true : null);
   }
 
-  static MailboxView listed(ListedMailbox item) {
-    return of(item.state(), item.fullPercent(), item.webhook(), item.nearLimit());
-  }
-
   @Schema(deprecated = true, description = "The same as `encrypted`")
   public boolean isSealed() {
     return encrypted;
