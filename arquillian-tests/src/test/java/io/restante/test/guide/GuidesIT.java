@@ -49,6 +49,7 @@ record GuidesIT(TestDomain domain) {
         "fairness.md",
         "expiry.md",
         "mailboxes.md",
+        "devices.md",
         "protected.md",
         "topics.md",
         "commands.md",

@@ -1,0 +1,273 @@
+package io.restante.test.guide;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Dialog;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import io.restante.test.console.Chromium;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.OnFaultServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.RestClient;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Runs example/messenger: its page in Chromium, and its client in Node.js. */
+@Tag("system")
+@OnFaultServer
+@Isolated
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MessengerIT {
+  private static final Path GUIDE = Path.of("../docs/guides/devices.md");
+  private static final String DOMAIN = "/domains/messenger";
+  private static final String MARKUP = "<img src=x onerror=alert(1)> <b>Grüße</b> &amp;";
+
+  private final List<Process> processes = new ArrayList<>();
+  private final List<String> complaints = new ArrayList<>();
+  private OwnServer own;
+  private RestClient admin;
+  private Path data;
+  private String address;
+  private Chromium chromium;
+  private BrowserContext browser;
+
+  @BeforeAll
+  void startWithTheCommandOfTheGuide(@TempDir Path directory) throws IOException {
+    chromium = new Chromium();
+    data = directory;
+    own = FaultServer.running();
+    admin = own.admin(0);
+    Map<String, ?> facts = Map.of("baseUrl", own.baseUri(0), "adminToken", own.adminToken());
+    new ObjectMapper().writeValue(data.resolve("run.json").toFile(), facts);
+    String script = find("```shell\nnode (\\S+)\n", Files.readString(GUIDE));
+    Program messenger = node(Map.of(), script, "--port=0", "--data=" + data);
+    address = find("Open (\\S+)", messenger.awaitOutput("in two tabs"));
+  }
+
+  @BeforeEach
+  void openBrowser() {
+    complaints.clear();
+    browser = chromium.newPage(new Browser.NewContextOptions().setViewportSize(640, 540)).context();
+    browser.setDefaultTimeout(60_000);
+    browser.onWebError(error -> complaints.add(error.error()));
+    browser.onConsoleMessage(
+        message -> {
+          if (message.type().equals("error") && !message.text().startsWith("Failed to load")) {
+            complaints.add(message.text());
+          }
+        });
+    browser.onRequest(
+        request -> {
+          if (!request.url().startsWith(address)) {
+            complaints.add("request to " + request.url());
+          }
+        });
+  }
+
+  @AfterEach
+  void closeBrowser() {
+    browser.close();
+    assertThat(complaints).isEmpty();
+  }
+
+  @AfterAll
+  void stop() {
+    processes.forEach(process -> process.destroyForcibly().onExit().join());
+    chromium.close();
+  }
+
+  /** The page and the client in Node.js share one kill, because a start is expensive. */
+  @Test
+  void eachMessageIsShownOnceAndInOrderAcrossAKillAndAnExpiredToken() throws Exception {
+    MessengerTab sender = tab().signUp("sender");
+    MessengerTab receiver = tab().signUp("receiver");
+    sender.send("receiver", "1", "2");
+    receiver.has("received", "1", "2");
+    String domain = TestDomain.newDomain(admin).domain();
+    Program client =
+        node(
+            Map.of("DOMAIN", domain, "ADMIN_TOKEN", own.adminToken()),
+            "example/messenger/test/real-server.mjs");
+    client.awaitOutput("Exchanging");
+
+    own.node(0).kill();
+    receiver.hasStatus("Connecting");
+    sender.send("receiver", "3", "4").has("sending", "3", "4").page().close();
+    sender = tab().continueAs("sender").send("receiver", "5");
+    own.node(0).start().awaitReady();
+    client.awaitSuccess();
+    receiver.has("received", "1", "2", "3", "4", "5");
+
+    String id = admin.get(DOMAIN + "/devices/receiver").expect(200).text("principalId");
+    String tokens = "/principals/" + id + "/tokens";
+    String first = admin.get(tokens).expect(200).json().at("/tokens/0/tokenId").asText();
+    admin.delete(tokens + "/" + first).expect(204);
+    receiver.shows("Your token has expired");
+    Map<String, ?> soon = Map.of("expiresAt", Instant.now().plusSeconds(15).toString());
+    receiver.enter("#token", admin.post(tokens, soon).expect(201).text("token"));
+    sender.send("receiver", "6");
+    receiver.has("received", "1", "2", "3", "4", "5", "6");
+    receiver.shows("Your token has expired").inspect("expired");
+    String[] all = {"1", "2", "3", "4", "5", "6", "7", "8"};
+    sender.send("receiver", "7", "8").has("sent", all);
+    receiver.enter("#token", tokenOf(DOMAIN, "receiver"));
+
+    awaitEmpty("receiver");
+    receiver.has("received", all);
+  }
+
+  @Test
+  void closedTabGetsItsMessagesLaterAndMarkupStaysText() {
+    MessengerTab alice = tab().signUp("alice");
+    MessengerTab bob = tab().inspect("welcome").signUp(" Bob ");
+    String[] texts = {"Lunch at noon?", "I have a table by the window.", MARKUP};
+    bob.page().route("**/acknowledgements", Route::abort);
+    alice.send("bob", texts[0]);
+    bob.has("received", texts[0]).send("alice", "Yes! I am offline until then.");
+    alice.has("received", "Yes! I am offline until then.");
+    bob.page().close();
+    alice.send("bob", texts[1], texts[2]).has("sent", texts);
+    assertThat(pendingCount("bob")).as("with the one that Bob has seen").isEqualTo(3);
+
+    bob = tab().continueAs("bob");
+
+    awaitEmpty("bob");
+    bob.has("received", texts).send("alice", "On my way.");
+    bob.has("sent", "Yes! I am offline until then.", "On my way.").inspect("chat");
+    assertThat(bob.page().locator("article img, article b").count()).isZero();
+  }
+
+  @Test
+  void falseNamesAreMarkedAndOtherBodiesBlockNoMail() {
+    MessengerTab carol = tab().signUp("carol");
+    RestClient other = admin.withToken(tokenOf(DOMAIN, "other"));
+    for (String body : List.of("{\"from\":\"carol\",\"text\":\"Forged\"}", "null", "Plain")) {
+      String base64 = Base64.getEncoder().encodeToString(body.getBytes(UTF_8));
+      Map<String, ?> envelope = Map.of("messageId", TestDomain.unique("m"), "body", base64);
+      other.post(DOMAIN + "/mailboxes/carol/envelopes", envelope).expect(201);
+    }
+
+    carol.has("unverified", "Forged", "null", "Plain").shows("who claims to be carol");
+    carol.send("missing", "Hello?").shows("No device has this name").inspect("warnings");
+  }
+
+  @Test
+  void nameIsTakenOnceAndItsNewestTabCanEraseIt() {
+    MessengerTab older = tab().signUp("dave");
+    MessengerTab newer = tab().enter("#name", "dave").shows("is taken").continueAs("dave");
+    older.shows("now open in another tab").hasStatus("Offline");
+
+    newer.hasStatus("Online").page().onDialog(Dialog::accept);
+    newer.page().getByText("Erase device").click();
+
+    newer.shows("Mail that waits for you");
+    assertThat(newer.page().evaluate("localStorage.length")).isEqualTo(0);
+    patiently().untilAsserted(() -> admin.get(DOMAIN + "/devices/dave").expect(404));
+  }
+
+  @Test
+  void signUpServiceHasOnlyTheGrantsForDevices() throws IOException {
+    RestClient service = admin.withToken(Files.readString(data.resolve("messenger-token")));
+
+    assertThat(service.get("/whoami").expect(200).json().findValuesAsText("capability"))
+        .containsExactlyInAnyOrder("device:enrol", "device:erase");
+  }
+
+  @Test
+  void programOfTheGuidePrintsItsMessage() throws Exception {
+    String domain = TestDomain.newDomain(admin).domain();
+    String path = "/domains/" + domain;
+    String source =
+        find("(?s)```js\n(.*?)```", Files.readString(GUIDE))
+            .replace("\"main\"", "\"" + domain + "\"");
+    Map<String, String> tokens = Map.of("ANN", tokenOf(path, "ann"), "BEN", tokenOf(path, "ben"));
+
+    Program hello = node(tokens, "--input-type=module", "--eval", source);
+
+    assertThat(hello.awaitSuccess()).isEqualTo("Hello, Ben\n");
+  }
+
+  private MessengerTab tab() {
+    Page page = browser.newPage();
+    page.navigate(address);
+    return new MessengerTab(page);
+  }
+
+  private String tokenOf(String domainPath, String device) {
+    Map<String, ?> enrolment = Map.of("submitTo", List.of("*"), "issueToken", true);
+    return admin.put(domainPath + "/devices/" + device, enrolment).text("token");
+  }
+
+  private int pendingCount(String mailbox) {
+    return admin.get(DOMAIN + "/mailboxes/" + mailbox).json().required("pendingCount").asInt();
+  }
+
+  private void awaitEmpty(String mailbox) {
+    patiently().until(() -> pendingCount(mailbox) == 0);
+  }
+
+  private Program node(Map<String, String> environment, String... arguments) throws IOException {
+    Path log = Files.createTempFile(data, "node", ".log");
+    ProcessBuilder command = new ProcessBuilder("node").directory(new File(".."));
+    command.command().addAll(List.of(arguments));
+    command.environment().put("BASE", own.baseUri(0).toString());
+    command.environment().putAll(environment);
+    Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    processes.add(process);
+    return new Program(process, log);
+  }
+
+  private static String find(String pattern, String text) {
+    Matcher matcher = Pattern.compile(pattern).matcher(text);
+    assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
+    return matcher.group(1);
+  }
+
+  private static ConditionFactory patiently() {
+    return await().pollInSameThread().atMost(Duration.ofMinutes(1));
+  }
+
+  private record Program(Process process, Path log) {
+    String awaitOutput(String text) throws IOException {
+      patiently().untilAsserted(() -> assertThat(Files.readString(log)).contains(text));
+      return Files.readString(log);
+    }
+
+    /** Closes the input of the program, and returns its output after it has ended. */
+    String awaitSuccess() throws IOException, InterruptedException {
+      process.getOutputStream().close();
+      boolean succeeded = process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;
+      String output = Files.readString(log);
+      assertThat(succeeded).as("The program has succeeded. It printed:%n%s", output).isTrue();
+      return output;
+    }
+  }
+}

@@ -1,0 +1,515 @@
+// A client of Restante for one device. It has no dependencies, so copy this file into your project.
+// It needs Node.js 20 or newer, or a page from HTTPS or localhost. Guide: docs/guides/devices.md in Restante.
+
+const MAX_WAITING_SUBMITS = 1_000;
+const MAX_REMEMBERED_ENVELOPES = 10_000;
+const MAX_ACKNOWLEDGEMENT_BATCH = 100;
+const ACKNOWLEDGEMENT_BATCH_MILLIS = 1_000;
+const MAX_RETRY_AFTER_MILLIS = 3_600_000;
+/** The largest envelope has 4 MiB, and base64 adds a third. */
+const MAX_EVENT_CHARACTERS = 8 * 1024 * 1024;
+
+const DEFAULT_TIMES = {
+  /** The time limit of one request, and of one call of the token function. */
+  requestMillis: 30_000,
+  /** A stream that is silent for this time is broken. The default is three heartbeats of the server. */
+  silenceMillis: 45_000,
+  /** A submit is retried for this time after its first attempt. `Infinity` is allowed. */
+  submitMillis: 600_000,
+  /** The longest pause after the first failure. It doubles with each further failure. */
+  firstBackoffMillis: 1_000,
+  maxBackoffMillis: 30_000,
+};
+
+/**
+ * @typedef {object} DeviceOptions
+ * @property {string} baseUrl such as `https://mail.example.com/restante/v1`. In a page, it may be relative
+ * @property {string} domain
+ * @property {string} name the name of the device, which is also that of its mailbox
+ * @property {string | ((refused?: string) => string | Promise<string>)} token a token, or a function that gets one.
+ *   The function is called before the first request, and again with each token that Restante has refused
+ * @property {(error: unknown) => void} [onRetry] gets each failure that is retried. The default logs a warning
+ * @property {Partial<typeof DEFAULT_TIMES>} [times]
+ *
+ * @typedef {object} SubmitFields
+ * @property {string} [messageId] random by default. To repeat a submit after a restart, store your own id first
+ * @property {string} [contentType]
+ * @property {number} [protocolVersion]
+ * @property {number} [ttlSeconds]
+ * @property {string} [acknowledgeTo]
+ * @property {boolean} [wake]
+ *
+ * @typedef {object} Accepted
+ * @property {string} messageId
+ * @property {boolean} duplicate
+ * @property {string} acceptedAt
+ * @property {string} [expiresAt]
+ * @property {"PENDING" | "FINALIZED"} [state]
+ * @property {string} [acknowledger]
+ *
+ * @typedef {object} Envelope
+ * @property {string} sender the id of the sender's principal. Restante sets it, so a sender cannot forge it
+ * @property {string} messageId
+ * @property {"MESSAGE" | "ACK"} kind
+ * @property {string} acceptedAt
+ * @property {string} [contentType]
+ * @property {number} protocolVersion
+ * @property {Uint8Array} body
+ * @property {() => string} text decodes the body as UTF-8
+ *
+ * @typedef {(envelope: Envelope) => unknown} Handler
+ * @typedef {{name: string, data: string}} StreamEvent
+ * @typedef {{code: string, detail: string, retryable?: boolean, retryAfterSeconds?: number, requestId?: string}}
+ *   Problem
+ */
+
+/**
+ * A failure. Its `code` is one of Restante, or one of this client: `NETWORK`, `TIMEOUT`, `HTTP_<status>`,
+ * `BAD_RESPONSE`, `TOKEN_FAILED`, `HANDLER_FAILED`, `NOT_SENT` or `CLOSED`.
+ */
+export class RestanteError extends Error {
+  name = "RestanteError";
+
+  /**
+   * @param {Problem & {messageId?: string}} problem
+   * @param {unknown} [cause]
+   */
+  constructor(problem, cause) {
+    super(`${problem.code}: ${problem.detail}`, cause === undefined ? {} : { cause });
+    this.code = problem.code;
+    this.detail = problem.detail;
+    this.retryable = problem.retryable ?? false;
+    this.retryAfterSeconds = problem.retryAfterSeconds;
+    this.requestId = problem.requestId;
+    /** The id of a failed submit. The envelope may have been stored, so use this id if you submit it again. */
+    this.messageId = problem.messageId;
+  }
+}
+
+export class Device {
+  #options;
+  #times;
+  #mailboxesUrl;
+  /** @type {Promise<string> | undefined} */
+  #token;
+  /** @type {string | undefined} */
+  #refusedToken;
+  /** @type {Map<string, Promise<Accepted>>} the last unfinished submit for each mailbox */
+  #lastSubmits = new Map();
+  #waitingSubmits = 0;
+  /** @type {Set<string>} the envelopes whose handler has returned, the oldest first */
+  #handled = new Set();
+  #receiving = false;
+  #closed = false;
+  /** @type {Set<() => void>} */
+  #onClose = new Set();
+
+  /** @param {DeviceOptions} options */
+  constructor(options) {
+    for (const option of /** @type {const} */ (["baseUrl", "domain", "name", "token"])) {
+      if (!options[option]) throw new TypeError(`The option "${option}" is missing.`);
+    }
+    const base = new URL(options.baseUrl, globalThis.location?.href).href.replace(/\/+$/, "");
+    if (!/^https?:/.test(base)) throw new TypeError('The option "baseUrl" must begin with http:// or https://.');
+    this.#options = options;
+    this.#times = { ...DEFAULT_TIMES, ...options.times };
+    this.#mailboxesUrl = `${base}/domains/${segment(options.domain)}/mailboxes`;
+  }
+
+  /**
+   * Submits an envelope, and resolves when it is durable. All attempts have one message id, so it is stored once.
+   *
+   * Envelopes for one mailbox are stored in the order of the calls. If a submit fails for good, the submits that wait
+   * behind it fail with `NOT_SENT`. Other mailboxes are not affected.
+   *
+   * @param {string} mailbox
+   * @param {string | Uint8Array | ArrayBuffer} body a string is sent as UTF-8
+   * @param {SubmitFields} [fields]
+   * @returns {Promise<Accepted>}
+   */
+  async submit(mailbox, body, fields = {}) {
+    const messageId = fields.messageId ?? crypto.randomUUID();
+    const envelope = { ...fields, messageId, body: toBase64(body) };
+    if (this.#waitingSubmits >= MAX_WAITING_SUBMITS) {
+      throw new RestanteError({ code: "NOT_SENT", detail: `${MAX_WAITING_SUBMITS} submits wait already.`, messageId });
+    }
+    const submit = Promise.resolve(this.#lastSubmits.get(mailbox)).then(
+      () => this.#submitWithRetries(mailbox, envelope),
+      (cause) => {
+        this.#requireOpen();
+        throw new RestanteError({ code: "NOT_SENT", detail: "An earlier submit to this mailbox has failed." }, cause);
+      },
+    );
+    this.#lastSubmits.set(mailbox, submit);
+    this.#waitingSubmits++;
+    try {
+      return await submit;
+    } catch (thrown) {
+      // A copy, because submits can share the error of the token function.
+      const error = asRestanteError(thrown);
+      throw new RestanteError({ ...error, messageId }, error.cause);
+    } finally {
+      this.#waitingSubmits--;
+      if (this.#lastSubmits.get(mailbox) === submit) this.#lastSubmits.delete(mailbox);
+    }
+  }
+
+  /**
+   * Calls the handler for each envelope, one at a time and in order, and acknowledges the envelope afterwards.
+   * Reconnects after each failure that may pass, and rejects after any other.
+   *
+   * If the handler throws, it gets the same envelope again after a pause, and later envelopes wait. So return, and do
+   * not throw, for an envelope that you can never process.
+   *
+   * This object skips redelivered envelopes, but it remembers them only in memory. To recognize them after a restart,
+   * store `sender` and `messageId` with the handler's result.
+   *
+   * @param {Handler} handler may return a promise
+   * @param {{replace?: boolean, onConnection?: (connected: boolean) => void}} [options] unless `replace` is false,
+   *   each connection ends the device's older streams on its node
+   * @returns {Promise<"CLOSED" | "REPLACED">} why the device has stopped receiving
+   */
+  async receive(handler, { replace = true, onConnection = () => {} } = {}) {
+    if (this.#receiving) throw new TypeError("This device receives already. A second handler would break the order.");
+    this.#receiving = true;
+    let failures = 0;
+    try {
+      while (!this.#closed) {
+        try {
+          await this.#stream(handler, { replace, onConnection, onProgress: () => (failures = 0) });
+          return "REPLACED";
+        } catch (error) {
+          if (!this.#closed) await this.#backOff(error, failures++, Infinity);
+        }
+      }
+      return "CLOSED";
+    } finally {
+      this.#receiving = false;
+    }
+  }
+
+  /**
+   * Ends the stream, and fails all unfinished submits with `CLOSED`. A running handler finishes, and the client tries
+   * once to acknowledge its envelope before `receive` resolves.
+   */
+  close() {
+    this.#closed = true;
+    this.#onClose.forEach((interrupt) => interrupt());
+  }
+
+  /**
+   * @param {string} mailbox
+   * @param {object} envelope
+   * @returns {Promise<Accepted>}
+   */
+  async #submitWithRetries(mailbox, envelope) {
+    const deadline = performance.now() + this.#times.submitMillis;
+    try {
+      for (let failures = 0; ; failures++) {
+        try {
+          return await this.#post(`${segment(mailbox)}/envelopes`, envelope);
+        } catch (error) {
+          await this.#backOff(error, failures, deadline);
+        }
+      }
+    } catch (error) {
+      // A caller that reacts to this error must not queue up behind the submits that fail with it.
+      this.#lastSubmits.delete(mailbox);
+      throw error;
+    }
+  }
+
+  /**
+   * Reads one connection. Returns if a newer stream has replaced it, and throws at any other end.
+   *
+   * @param {Handler} handler
+   * @param {{replace: boolean, onConnection: (connected: boolean) => void, onProgress: () => void}} options
+   */
+  async #stream(handler, { replace, onConnection, onProgress }) {
+    const connection = new AbortController();
+    const path = `${segment(this.#options.name)}/events?content=true&replace=${replace}`;
+    let started = false;
+    try {
+      const { body, headers } = await this.#wait(this.#fetch(path, connection.signal), this.#times.requestMillis);
+      if (!body || !headers.get("Content-Type")?.startsWith("text/event-stream")) {
+        throw retryable("BAD_RESPONSE", "The response is no event stream.");
+      }
+      const reader = body.getReader();
+      const parser = new EventParser();
+      for (;;) {
+        // Only the wait for the server counts as silence, and not the time in the handler.
+        const { value } = await this.#wait(reader.read(), this.#times.silenceMillis);
+        if (!value) throw retryable("NETWORK", "The stream has ended.");
+        const events = parser.parse(value);
+        const last = events.find(({ name }) => name === "end");
+        const end = last && JSON.parse(last.data);
+        // The newer stream gets the envelopes of this chunk too.
+        if (end?.reason === "REPLACED") return;
+        // The start is no progress, because a stream can fail right after it each time.
+        if (started && events.some(({ name }) => name === "heartbeat")) onProgress();
+        if (!started && events.some(({ name }) => name === "start")) {
+          started = true;
+          onConnection(true);
+        }
+        const envelopes = events.filter(({ name }) => name === "message").map(({ data }) => toEnvelope(data));
+        while (envelopes.length > 0) {
+          await this.#handleBatch(envelopes, handler);
+          onProgress();
+        }
+        if (end) {
+          // If the token has ended, the next request gets 401 and renews it, unless a submit has done that already.
+          if (end.problem && end.reason !== "UNAUTHENTICATED") throw new RestanteError(end.problem);
+          throw retryable("NETWORK", `The server has ended the stream: ${end.reason}.`);
+        }
+      }
+    } finally {
+      connection.abort();
+      if (started) onConnection(false);
+    }
+  }
+
+  /**
+   * Removes the first envelopes from the list, handles them, and acknowledges them in one request. If this request
+   * fails, the next connection delivers them again, and they are only acknowledged.
+   *
+   * @param {Envelope[]} envelopes
+   * @param {Handler} handler
+   */
+  async #handleBatch(envelopes, handler) {
+    const items = [];
+    const deadline = performance.now() + ACKNOWLEDGEMENT_BATCH_MILLIS;
+    try {
+      while (items.length < MAX_ACKNOWLEDGEMENT_BATCH && performance.now() < deadline) {
+        const envelope = envelopes.shift();
+        if (!envelope) break;
+        this.#requireOpen();
+        const item = { sender: envelope.sender, messageId: envelope.messageId };
+        await this.#handleOnce(envelope, handler);
+        items.push(item);
+      }
+    } finally {
+      if (items.length > 0) {
+        await this.#post(`${segment(this.#options.name)}/acknowledgements`, { items }, { afterClose: true });
+      }
+    }
+  }
+
+  /**
+   * @param {Envelope} envelope
+   * @param {Handler} handler
+   */
+  async #handleOnce(envelope, handler) {
+    // The sequence is no identity: after a crash of the database, another envelope can get the same one.
+    const identity = `${envelope.sender} ${envelope.messageId}`;
+    if (this.#handled.has(identity)) return;
+    try {
+      await handler(envelope);
+    } catch (cause) {
+      throw retryable("HANDLER_FAILED", "The handler has thrown an error. It gets the envelope again.", cause);
+    }
+    this.#handled.add(identity);
+    if (this.#handled.size > MAX_REMEMBERED_ENVELOPES) {
+      const [oldest] = this.#handled;
+      this.#handled.delete(oldest);
+    }
+  }
+
+  /**
+   * Makes one attempt. Its time limit includes the body of the response.
+   *
+   * @param {string} path
+   * @param {object} json
+   */
+  async #post(path, json, { afterClose = false } = {}) {
+    if (!afterClose) this.#requireOpen();
+    const request = new AbortController();
+    try {
+      const answer = this.#fetch(path, request.signal, json).then((response) => response.json());
+      return await this.#wait(answer, this.#times.requestMillis, { afterClose });
+    } finally {
+      request.abort();
+    }
+  }
+
+  /**
+   * @param {string} path
+   * @param {AbortSignal} signal
+   * @param {object} [json]
+   */
+  async #fetch(path, signal, json) {
+    const shared = (this.#token ??= this.#loadToken());
+    const token = await shared;
+    const response = await fetch(`${this.#mailboxesUrl}/${path}`, {
+      method: json ? "POST" : "GET",
+      headers: { Authorization: `Bearer ${token}`, ...(json && { "Content-Type": "application/json" }) },
+      body: json && JSON.stringify(json),
+      cache: "no-store",
+      // A redirect can turn a POST into a GET, whose success would look like a stored envelope.
+      redirect: "manual",
+      signal,
+    });
+    if (response.ok) return response;
+    const error = await errorOf(response);
+    if (response.status === 401 && typeof this.#options.token === "function") {
+      error.retryable = true;
+      // All requests that had this token share one renewal.
+      if (this.#token === shared) {
+        this.#token = undefined;
+        this.#refusedToken = token;
+      }
+    }
+    throw error;
+  }
+
+  async #loadToken() {
+    const { token } = this.#options;
+    if (typeof token === "string") return token;
+    try {
+      return await this.#wait(Promise.resolve(this.#refusedToken).then(token), this.#times.requestMillis);
+    } catch (cause) {
+      this.#token = undefined;
+      throw retryable("TOKEN_FAILED", "The token function has returned no token.", cause);
+    }
+  }
+
+  /**
+   * Pauses until the next attempt is due or the device is closed. Throws the error if no attempt is to follow.
+   *
+   * @param {unknown} thrown
+   * @param {number} earlierFailures
+   * @param {number} deadline
+   */
+  async #backOff(thrown, earlierFailures, deadline) {
+    const error = asRestanteError(thrown);
+    const { firstBackoffMillis, maxBackoffMillis } = this.#times;
+    // A fleet loses its node at one moment. The jitter keeps it from returning at one moment.
+    const jitter = Math.random() * Math.min(firstBackoffMillis * 2 ** earlierFailures, maxBackoffMillis);
+    const pause = Math.min((error.retryAfterSeconds ?? 0) * 1_000, MAX_RETRY_AFTER_MILLIS) + jitter;
+    if (!error.retryable || performance.now() + pause > deadline) throw error;
+    (this.#options.onRetry ?? console.warn)(error);
+    await this.#wait(new Promise(() => {}), pause).catch(() => {});
+  }
+
+  /**
+   * Waits for a promise. Rejects when the time is over, or when the device is closed.
+   *
+   * @template T
+   * @param {Promise<T>} promise
+   * @param {number} millis
+   * @returns {Promise<T>}
+   */
+  async #wait(promise, millis, { afterClose = false } = {}) {
+    let timer;
+    let interrupt = () => {};
+    try {
+      return await new Promise((resolve, reject) => {
+        promise.then(resolve, reject);
+        timer = setTimeout(() => reject(retryable("TIMEOUT", `There was no answer for ${millis} ms.`)), millis);
+        if (afterClose) return;
+        interrupt = () => reject(closedError());
+        this.#onClose.add(interrupt);
+        this.#requireOpen();
+      });
+    } finally {
+      clearTimeout(timer);
+      this.#onClose.delete(interrupt);
+    }
+  }
+
+  #requireOpen() {
+    if (this.#closed) throw closedError();
+  }
+}
+
+/** Parses server-sent events. A chunk can end anywhere, also inside a character. A comment is a "heartbeat". */
+export class EventParser {
+  #decoder = new TextDecoder();
+  #unfinishedLine = "";
+  #name = "";
+  #data = "";
+
+  /**
+   * @param {Uint8Array} chunk
+   * @returns {StreamEvent[]} the events that this chunk completes
+   */
+  parse(chunk) {
+    const lines = this.#decoder.decode(chunk, { stream: true }).split("\n");
+    lines[0] = this.#unfinishedLine + lines[0];
+    this.#unfinishedLine = lines.pop() ?? "";
+    const events = [];
+    for (const line of lines.map((text) => text.replace(/\r$/, ""))) {
+      const value = line.replace(/^[^:]*: ?/, "");
+      if (line.startsWith(":")) events.push({ name: "heartbeat", data: value });
+      else if (line.startsWith("event:")) this.#name = value;
+      else if (line.startsWith("data:")) this.#data += `${value}\n`;
+      else if (line === "") {
+        if (this.#data) events.push({ name: this.#name || "message", data: this.#data.slice(0, -1) });
+        this.#name = this.#data = "";
+      }
+    }
+    if (this.#unfinishedLine.length + this.#data.length > MAX_EVENT_CHARACTERS) {
+      throw retryable("BAD_RESPONSE", "An event is larger than any envelope.");
+    }
+    return events;
+  }
+}
+
+/** @param {Response} response */
+async function errorOf(response) {
+  const header = response.headers.get("Retry-After") ?? "";
+  const seconds = /^\d+$/.test(header) ? Number(header) : (Date.parse(header) - Date.now()) / 1_000;
+  const retryAfterSeconds = seconds > 0 ? seconds : undefined;
+  const problem = await response.json().catch(() => undefined);
+  if (typeof problem?.retryable === "boolean") return new RestanteError({ retryAfterSeconds, ...problem });
+  const { status } = response;
+  return new RestanteError({
+    code: `HTTP_${status}`,
+    detail: "The answer is from a proxy, or from a server that starts or stops. If this lasts, check the base URL.",
+    retryable: status < 400 || status >= 500 || [404, 408, 429].includes(status),
+    retryAfterSeconds,
+  });
+}
+
+/** @param {unknown} thrown */
+function asRestanteError(thrown) {
+  if (thrown instanceof RestanteError) return thrown;
+  if (thrown instanceof SyntaxError) return retryable("BAD_RESPONSE", "The response is no JSON.", thrown);
+  return retryable("NETWORK", "The connection has failed. In a browser, the cause can also be CORS.", thrown);
+}
+
+/**
+ * @param {string} code
+ * @param {string} detail
+ * @param {unknown} [cause]
+ */
+function retryable(code, detail, cause) {
+  return new RestanteError({ code, detail, retryable: true }, cause);
+}
+
+function closedError() {
+  return new RestanteError({ code: "CLOSED", detail: "The device was closed." });
+}
+
+/** @param {string} name */
+function segment(name) {
+  // URLs resolve "." and "..". Restante accepts them after a space.
+  return encodeURIComponent(/^\.\.?$/.test(name) ? ` ${name}` : name);
+}
+
+/**
+ * @param {string} json
+ * @returns {Envelope}
+ */
+function toEnvelope(json) {
+  const fields = JSON.parse(json);
+  const body = Uint8Array.from(atob(fields.body ?? ""), (character) => character.charCodeAt(0));
+  return { ...fields, body, text: () => new TextDecoder().decode(body) };
+}
+
+/** @param {string | Uint8Array | ArrayBuffer} body */
+function toBase64(body) {
+  if (typeof body === "string") body = new TextEncoder().encode(body);
+  if (body instanceof ArrayBuffer) body = new Uint8Array(body);
+  if (!(body instanceof Uint8Array)) throw new TypeError("A body must be a string, a Uint8Array or an ArrayBuffer.");
+  return btoa(Array.from(body, (byte) => String.fromCharCode(byte)).join(""));
+}
