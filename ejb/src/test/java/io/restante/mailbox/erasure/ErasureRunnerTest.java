@@ -1,0 +1,149 @@
+package io.restante.mailbox.erasure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ErasureRunnerTest {
+  private final List<Erasure> unfinished = new ArrayList<>();
+  private final List<String> calls = new ArrayList<>();
+  private final Set<String> withMail = new HashSet<>();
+  private final ErasureRunner runner = new ErasureRunner(new RecordedSteps(), () -> this.now);
+  private long now;
+  private int scanBatches = 1;
+  private boolean isDown;
+
+  @Test
+  void waitsForTheCachesBeforeAndAfterTheMailbox() {
+    begin("a");
+    Duration almost = ErasureRunner.EVICTION_DELAY.minusNanos(1);
+
+    assertThat(runAfter(almost)).isEmpty();
+    assertThat(runAfter(Duration.ofNanos(1))).containsExactly("mailbox a");
+    assertThat(runAfter(almost)).isEmpty();
+    assertThat(runAfter(Duration.ofNanos(1)))
+        .containsExactly("answers [a] 0", "events", "principal a");
+    assertThat(run()).isEmpty();
+  }
+
+  @Test
+  void erasuresShareAScanAndALaterOneGetsAWholeScan() {
+    scanBatches = 2;
+    begin("a", "b");
+    run();
+    begin("c");
+
+    assertThat(run()).containsExactly("mailbox c", "answers [a, b] 0");
+    assertThat(run()).containsExactly("answers [a, b] 1", "events", "principal a", "principal b");
+    assertThat(run()).containsExactly("answers [c] 0");
+  }
+
+  @Test
+  void fullOrLockedMailboxStopsNoOtherErasure() {
+    begin("locked", "full", "a");
+
+    assertThat(run()).containsExactly("mailbox locked", "mailbox full");
+    assertThat(run()).containsExactly("mailbox a", "mailbox full");
+    assertThat(run()).contains("principal a").doesNotContain("principal full", "principal locked");
+  }
+
+  @Test
+  void nameStaysReservedWhileThereIsMail() {
+    begin("a");
+    run();
+    withMail.add("a");
+
+    assertThat(run()).containsExactly("answers [a] 0", "events");
+    assertThat(run()).containsExactly("mailbox a");
+    withMail.clear();
+    assertThat(run()).containsExactly("mailbox a");
+    assertThat(run()).endsWith("principal a");
+  }
+
+  @Test
+  void beginsAgainAfterAFailureOfTheDatabase() {
+    scanBatches = 2;
+    begin("a");
+    run();
+    run();
+    isDown = true;
+    assertThatIllegalStateException().isThrownBy(runner::run);
+    isDown = false;
+
+    assertThat(run()).isEmpty();
+    assertThat(run()).containsExactly("mailbox a");
+    assertThat(run()).containsExactly("answers [a] 0");
+  }
+
+  private void begin(String... names) {
+    Stream.of(names).forEach(name -> unfinished.add(new Erasure(1, name, name, null, null)));
+    runner.run();
+  }
+
+  private List<String> run() {
+    return runAfter(ErasureRunner.EVICTION_DELAY);
+  }
+
+  private List<String> runAfter(Duration time) {
+    now += time.toNanos();
+    calls.clear();
+    runner.run();
+    return calls;
+  }
+
+  /** Each batch that leaves work takes a second. */
+  private final class RecordedSteps extends ErasureSteps {
+    @Override
+    public List<Erasure> oldest(int limit) {
+      if (isDown) {
+        throw new IllegalStateException("down");
+      }
+      return List.copyOf(unfinished);
+    }
+
+    @Override
+    public boolean eraseMailbox(Erasure erasure) {
+      calls.add("mailbox " + erasure.name());
+      if (erasure.name().equals("locked")) {
+        throw new IllegalStateException("locked");
+      }
+      return ends(!erasure.name().equals("full"));
+    }
+
+    @Override
+    public Optional<byte[]> eraseAnswers(List<Erasure> erasures, byte[] after) {
+      calls.add("answers " + erasures.stream().map(Erasure::name).toList() + " " + after.length);
+      int done = after.length + 1;
+      return ends(done == scanBatches) ? Optional.empty() : Optional.of(new byte[done]);
+    }
+
+    @Override
+    public boolean eraseDeadEvents(List<Erasure> erasures) {
+      return calls.add("events");
+    }
+
+    @Override
+    public boolean hasMail(Erasure erasure) {
+      return withMail.contains(erasure.name());
+    }
+
+    @Override
+    public boolean erasePrincipal(Erasure erasure) {
+      calls.add("principal " + erasure.name());
+      return unfinished.remove(erasure);
+    }
+
+    private boolean ends(boolean isLast) {
+      now += isLast ? 0 : Duration.ofSeconds(1).toNanos();
+      return isLast;
+    }
+  }
+}
