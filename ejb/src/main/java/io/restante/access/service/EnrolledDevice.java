@@ -34,6 +34,6 @@ public final class EnrolledDevice {
         mailbox,
         state.createdAt(),
         state.disabledAt(),
-        null);
+        state.erasingSince());
   }
 }

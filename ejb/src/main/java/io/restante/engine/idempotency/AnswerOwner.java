@@ -10,9 +10,6 @@ import java.util.Set;
  * owners. It stores only their hashes.
  */
 public record AnswerOwner(long hash) {
-  /** The column {@code owners} has room for this number. */
-  private static final int MAX_OWNERS = 128;
-
   public static AnswerOwner principal(String principalId) {
     return of("principal\n" + principalId);
   }
@@ -30,11 +27,10 @@ public record AnswerOwner(long hash) {
     return new AnswerOwner(ByteBuffer.wrap(Sha256.of(text)).getLong());
   }
 
-  /** Returns the stored form. Only the refusal of an oversized batch has too many owners. */
+  /** Returns the stored form. The column has room for 128 owners. */
   static byte[] encode(List<AnswerOwner> owners) {
-    int count = Math.min(owners.size(), MAX_OWNERS);
-    ByteBuffer column = ByteBuffer.allocate(count * Long.BYTES);
-    owners.subList(0, count).forEach(owner -> column.putLong(owner.hash()));
+    ByteBuffer column = ByteBuffer.allocate(owners.size() * Long.BYTES);
+    owners.forEach(owner -> column.putLong(owner.hash()));
     return column.array();
   }
 

@@ -1,11 +1,13 @@
 package io.restante.web.device;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import io.restante.engine.idempotency.AnswerOwner;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.device.Enrolment;
+import io.restante.web.idempotency.OwnedRequest;
 import io.restante.web.json.BatchItems;
 import io.restante.web.mailbox.MailboxRequest;
 import io.restante.web.request.Items;
@@ -17,7 +19,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** The devices to enrol, up to 100. Each is accepted or refused by itself. */
 @Schema(name = "DeviceBatchRequest")
 public record DeviceBatchRequest(
-    @JsonDeserialize(using = BatchItems.Deserializer.class) List<Item> items) {
+    @JsonDeserialize(using = BatchItems.Deserializer.class) List<Item> items)
+    implements OwnedRequest {
 
   /** A {@link DeviceRequest} with the name of its device. */
   @Schema(name = "DeviceItem")
@@ -43,6 +46,13 @@ public record DeviceBatchRequest(
         item ->
             new DeviceRequest(item.subject(), item.submitTo(), item.issueToken(), item.mailbox())
                 .toEnrolment(new MailboxAddress(domain, Identifiers.require("name", item.name()))));
+  }
+
+  @Override
+  public List<AnswerOwner> ownersIn(String domain) {
+    return Items.require(items).stream()
+        .map(item -> AnswerOwner.mailbox(domain, item.name()))
+        .toList();
   }
 
   /** Returns the name of an item, or null if it is malformed. */
