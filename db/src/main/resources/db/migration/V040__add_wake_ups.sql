@@ -1,4 +1,4 @@
--- Webhooks with a delay, envelopes that wake nobody, and the webhook of a domain.
+-- Webhooks with a delay, envelopes that cause no call, and the webhook of a domain.
 
 -- 0 if the webhook is called at once.
 ALTER TABLE mailbox_webhook ADD COLUMN IF NOT EXISTS delay_seconds INT NOT NULL DEFAULT 0;

@@ -7,7 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** Encrypts registered webhooks with the current key. */
+/** Encrypts the webhooks of mailboxes with the current key. */
 @ApplicationScoped
 class EncryptedWebhooks implements EncryptedTable {
   @Inject private WebhookStore store;
@@ -25,6 +25,6 @@ class EncryptedWebhooks implements EncryptedTable {
 
   @Override
   public int encryptAgain(RowKey row) {
-    return store.lock(row.id()).map(webhook -> webhook.encryptAgain(keys)).orElse(0);
+    return store.lock(MailboxWebhook.class, row.id()).map(webhook -> webhook.encryptAgain(keys)).orElse(0);
   }
 }

@@ -41,10 +41,10 @@ class WebhookCalls {
   }
 
   /** Calls a webhook once, because its mailbox may have new mail. */
-  WebhookOutcome call(WebhookTarget target, String mailbox, long eventId) {
+  WebhookOutcome call(WebhookTarget target, String body, long eventId) {
     try {
       long now = clock.instant().getEpochSecond();
-      return client.post(target, guard.resolve(target.url()), mailbox, now, eventId);
+      return client.post(target, guard.resolve(target.url()), body, now, eventId);
     } catch (WebhookRefusedException e) {
       return WebhookOutcome.unreachable(e.code());
     }

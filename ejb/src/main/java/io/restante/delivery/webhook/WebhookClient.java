@@ -35,10 +35,9 @@ final class WebhookClient implements Closeable {
   WebhookOutcome post(
       WebhookTarget target,
       List<InetAddress> addresses,
-      String mailbox,
+      String body,
       long timestamp,
       long eventId) {
-    String body = "{\"mailbox\":\"" + mailbox + "\"}";
     CheckedAddressClient.Result result =
         http.post(
             target.url().at(addresses),

@@ -1,11 +1,10 @@
 package io.restante.delivery.webhook;
 
-import io.restante.access.Caller;
-import io.restante.access.Capability;
+import io.restante.mailbox.store.WebhookEvents;
+import io.restante.mailbox.store.WakeUpStore.MailboxSnapshot;
+import io.restante.mailbox.store.WakeUpStore;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.outbox.Outbox;
-import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.service.MailboxWebhooks;
 import io.restante.platform.config.RateLimitedLog;
 import io.restante.platform.keys.KeyRing;
 import jakarta.ejb.Stateless;
@@ -21,7 +20,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Reads webhooks and records the results of their calls. Each step is a short transaction, and
- * there is none around a call. It locks the row of the webhook, and then events.
+ * there is none around a call. It locks the mailbox if it is free, then the row of the webhook, and
+ * then events.
  *
  * <p>If the node dies after a successful call, the event is taken back and the call is repeated.
  * This is harmless.
@@ -33,7 +33,7 @@ public class WebhookDelivery {
       new RateLimitedLog(Logger.getLogger("io.restante.webhook.WebhookDelivery"));
 
   @Inject private WebhookStore store;
-  @Inject private MailboxWebhooks mailboxes;
+  @Inject private WakeUpStore mailboxes;
   @Inject private AccessControl access;
   @Inject private Outbox outbox;
   @Inject private KeyRing keys;
@@ -42,48 +42,90 @@ public class WebhookDelivery {
   /**
    * A webhook that is to be called.
    *
-   * @param allowed whether the principal that registered it may still receive from the mailbox
+   * @param webhook the row as it was read, without a lock
+   * @param allowed whether the principal that registered it still has its grant
    * @param target null if it cannot be decrypted
+   * @param notBefore the end of the delay, or null if the call is due
    */
-  record DueWebhook(MailboxAddress mailbox, boolean allowed, WebhookTarget target) {}
+  record DueWebhook(
+      MailboxSnapshot mailbox,
+      StoredWebhook webhook,
+      boolean allowed,
+      WebhookTarget target,
+      Instant notBefore) {
+    WebhookEvents events() {
+      return new WebhookEvents(mailbox.id(), webhook.delaySeconds());
+    }
+  }
 
   /**
-   * Returns the webhook of a mailbox, or nothing if the mailbox or the webhook was deleted.
+   * Returns the webhook of a mailbox, or else that of its domain. Returns nothing if there is no
+   * webhook, or if it has a delay and no envelope needs a call.
    *
    * @throws io.restante.platform.keys.MissingKeyException if this node does not have the encryption
    *     key
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Optional<DueWebhook> find(long mailboxId) {
-    return store
+    return mailboxes
         .read(mailboxId)
-        .flatMap(webhook -> mailboxes.address(mailboxId).map(address -> due(webhook, address)));
+        .flatMap(mailbox -> webhookOf(mailbox).flatMap(webhook -> due(webhook, mailbox)));
   }
 
   /** Records a successful call, and marks the event as done. */
-  public void recordSuccess(long mailboxId, long eventId) {
+  public void recordSuccess(DueWebhook due, long eventId) {
     Instant now = clock.instant();
-    store.lock(mailboxId).ifPresent(webhook -> webhook.succeeded(now));
+    StoredWebhook read = due.webhook();
+    if (read.delaySeconds() > 0) {
+      mailboxes.markWoken(due.mailbox());
+    }
+    if (!read.isShared() || read.recordsSuccess(now)) {
+      store.lock(read.getClass(), read.id()).ifPresent(webhook -> webhook.succeeded(now));
+    }
     outbox.done(new TreeSet<>(outbox.lockOpen(new TreeSet<>(List.of(eventId)))), now);
   }
 
-  /** Records a failed call, so that receivers can see it. */
-  public void recordFailure(long mailboxId, String code) {
-    store.lock(mailboxId).ifPresent(webhook -> webhook.failed(code, clock.instant()));
-    mailboxes
-        .address(mailboxId)
-        .ifPresent(
-            mailbox ->
-                LOG.warn(
-                    mailbox.domain(),
-                    () ->
-                        "A webhook in the domain %s has failed: %s. To find it, run: restantectl list mailboxes --domain %s"
-                            .formatted(mailbox.domain(), code, mailbox.domain())));
+  /** Records a failed call, so that the owner of the webhook can see it. */
+  public void recordFailure(DueWebhook due, String code) {
+    Instant now = clock.instant();
+    StoredWebhook read = due.webhook();
+    if (read.recordsFailure(now)) {
+      store
+          .lock(read.getClass(), read.id())
+          .filter(webhook -> webhook.recordsFailure(now))
+          .ifPresent(webhook -> webhook.failed(code, now));
+    }
+    String domain = due.mailbox().address().domain();
+    LOG.warn(
+        domain,
+        () ->
+            read.isShared()
+                ? "The webhook of the domain %s has failed: %s. See GET /domains/%s/webhook."
+                    .formatted(domain, code, domain)
+                : "A webhook in the domain %s has failed: %s. To find it, run: restantectl list mailboxes --domain %s"
+                    .formatted(domain, code, domain));
   }
 
-  private DueWebhook due(MailboxWebhook webhook, MailboxAddress address) {
-    boolean allowed =
-        access.allows(new Caller(webhook.principal()), Capability.MAILBOX_RECEIVE, address);
-    return new DueWebhook(address, allowed, webhook.target(keys).orElse(null));
+  private Optional<StoredWebhook> webhookOf(MailboxSnapshot mailbox) {
+    Optional<StoredWebhook> own =
+        mailbox.hasOwnWebhook() ? store.read(MailboxWebhook.class, mailbox.id()) : Optional.empty();
+    return own.or(() -> store.read(DomainWebhook.class, mailbox.domainId()));
+  }
+
+  private Optional<DueWebhook> due(StoredWebhook webhook, MailboxSnapshot mailbox) {
+    Instant now = clock.instant();
+    int delay = webhook.delaySeconds();
+    Optional<Instant> dueAt =
+        delay == 0
+            ? Optional.of(now)
+            : mailboxes.oldestWaking(mailbox, now).map(accepted -> accepted.plusSeconds(delay));
+    return dueAt.map(
+        time ->
+            new DueWebhook(
+                mailbox,
+                webhook,
+                webhook.isAllowed(access, mailbox.address()),
+                webhook.target(keys).orElse(null),
+                time.isAfter(now) ? time : null));
   }
 }

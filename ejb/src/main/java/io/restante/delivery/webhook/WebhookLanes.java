@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * only its own calls:
  *
  * <ul>
- *   <li>Each host and port has a lane, with up to {@value #HOST_CONCURRENCY} calls at the same
+ *   <li>Each host and port has a lane, by default with {@value #HOST_CONCURRENCY} calls at the same
  *       time. The lanes take turns on the threads.
  *   <li>If a host does not answer {@value #MAX_CONSECUTIVE_FAILURES} times in a row, it gets no
  *       calls for ten seconds. Then it gets one call at a time until it answers.
@@ -40,7 +40,7 @@ final class WebhookLanes {
 
   /**
    * While this number of calls runs, a host gets only one thread. The other threads are for more
-   * hosts.
+   * hosts. Calls per host above the default are added to this number.
    */
   static final int SHARED_THREADS = 32;
 
@@ -77,6 +77,7 @@ final class WebhookLanes {
   private final LongSupplier nanos;
   private int waiting;
   private int running;
+  private int callsPerHost = HOST_CONCURRENCY;
 
   /**
    * @param threads runs the calls
@@ -116,6 +117,20 @@ final class WebhookLanes {
           .add(new WaitingCall(mailboxId, eventId), afterLock);
     }
     afterLock.forEach(Runnable::run);
+  }
+
+  /** Sets the limit of calls at the same time to one host. Calls in flight continue. */
+  synchronized void setCallsPerHost(int limit) {
+    callsPerHost = limit;
+  }
+
+  /** Returns how many threads the lanes need, so that a slow host leaves some for the others. */
+  static int threadsFor(int callsPerHost) {
+    return sharedThreads(callsPerHost) + SHARED_THREADS;
+  }
+
+  private static int sharedThreads(int callsPerHost) {
+    return SHARED_THREADS + Math.max(0, callsPerHost - HOST_CONCURRENCY);
   }
 
   /** Returns the number of waiting calls. */
@@ -296,16 +311,16 @@ final class WebhookLanes {
       return rests()
           ? 0
           : (int)
-              Math.max(HOST_CONCURRENCY, Math.min(MAX_WAITING_PER_HOST, MAX_WAIT_NANOS / gap()));
+              Math.max(callsPerHost, Math.min(MAX_WAITING_PER_HOST, MAX_WAIT_NANOS / gap()));
     }
 
     /** Returns the expected time from one call to the next. */
     private long gap() {
-      return Math.max(1, (callNanos == 0 ? DEFAULT_CALL_NANOS : callNanos) / HOST_CONCURRENCY);
+      return Math.max(1, (callNanos == 0 ? DEFAULT_CALL_NANOS : callNanos) / callsPerHost);
     }
 
     private int atOnce() {
-      return failures == 0 && running < SHARED_THREADS ? HOST_CONCURRENCY : 1;
+      return failures == 0 && running < sharedThreads(callsPerHost) ? callsPerHost : 1;
     }
 
     private boolean rests() {

@@ -1,5 +1,6 @@
 package io.restante.delivery.webhook;
 
+import java.util.Set;
 import java.time.Duration;
 
 /**
@@ -13,6 +14,7 @@ record WebhookOutcome(String code, boolean answered, Duration retryAfter) {
   private static final WebhookOutcome SUCCESS = new WebhookOutcome(null, true, null);
   private static final int SUCCESSES = 200;
   private static final int REDIRECTIONS = 300;
+  private static final Set<String> BUSY = Set.of("HTTP_429", "HTTP_502", "HTTP_503", "HTTP_504");
 
   static WebhookOutcome ofStatus(int status, Duration retryAfter) {
     return status >= SUCCESSES && status < REDIRECTIONS
@@ -31,5 +33,10 @@ record WebhookOutcome(String code, boolean answered, Duration retryAfter) {
 
   boolean isSuccess() {
     return code == null;
+  }
+
+  /** Returns true if a failed call has found the receiver unreachable or overloaded. */
+  boolean isUnavailable() {
+    return !answered || BUSY.contains(code);
   }
 }

@@ -1,5 +1,9 @@
 package io.restante.delivery.webhook;
 
+import java.util.function.Supplier;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import io.restante.delivery.webhook.WebhookDelivery.DueWebhook;
 import io.micrometer.core.instrument.Counter;
 import io.restante.engine.outbox.EventType;
 import io.restante.engine.outbox.OutboxService;
@@ -28,14 +32,17 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Calls the webhooks of mailboxes with new mail, on its own threads, with a lane for each host. It
- * reads the webhook and the grants of its principal just before the call.
+ * reads the webhook, the grants of its principal and the pending envelopes just before the call.
  */
 @ApplicationScoped
 class WebhookSender implements WebhookLanes.Sender {
-  private static final int THREADS = 2 * WebhookLanes.SHARED_THREADS;
+  /** The threads that use the database at the same time. Requests need the same pool. */
+  private static final int MAX_DATABASE_THREADS = 8;
+
+  private static final long DATABASE_WAIT_SECONDS = 60;
   private static final long IDLE_SECONDS = 30;
 
-  /** The principal that registered the webhook may no longer receive from the mailbox. */
+  /** The principal that registered the webhook has lost its grant. */
   private static final String NOT_PERMITTED = "NOT_PERMITTED";
 
   private static final MetricDefinition CALLS =
@@ -45,6 +52,7 @@ class WebhookSender implements WebhookLanes.Sender {
   @Inject private WebhookDelivery deliveries;
   @Inject private OutboxService events;
   @Inject private WebhookCalls calls;
+  @Inject private WebhookSettings settings;
   @Inject private TransactionRetry retry;
   @Inject private Ticker ticker;
   @Inject private MeterFactory meters;
@@ -58,6 +66,8 @@ class WebhookSender implements WebhookLanes.Sender {
    */
   private final RetryAfterCache<WebhookSecret> waits = new RetryAfterCache<>();
 
+  private final Semaphore database = new Semaphore(MAX_DATABASE_THREADS, true);
+
   private ThreadPoolExecutor threads;
   private WebhookLanes lanes;
 
@@ -65,8 +75,8 @@ class WebhookSender implements WebhookLanes.Sender {
   void start() {
     threads =
         new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
+            WebhookLanes.threadsFor(WebhookLanes.HOST_CONCURRENCY),
+            WebhookLanes.threadsFor(WebhookConfig.MAX_CALLS_PER_HOST),
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
@@ -87,40 +97,21 @@ class WebhookSender implements WebhookLanes.Sender {
     threads.shutdownNow();
   }
 
-  /** Adds a call of a mailbox's webhook, if it has one. Does not wait for the call. */
+  /** Adds a call for a mailbox, if it needs one now. Does not wait for the call. */
   void enqueue(long mailboxId, long eventId) {
-    Optional<WebhookDelivery.DueWebhook> due = deliveries.find(mailboxId);
-    if (due.isEmpty()) {
-      finish(eventId);
-    } else if (due.get().target() == null) {
-      failed(mailboxId, eventId, WebhookOutcome.notSent("STORAGE_DAMAGED"));
-    } else {
-      lanes.add(due.get().target().url().hostAndPort(), mailboxId, eventId);
-    }
+    int callsPerHost = settings.get().callsPerHost();
+    threads.setCorePoolSize(WebhookLanes.threadsFor(callsPerHost));
+    lanes.setCallsPerHost(callsPerHost);
+    findDue(mailboxId, eventId)
+        .ifPresent(due -> lanes.add(due.target().url().hostAndPort(), mailboxId, eventId));
   }
 
   @Override
   public boolean send(long mailboxId, long eventId) {
     try {
-      if (!gate.isRunning()) {
-        events.hold(eventId);
-        return true;
-      }
-      Optional<WebhookDelivery.DueWebhook> due = deliveries.find(mailboxId);
-      if (due.isEmpty()) {
-        finish(eventId);
-        return true;
-      }
-      if (!due.get().allowed()) {
-        recordFailure(mailboxId, NOT_PERMITTED);
-        finish(eventId);
-        return true;
-      }
-      if (due.get().target() == null) {
-        failed(mailboxId, eventId, WebhookOutcome.notSent("STORAGE_DAMAGED"));
-        return true;
-      }
-      return call(mailboxId, due.get(), eventId);
+      return withDatabase(() -> findDue(mailboxId, eventId))
+          .map(due -> call(due, eventId))
+          .orElse(true);
     } catch (MissingKeyException elsewhere) {
       returnUncounted(eventId);
       return true;
@@ -161,39 +152,83 @@ class WebhookSender implements WebhookLanes.Sender {
     }
   }
 
-  /** Returns as {@link #send} does. */
-  private boolean call(long mailboxId, WebhookDelivery.DueWebhook due, long eventId) {
-    WebhookSecret webhook = due.target().secret();
-    Optional<Instant> notBefore = waits.until(mailboxId, webhook, clock.instant());
-    if (notBefore.isPresent()) {
-      events.hold(eventId, notBefore.get());
-      return true;
+  /** Returns the webhook if it is to be called now. Otherwise ends the attempt of the event. */
+  private Optional<DueWebhook> findDue(long mailboxId, long eventId) {
+    if (!gate.isRunning()) {
+      events.hold(eventId);
+      return Optional.empty();
     }
-    WebhookOutcome outcome = calls.call(due.target(), due.mailbox().mailbox(), eventId);
-    if (outcome.isSuccess()) {
-      retry.run(() -> deliveries.recordSuccess(mailboxId, eventId));
-      calls("success").increment();
-      return true;
+    DueWebhook due = deliveries.find(mailboxId).orElse(null);
+    Instant now = clock.instant();
+    if (due == null) {
+      finish(eventId);
+    } else if (due.notBefore() != null) {
+      retry.run(() -> events.replace(eventId, due.events().waitingAgain(now, due.notBefore())));
+    } else if (due.target() == null) {
+      failed(due, eventId, WebhookOutcome.notSent("STORAGE_DAMAGED"));
+    } else if (!due.allowed()) {
+      retry.run(() -> deliveries.recordFailure(due, NOT_PERMITTED));
+      finish(eventId);
+    } else {
+      Optional<Instant> retryAt = waits.until(mailboxId, due.target().secret(), now);
+      if (retryAt.isEmpty()) {
+        return Optional.of(due);
+      }
+      events.hold(eventId, retryAt.get());
     }
-    if (outcome.retryAfter() != null) {
-      waits.add(mailboxId, webhook, clock.instant().plus(outcome.retryAfter()));
-    }
-    failed(mailboxId, eventId, outcome);
-    return outcome.answered();
+    return Optional.empty();
   }
 
-  private void failed(long mailboxId, long eventId, WebhookOutcome outcome) {
-    recordFailure(mailboxId, outcome.code());
-    events.failed(
-        eventId, outcome.code(), Objects.requireNonNullElse(outcome.retryAfter(), Duration.ZERO));
+  /** Returns as {@link #send} does. */
+  private boolean call(DueWebhook due, long eventId) {
+    WebhookOutcome outcome =
+        calls.call(due.target(), due.webhook().body(due.mailbox().address()), eventId);
+    if (outcome.retryAfter() != null) {
+      waits.add(
+          due.mailbox().id(), due.target().secret(), clock.instant().plus(outcome.retryAfter()));
+    }
+    return withDatabase(
+        () -> {
+          if (outcome.isSuccess()) {
+            retry.run(() -> deliveries.recordSuccess(due, eventId));
+            calls("success").increment();
+          } else {
+            failed(due, eventId, outcome);
+          }
+          return outcome.answered();
+        });
+  }
+
+  private void failed(DueWebhook due, long eventId, WebhookOutcome outcome) {
+    retry.run(() -> deliveries.recordFailure(due, outcome.code()));
+    Duration pause = Objects.requireNonNullElse(outcome.retryAfter(), Duration.ZERO);
+    if (due.webhook().isShared() && outcome.isUnavailable()) {
+      // Otherwise an outage of ten minutes would leave a dead event for each device.
+      retry.run(() -> events.backOff(eventId, due.events().backoffKey(), outcome.code(), pause));
+    } else {
+      events.failed(eventId, outcome.code(), pause);
+    }
     calls("failure").increment();
   }
 
-  private void recordFailure(long mailboxId, String code) {
-    retry.run(() -> deliveries.recordFailure(mailboxId, code));
+  /** Runs work when it is this thread's turn. If it gets none, the outbox takes the event back. */
+  private <T> T withDatabase(Supplier<T> work) {
+    try {
+      if (!database.tryAcquire(DATABASE_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        throw new RejectedExecutionException("Other webhook calls wait for the database.");
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw new RejectedExecutionException(stopping);
+    }
+    try {
+      return work.get();
+    } finally {
+      database.release();
+    }
   }
 
-  /** Marks an event as done without a call, because there is no receiver. */
+  /** Marks an event as done without a call. */
   private void finish(long eventId) {
     retry.run(() -> events.done(eventId));
   }

@@ -1,5 +1,9 @@
 package io.restante.delivery.webhook;
 
+import io.restante.identifier.Identifiers;
+import io.restante.engine.resource.DomainService;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
@@ -21,14 +25,19 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Registers, shows and removes the webhook of a mailbox. The caller must be allowed to receive from
- * the mailbox. A change locks the row of the mailbox, and then that of the webhook. A crash before
+ * Registers, shows and removes the webhook of a mailbox or a domain. The caller must be allowed to
+ * receive from the mailbox, or administer the whole domain.
+ *
+ * <p>A change locks the row of the mailbox if there is one, and then that of the webhook. Of two
+ * first registrations for a domain, one fails with a duplicate key, and is repeated. A crash before
  * the commit leaves the previous webhook.
  */
 @Stateless
 public class WebhookService {
   @Inject private WebhookStore store;
   @Inject private MailboxWebhooks mailboxes;
+  @Inject private DomainService domains;
+  @Inject private MixedVersionGuard versions;
   @Inject private WebhookCalls calls;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -40,7 +49,7 @@ public class WebhookService {
    *
    * @param secret the secret with which its calls are signed. It is not shown again
    */
-  public record RegisteredWebhook(String url, String secret, Instant createdAt) {
+  public record RegisteredWebhook(String url, int delaySeconds, String secret, Instant createdAt) {
     @Override
     public String toString() {
       return "a webhook registered at " + createdAt;
@@ -62,20 +71,15 @@ public class WebhookService {
 
   /** Registers a webhook with a new secret. Replaces the previous one. */
   public UpsertResult<RegisteredWebhook> put(
-      Caller caller, MailboxAddress address, WebhookUrl url) {
+      Caller caller, MailboxAddress address, WebhookDefinition wanted) {
     requireReceiver(caller, address);
-    long mailboxId = mailboxes.set(address, true);
-    Optional<MailboxWebhook> present = store.lock(mailboxId);
-    MailboxWebhook webhook = present.orElseGet(() -> new MailboxWebhook(mailboxId));
-    WebhookTarget target = new WebhookTarget(url, WebhookSecret.generate());
-    webhook.register(caller.principalId(), target, keys, clock.instant());
-    if (present.isEmpty()) {
-      store.add(webhook);
+    if (wanted.delaySeconds() > 0) {
+      versions.requireWakeUps("Webhooks with delaySeconds");
     }
+    UpsertResult<RegisteredWebhook> result =
+        register(caller, new MailboxWebhook(mailboxes.set(address, true)), wanted);
     audit.record(entry(caller, "webhook.register", address));
-    RegisteredWebhook registered =
-        new RegisteredWebhook(url.text(), target.secret().text(), webhook.state(url).createdAt());
-    return new UpsertResult<>(registered, present.isEmpty());
+    return result;
   }
 
   /**
@@ -86,10 +90,8 @@ public class WebhookService {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public WebhookState get(Caller caller, MailboxAddress address) {
     requireReceiver(caller, address);
-    MailboxWebhook webhook =
-        store.read(mailboxes.requireId(address)).orElseThrow(WebhookService::none);
-    return webhook.state(
-        webhook.target(keys).map(WebhookTarget::url).orElseThrow(WebhookService::damaged));
+    long mailboxId = mailboxes.requireId(address);
+    return state(store.read(MailboxWebhook.class, mailboxId).orElseThrow(() -> none("mailbox")));
   }
 
   /**
@@ -100,16 +102,79 @@ public class WebhookService {
   public void remove(Caller caller, MailboxAddress address) {
     requireReceiver(caller, address);
     long mailboxId = mailboxes.set(address, false);
-    store.remove(store.lock(mailboxId).orElseThrow(WebhookService::none));
+    store.remove(store.lock(MailboxWebhook.class, mailboxId).orElseThrow(() -> none("mailbox")));
     audit.record(entry(caller, "webhook.remove", address));
+  }
+
+  /** Returns the check of the grant that the webhook of a domain needs. */
+  public static AuthorizationCheck administratorOf(String domain) {
+    Identifiers.require("domain", domain);
+    return (control, caller) ->
+        control.require(caller, Capability.ADMIN, domain, DomainWebhook.RESOURCE);
+  }
+
+  /** Does {@link #requireAllowed} for the webhook of a domain. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public void requireAllowedForDomain(Caller caller, String domain, WebhookUrl url) {
+    requireAdministrator(caller, domain);
+    calls.requireAllowed(url);
+  }
+
+  /** Does {@link #put} for the webhook of a domain. It changes no mailbox. */
+  public UpsertResult<RegisteredWebhook> putForDomain(
+      Caller caller, String domain, WebhookDefinition wanted) {
+    long domainId = requireAdministrator(caller, domain);
+    versions.requireWakeUps("The webhook of a domain");
+    UpsertResult<RegisteredWebhook> result = register(caller, new DomainWebhook(domainId), wanted);
+    audit.record(entry(caller, "webhook.register", domain));
+    return result;
+  }
+
+  /** Does {@link #get} for the webhook of a domain. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public WebhookState getForDomain(Caller caller, String domain) {
+    long domainId = requireAdministrator(caller, domain);
+    return state(store.read(DomainWebhook.class, domainId).orElseThrow(() -> none("domain")));
+  }
+
+  /** Does {@link #remove} for the webhook of a domain. */
+  public void removeForDomain(Caller caller, String domain) {
+    long domainId = requireAdministrator(caller, domain);
+    store.remove(store.lock(DomainWebhook.class, domainId).orElseThrow(() -> none("domain")));
+    audit.record(entry(caller, "webhook.remove", domain));
+  }
+
+  private UpsertResult<RegisteredWebhook> register(
+      Caller caller, StoredWebhook ifAbsent, WebhookDefinition wanted) {
+    Optional<StoredWebhook> present = store.lock(ifAbsent.getClass(), ifAbsent.id());
+    Instant now = clock.instant();
+    WebhookSecret secret =
+        present.orElse(ifAbsent).register(caller.principalId(), wanted, keys, now);
+    if (present.isEmpty()) {
+      store.add(ifAbsent);
+    }
+    return new UpsertResult<>(
+        new RegisteredWebhook(wanted.url().text(), wanted.delaySeconds(), secret.text(), now),
+        present.isEmpty());
+  }
+
+  private WebhookState state(StoredWebhook webhook) {
+    return webhook.state(
+        webhook.target(keys).map(WebhookTarget::url).orElseThrow(WebhookService::damaged));
+  }
+
+  /** Returns the id of the domain. */
+  private long requireAdministrator(Caller caller, String domain) {
+    administratorOf(domain).check(access, caller);
+    return domains.requireId(domain);
   }
 
   private void requireReceiver(Caller caller, MailboxAddress address) {
     access.require(caller, Capability.MAILBOX_RECEIVE, address);
   }
 
-  private static NotFoundException none() {
-    return NotFoundException.without("mailbox", "webhook");
+  private static NotFoundException none(String kind) {
+    return NotFoundException.without(kind, "webhook");
   }
 
   private static RestanteException damaged() {
@@ -120,5 +185,9 @@ public class WebhookService {
 
   private static AuditEntry entry(Caller caller, String action, MailboxAddress address) {
     return AuditEntry.of(caller.principalId(), action).on(address);
+  }
+
+  private static AuditEntry entry(Caller caller, String action, String domain) {
+    return AuditEntry.of(caller.principalId(), action).in(domain).on(DomainWebhook.RESOURCE);
   }
 }

@@ -13,6 +13,7 @@ import java.time.Instant;
  */
 public record WebhookState(
     String url,
+    int delaySeconds,
     Instant createdAt,
     Instant succeededAt,
     Instant failedAt,

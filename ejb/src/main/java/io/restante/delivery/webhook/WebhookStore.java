@@ -7,28 +7,28 @@ import jakarta.persistence.PersistenceContext;
 import java.util.Optional;
 
 /**
- * Table {@code mailbox_webhook}, by the id of the mailbox. Rows are added and removed under the
- * lock of their mailbox, and deleted together with it. To record the result of a call, a
- * transaction locks only this row, and then outbox rows.
+ * Tables {@code mailbox_webhook} and {@code domain_webhook}, by the id of the mailbox or the domain.
+ * A row is deleted together with its mailbox or domain. A transaction locks it after the mailbox,
+ * and before outbox rows.
  */
 @ApplicationScoped
 class WebhookStore {
   @PersistenceContext private EntityManager entities;
 
-  void add(MailboxWebhook webhook) {
+  void add(StoredWebhook webhook) {
     entities.persist(webhook);
   }
 
   /** Reads a webhook without a lock. */
-  Optional<MailboxWebhook> read(long mailboxId) {
-    return Optional.ofNullable(EntityLookup.find(entities, MailboxWebhook.class, mailboxId));
+  Optional<StoredWebhook> read(Class<? extends StoredWebhook> type, long id) {
+    return Optional.ofNullable(EntityLookup.find(entities, type, id));
   }
 
-  Optional<MailboxWebhook> lock(long mailboxId) {
-    return Optional.ofNullable(EntityLookup.lock(entities, MailboxWebhook.class, mailboxId));
+  Optional<StoredWebhook> lock(Class<? extends StoredWebhook> type, long id) {
+    return Optional.ofNullable(EntityLookup.lock(entities, type, id));
   }
 
-  void remove(MailboxWebhook webhook) {
+  void remove(StoredWebhook webhook) {
     entities.remove(webhook);
   }
 }

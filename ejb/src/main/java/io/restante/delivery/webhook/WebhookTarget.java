@@ -7,14 +7,14 @@ import java.util.Optional;
 
 /**
  * The URL and the secret of a webhook. They are stored encrypted, and can be decrypted only for
- * their own mailbox.
+ * their own mailbox or domain.
  */
 record WebhookTarget(WebhookUrl url, WebhookSecret secret) {
   private static final char SEPARATOR = '\n';
 
-  byte[] encrypt(KeyRing keys, long mailboxId) {
+  byte[] encrypt(KeyRing keys, String purpose) {
     return keys.encrypt(
-        (url.text() + SEPARATOR + secret.text()).getBytes(US_ASCII), purpose(mailboxId));
+        (url.text() + SEPARATOR + secret.text()).getBytes(US_ASCII), purpose);
   }
 
   /**
@@ -24,8 +24,8 @@ record WebhookTarget(WebhookUrl url, WebhookSecret secret) {
    *     key
    */
   static Optional<WebhookTarget> decrypt(
-      KeyRing keys, long mailboxId, byte[] encrypted, long encryptionKey) {
-    return keys.decrypt(encrypted, encryptionKey, purpose(mailboxId))
+      KeyRing keys, String purpose, byte[] encrypted, long encryptionKey) {
+    return keys.decrypt(encrypted, encryptionKey, purpose)
         .map(bytes -> new String(bytes, US_ASCII))
         .map(
             text -> {
@@ -34,9 +34,5 @@ record WebhookTarget(WebhookUrl url, WebhookSecret secret) {
                   WebhookUrl.parse(text.substring(0, between)),
                   new WebhookSecret(text.substring(between + 1)));
             });
-  }
-
-  private static String purpose(long mailboxId) {
-    return "webhook " + mailboxId;
   }
 }

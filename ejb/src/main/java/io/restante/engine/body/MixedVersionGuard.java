@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * Refuses input that another running node could not read during a rolling upgrade. This concerns
- * builds before migration 018, 022, 023, 026, 028, or 033 to 035. While such a build runs, each
+ * builds before migration 018, 022, 023, 026, 028, 033 to 035, or 040. While such a build runs, each
  * method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
  */
 @ApplicationScoped
@@ -22,6 +22,7 @@ public class MixedVersionGuard {
   private static final int REPLACEMENT_MIGRATION = 33;
   private static final int ALL_OF_JMS_MIGRATION = 34;
   private static final int FURTHER_MOVES_MIGRATION = 35;
+  private static final int WAKE_UPS_MIGRATION = 40;
 
   @Inject private MixedVersions versions;
 
@@ -111,6 +112,15 @@ public class MixedVersionGuard {
    */
   public void requireFurtherMoves(String feature) {
     versions.require(FURTHER_MOVES_MIGRATION, feature);
+  }
+
+  /**
+   * Requires that all nodes know {@code wake}, the delay of a webhook, and the webhook of a domain.
+   *
+   * @param feature the subject of a sentence
+   */
+  public void requireWakeUps(String feature) {
+    versions.require(WAKE_UPS_MIGRATION, feature);
   }
 
   /** Requires that all nodes can read the size limit of a queue or a topic. */

@@ -38,9 +38,12 @@ public class Outbox {
     if (intents.isEmpty()) {
       return;
     }
-    Set<String> waiting = store.lockWaiting(intents);
+    Set<String> waiting = store.lockWaiting(intents.stream().map(OutboxIntent::coalesceKey));
     store.insert(intents.stream().filter(intent -> !intent.isAmong(waiting)).toList());
-    publishAfterCommit();
+    // The timer publishes the events that are due later.
+    if (intents.stream().anyMatch(intent -> !intent.dueAt().isAfter(intent.at()))) {
+      publishAfterCommit();
+    }
     List<OutboxIntent> dead =
         intents.stream().filter(intent -> intent.type() == EventType.DEAD_LETTER).toList();
     if (!dead.isEmpty()) {

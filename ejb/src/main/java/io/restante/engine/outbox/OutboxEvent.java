@@ -193,6 +193,18 @@ class OutboxEvent {
     hold(until);
   }
 
+  /** Ends an attempt as {@link #returnUncounted} does. The event waits with a coalesce key. */
+  void backOff(String key, String reason, Instant now) {
+    returnUncounted(now);
+    lastError = reason;
+    coalesceKey = key;
+  }
+
+  /** Returns true if the event has a coalesce key, so that no attempt is in flight. */
+  boolean waitsWithKey() {
+    return coalesceKey != null;
+  }
+
   /**
    * Ends an attempt that Restante could not complete. For a webhook, the attempt does not count,
    * because its receiver has not failed.

@@ -12,9 +12,10 @@ import java.util.Set;
  * @param subjectType the type of the subject, such as {@code mailbox}
  * @param subjectId the id of the subject
  * @param detail JSON with ids only, at most 1,024 ASCII characters
+ * @param dueAt the event is not published before this time
  * @param coalesceKey null, or at most 64 ASCII characters. If an event with this key is waiting,
  *     this one is not stored. All transactions that insert the same key must first take the same
- *     lock
+ *     lock, or be repeated after a duplicate key
  */
 public record OutboxIntent(
     EventType type,
@@ -22,13 +23,14 @@ public record OutboxIntent(
     long subjectId,
     String detail,
     Instant at,
+    Instant dueAt,
     String coalesceKey) {
   private static final short VERSION = 1;
 
   /** Returns an intent without a coalesce key, which is always stored. */
   public static OutboxIntent of(
       EventType type, String subjectType, long subjectId, String detail, Instant at) {
-    return new OutboxIntent(type, subjectType, subjectId, detail, at, null);
+    return new OutboxIntent(type, subjectType, subjectId, detail, at, at, null);
   }
 
   /** Returns true if the coalesce key is one of these keys. */
@@ -45,7 +47,7 @@ public record OutboxIntent(
     row.setString(5, detail);
     row.setString(6, OutboxEvent.State.PENDING.name());
     row.setObject(7, BulkInsert.utc(at));
-    row.setObject(8, BulkInsert.utc(at));
+    row.setObject(8, BulkInsert.utc(dueAt));
     row.setString(9, coalesceKey);
   }
 }

@@ -112,6 +112,37 @@ public class OutboxService {
         .ifPresent(event -> event.postpone(reason, clock.instant().plus(delay)));
   }
 
+  /**
+   * Marks an event as done, and leaves its work to another one, which may be waiting already. The
+   * caller repeats this after a duplicate key.
+   */
+  public void replace(long eventId, OutboxIntent next) {
+    done(eventId);
+    // A late copy of a message can name the event that has the key now.
+    store.flush();
+    outbox.insert(List.of(next));
+  }
+
+  /**
+   * Ends an attempt, and does not count it. The pause grows with the age of the event. If another
+   * event waits with the key, this one is done. The caller repeats this after a duplicate key.
+   */
+  public void backOff(long eventId, String key, String reason, Duration leastPause) {
+    Instant now = clock.instant();
+    store
+        .lock(eventId)
+        .filter(event -> event.isOpen() && !event.waitsWithKey())
+        .ifPresent(
+            event -> {
+              if (store.lockWaiting(Stream.of(key)).isEmpty()) {
+                event.backOff(key, reason, now);
+                event.notBefore(now.plus(leastPause));
+              } else {
+                event.done(now);
+              }
+            });
+  }
+
   /** Records a failed attempt, after which the next one waits at least for the given time. */
   public void failed(long eventId, String error, Duration leastPause) {
     Instant now = clock.instant();

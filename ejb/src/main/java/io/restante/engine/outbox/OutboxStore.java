@@ -107,13 +107,15 @@ class OutboxStore {
     INSERT.run(entities, intents);
   }
 
-  /** Locks the waiting events that have the coalesce keys of intents. Returns these keys. */
-  Set<String> lockWaiting(Collection<OutboxIntent> intents) {
+  /** Writes the changes of locked events, so that the next statements see them. */
+  void flush() {
+    entities.flush();
+  }
+
+  /** Locks the waiting events that have coalesce keys, and returns their keys. Skips nulls. */
+  Set<String> lockWaiting(Stream<String> coalesceKeys) {
     SortedSet<String> keys =
-        intents.stream()
-            .map(OutboxIntent::coalesceKey)
-            .filter(Objects::nonNull)
-            .collect(Collectors.toCollection(TreeSet::new));
+        coalesceKeys.filter(Objects::nonNull).collect(Collectors.toCollection(TreeSet::new));
     return keys.isEmpty()
         ? Set.of()
         : new HashSet<>(

@@ -146,6 +146,9 @@ public class EnvelopeCommands {
             .then(
                 mailbox -> {
                   wide.require(null, submission.messageId());
+                  if (!submission.wake()) {
+                    wide.requireWakeUps("Envelopes with wake: false");
+                  }
                   return mailbox;
                 });
     if (target.refusal() != null) {

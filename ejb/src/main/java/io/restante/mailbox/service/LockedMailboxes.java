@@ -66,6 +66,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final Map<Identity, Tombstone> tombstones = new HashMap<>();
   private final Map<Identity, EnvelopeHead> quarantined = new HashMap<>();
   private final Set<Long> withNewEnvelopes = new LinkedHashSet<>();
+  private final Set<Long> toWake = new HashSet<>();
   private final SortedSet<Long> changed = new TreeSet<>();
   private final Map<Identity, StoredEnvelope> accepted = new LinkedHashMap<>();
   private final List<EnvelopeHead> toDelete = new ArrayList<>();
@@ -276,6 +277,9 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     senders.add(mailbox, head);
     changed.add(mailbox.id());
     withNewEnvelopes.add(mailbox.id());
+    if (mailbox.isWokenBy(draft)) {
+      toWake.add(mailbox.id());
+    }
     return head;
   }
 
@@ -383,6 +387,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     savepoint.keep(heads);
     savepoint.keep(tombstones);
     savepoint.keep(withNewEnvelopes);
+    savepoint.keep(toWake);
     savepoint.keep(changed);
     savepoint.keep(accepted);
     savepoint.keep(toDelete);
@@ -408,9 +413,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     stores.mailboxes().saveCounters(modified);
     changed.clear();
     for (long id : withNewEnvelopes) {
-      Mailbox mailbox = mailboxes.get(id);
-      if (mailbox.hasWebhook()) {
-        work.add(mailbox.webhook(now()));
+      if (toWake.contains(id)) {
+        work.add(mailboxes.get(id).webhook(now()));
       }
       work.notifyConsumers(ResourceKind.MAILBOX.resource(id));
     }

@@ -6,7 +6,6 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.Optional;
 
 /**
  * The flag of each mailbox that says whether it has a webhook. It changes in the caller's
@@ -36,10 +35,5 @@ public class MailboxWebhooks {
    */
   public long requireId(MailboxAddress address) {
     return store.requireId(address);
-  }
-
-  /** Returns the address of a mailbox if the mailbox exists, read without a lock. */
-  public Optional<MailboxAddress> address(long mailboxId) {
-    return store.address(mailboxId);
   }
 }

@@ -55,7 +55,8 @@ public class PreparedEnvelopes implements CommitPart.Reader {
             facts.get(3, Integer::valueOf),
             facts.text(4),
             facts.get(5, Long::valueOf),
-            facts.get(6, Long::valueOf)),
+            facts.get(6, Long::valueOf),
+            !"false".equals(facts.text(7))),
         row.body().purpose());
   }
 
@@ -108,7 +109,8 @@ public class PreparedEnvelopes implements CommitPart.Reader {
               draft.protocolVersion(),
               draft.contentType(),
               draft.ttlSeconds(),
-              draft.acknowledgeTo()),
+              draft.acknowledgeTo(),
+              draft.wake()),
           new PreparedPartRow.Body(purpose, body.encryptionKey(), body.bytes()));
     }
 

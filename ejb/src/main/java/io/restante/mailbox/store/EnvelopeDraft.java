@@ -11,6 +11,7 @@ import java.time.Instant;
  * @param body the body as it will be stored
  * @param ttlSeconds null for the default of the mailbox
  * @param acknowledgeTo the id of the mailbox that receives the acknowledgement, or null
+ * @param wake false if the sender wants no call of a webhook
  */
 public record EnvelopeDraft(
     String sender,
@@ -20,7 +21,8 @@ public record EnvelopeDraft(
     int protocolVersion,
     String contentType,
     Long ttlSeconds,
-    Long acknowledgeTo) {
+    Long acknowledgeTo,
+    boolean wake) {
   private static final byte[] NO_BODY = {};
 
   public static EnvelopeDraft of(
@@ -33,7 +35,8 @@ public record EnvelopeDraft(
         submission.protocolVersion(),
         submission.contentType(),
         submission.ttlSeconds(),
-        acknowledgeTo);
+        acknowledgeTo,
+        submission.wake());
   }
 
   /** Returns the acknowledgement of a finalized envelope. It is not acknowledged itself. */
@@ -46,7 +49,8 @@ public record EnvelopeDraft(
         Submission.DEFAULT_PROTOCOL_VERSION,
         null,
         null,
-        null);
+        null,
+        true);
   }
 
   EnvelopeHead toHead(long mailboxId, long sequence, Instant acceptedAt, Instant expiresAt) {

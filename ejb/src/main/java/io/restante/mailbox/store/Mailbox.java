@@ -1,9 +1,12 @@
 package io.restante.mailbox.store;
 
+import io.restante.mailbox.EnvelopeKind;
+import jakarta.persistence.ColumnResult;
+import jakarta.persistence.EntityResult;
+import jakarta.persistence.SqlResultSetMapping;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.restante.engine.command.UnitOfWorkSavepoint;
-import io.restante.engine.outbox.EventType;
 import io.restante.engine.outbox.OutboxIntent;
 import io.restante.engine.prepared.SendReservations;
 import io.restante.engine.resource.MessageVolume;
@@ -41,7 +44,13 @@ import java.util.UUID;
  */
 @Entity
 @Table(name = "mailbox")
+@SqlResultSetMapping(
+    name = Mailbox.WITH_WEBHOOK_DELAY,
+    entities = @EntityResult(entityClass = Mailbox.class),
+    columns = @ColumnResult(name = "webhook_delay", type = Integer.class))
 public class Mailbox {
+  static final String WITH_WEBHOOK_DELAY = "MailboxWithWebhookDelay";
+
   /** The Retry-After of requests that fail until an administrator repairs the mailbox. */
   private static final Duration REPAIR_RETRY_AFTER = Duration.ofMinutes(1);
 
@@ -128,6 +137,12 @@ public class Mailbox {
   private boolean webhook;
 
   /**
+   * The delay in seconds of the mailbox's webhook, or else of the domain's. Null if there is no
+   * webhook. Only {@link MailboxStore#lock} reads it.
+   */
+  @Transient private Integer webhookDelay;
+
+  /**
    * Since when the counters are inconsistent, so that writes are refused. The check of the counters
    * updates it with SQL.
    */
@@ -186,9 +201,15 @@ public class Mailbox {
     return quarantinedCount > 0;
   }
 
-  /** Returns true if new envelopes must call a webhook. */
-  public boolean hasWebhook() {
-    return webhook;
+  /** Returns true if a new envelope needs an event for a webhook. */
+  public boolean isWokenBy(EnvelopeDraft draft) {
+    return webhookDelay != null
+        && draft.wake()
+        && (webhookDelay == 0 || draft.kind() == EnvelopeKind.MESSAGE);
+  }
+
+  void setWebhookDelay(Integer seconds) {
+    webhookDelay = seconds;
   }
 
   public void setWebhook(boolean present) {
@@ -200,8 +221,7 @@ public class Mailbox {
    * from inserting the same intent.
    */
   public OutboxIntent webhook(Instant now) {
-    return new OutboxIntent(
-        EventType.WEBHOOK, MailboxNames.SUBJECT_TYPE, id, "{}", now, "webhook:" + id);
+    return new WebhookEvents(id, webhookDelay).afterSubmit(now);
   }
 
   public boolean sendsAcknowledgements() {
@@ -300,7 +320,7 @@ public class Mailbox {
     lastAcceptedAt = acceptedAt;
     pendingCount++;
     pendingBytes += head.bodyBytes();
-    return new StoredEnvelope(head, draft.body().bytes());
+    return new StoredEnvelope(head, draft.body().bytes(), draft.wake());
   }
 
   /**

@@ -34,10 +34,16 @@ import org.hibernate.jpa.AvailableHints;
  */
 @ApplicationScoped
 public class MailboxStore {
-  /** Locks the rows in the order of the list. */
+  /**
+   * Locks the rows in the order of the list. The subqueries lock nothing, so the mailboxes of a
+   * domain do not wait for each other.
+   */
   private static final String LOCK =
       """
-      SELECT m.* FROM JSON_TABLE(:ids, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+      SELECT m.*, IF(m.webhook,
+          COALESCE((SELECT w.delay_seconds FROM mailbox_webhook w WHERE w.mailbox_id = m.id), 0),
+          (SELECT d.delay_seconds FROM domain_webhook d WHERE d.domain_id = m.domain_id)
+        ) AS webhook_delay FROM JSON_TABLE(:ids, '$[*]' COLUMNS (id BIGINT PATH '$')) k
         STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id FOR UPDATE
       """;
 
@@ -216,10 +222,13 @@ public class MailboxStore {
   public List<Mailbox> lock(SortedSet<Long> ids, boolean waiting) {
     RowLock.requireFreshReads(entities);
     String statement = waiting ? LOCK : LOCK_IF_FREE;
-    return query(entities.createNativeQuery(statement, Mailbox.class))
-        .setHint(AvailableHints.HINT_READ_ONLY, true)
-        .setParameter("ids", JsonList.ofIds(ids))
-        .getResultList();
+    List<Object[]> rows =
+        query(entities.createNativeQuery(statement, Mailbox.WITH_WEBHOOK_DELAY))
+            .setHint(AvailableHints.HINT_READ_ONLY, true)
+            .setParameter("ids", JsonList.ofIds(ids))
+            .getResultList();
+    rows.forEach(row -> ((Mailbox) row[0]).setWebhookDelay((Integer) row[1]));
+    return rows.stream().map(row -> (Mailbox) row[0]).toList();
   }
 
   /** Deletes a locked mailbox with its envelopes and tombstones. */

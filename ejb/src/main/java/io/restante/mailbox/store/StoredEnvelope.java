@@ -70,6 +70,9 @@ public class StoredEnvelope {
   @Column(name = "acknowledge_to")
   private Long acknowledgeTo;
 
+  @Column(name = "wake")
+  private boolean wake;
+
   @Immutable
   @Column(name = "body")
   private byte[] body;
@@ -82,7 +85,7 @@ public class StoredEnvelope {
 
   protected StoredEnvelope() {}
 
-  StoredEnvelope(EnvelopeHead head, byte[] body) {
+  StoredEnvelope(EnvelopeHead head, byte[] body, boolean wake) {
     this.place = new Place(head.mailboxId(), head.sequence());
     this.kind = head.kind() == EnvelopeKind.ACK ? ACKNOWLEDGEMENT : 0;
     this.sender = head.sender();
@@ -95,6 +98,7 @@ public class StoredEnvelope {
     this.expiresAt = head.expiresAt();
     this.encryptionKey = head.encryptionKey();
     this.acknowledgeTo = head.acknowledgeTo();
+    this.wake = wake;
     this.body = body;
   }
 

@@ -60,7 +60,8 @@ public record SendContext(
         item.protocolVersion(),
         item.contentType(),
         item.ttlSeconds(),
-        item.acknowledgeTo());
+        item.acknowledgeTo(),
+        !Boolean.FALSE.equals(item.wake()));
   }
 
   OutgoingEvent event(SendItem.ToTopic item) {

@@ -33,14 +33,19 @@ public final class SendItemFormat {
           message.subqueue().fairnessKey());
     }
     if (item instanceof SendItem.ToMailbox envelope) {
+      Object[] fields = {
+        "mailbox",
+        envelope.mailbox(),
+        envelope.protocolVersion(),
+        envelope.contentType(),
+        envelope.ttlSeconds(),
+        envelope.acknowledgeTo(),
+        envelope.wake()
+      };
+      // Without the last field, an item has the bytes and the digest of earlier releases.
       return bytes(
           envelope.body(),
-          "mailbox",
-          envelope.mailbox(),
-          envelope.protocolVersion(),
-          envelope.contentType(),
-          envelope.ttlSeconds(),
-          envelope.acknowledgeTo());
+          envelope.wake() == null ? Arrays.copyOf(fields, fields.length - 1) : fields);
     }
     SendItem.ToTopic event = (SendItem.ToTopic) item;
     return bytes(
@@ -85,7 +90,8 @@ public final class SendItemFormat {
           Integer.parseInt(fields.next()),
           fields.next(),
           Optional.ofNullable(fields.next()).map(Long::valueOf).orElse(null),
-          fields.next());
+          fields.next(),
+          !fields.hasNext() || Boolean.parseBoolean(fields.next()));
     }
     MessageBody message = MessageBody.ofBytes(body);
     return kind.equals("queue")

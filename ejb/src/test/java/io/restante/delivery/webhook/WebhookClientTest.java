@@ -226,7 +226,7 @@ class WebhookClientTest {
         client.post(
             new WebhookTarget(WebhookUrl.parse(url), SECRET),
             List.of(InetAddress.getByName("127.0.0.9")),
-            "bob",
+            "{}",
             1,
             7);
 
@@ -236,7 +236,7 @@ class WebhookClientTest {
 
   private WebhookOutcome post(String url) {
     WebhookTarget target = new WebhookTarget(WebhookUrl.parse(url), SECRET);
-    return client.post(target, List.of(LOOPBACK), "bob", 1_796_036_400, 7);
+    return client.post(target, List.of(LOOPBACK), "{\"mailbox\":\"bob\"}", 1_796_036_400, 7);
   }
 
   private void answer(int status, String body) {

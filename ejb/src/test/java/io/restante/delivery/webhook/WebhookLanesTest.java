@@ -96,6 +96,19 @@ class WebhookLanesTest {
   }
 
   @Test
+  void gatewayGetsItsConfiguredCallsAndLeavesThreadsForOthers() {
+    lanes.setCallsPerHost(100);
+    LongStream.range(0, 500).forEach(mailbox -> lanes.add("gateway", mailbox, mailbox));
+    assertThat(threads).hasSize(100);
+
+    LongStream.range(500, 504).forEach(mailbox -> lanes.add("other", mailbox, mailbox));
+
+    assertThat(threads).hasSize(104).hasSizeLessThan(WebhookLanes.threadsFor(100));
+    runAll();
+    assertThat(sent).hasSize(504);
+  }
+
+  @Test
   void silentHostGetsNoCallsForAWhileAndOthersDo() {
     for (long mailbox = 1; mailbox <= 10; mailbox++) {
       silent.add(mailbox);

@@ -36,6 +36,17 @@ class SendItemFormatTest {
         stored("mailbox\nm\n1\ntext/plain\n\n", "b"));
   }
 
+  @Test
+  void onlyAnEnvelopeThatDoesNotWakeHasALineForIt() {
+    byte[] waking = stored("mailbox\nm\n1\n\n\n", "");
+    byte[] silent = stored("mailbox\nm\n1\n\n\n\nfalse", "");
+
+    requireBytes(new SendItem.ToMailbox("m", new byte[0], 1, null, null, null, true), waking);
+    requireBytes(new SendItem.ToMailbox("m", new byte[0], 1, null, null, null, false), silent);
+    requireBytes(SendItemFormat.read(waking), waking);
+    requireBytes(SendItemFormat.read(silent), silent);
+  }
+
   private static void requireBytes(SendItem item, byte[] expected) {
     assertThat(SendItemFormat.write(item)).isEqualTo(expected);
     assertThat(SendItemFormat.beforeSubqueues(expected)).isEqualTo(expected);

@@ -32,6 +32,7 @@ public record ItemRequest(
     String contentType,
     Long ttlSeconds,
     String acknowledgeTo,
+    Boolean wake,
     String type,
     String key,
     Integer schemaVersion,
@@ -68,6 +69,7 @@ public record ItemRequest(
           null,
           null,
           null,
+          null,
           null);
     }
     if (item instanceof SendItem.ToTopic e) {
@@ -84,6 +86,7 @@ public record ItemRequest(
           null,
           null,
           e.contentType(),
+          null,
           null,
           null,
           e.type(),
@@ -107,6 +110,7 @@ public record ItemRequest(
         e.contentType(),
         e.ttlSeconds(),
         e.acknowledgeTo(),
+        e.wake(),
         null,
         null,
         null,
@@ -116,7 +120,7 @@ public record ItemRequest(
 
   private SendItem convert(String field) {
     boolean ofMessage = any(queue, orderingKey, priority, fairnessKey);
-    boolean ofEnvelope = any(mailbox, body, protocolVersion, ttlSeconds, acknowledgeTo);
+    boolean ofEnvelope = any(mailbox, body, protocolVersion, ttlSeconds, acknowledgeTo, wake);
     boolean ofEvent = any(topic, type, key, schemaVersion, correlationId, causationId);
     String json = payload == null ? null : payload.text();
     if (queue != null && !ofEnvelope && !ofEvent) {
@@ -141,7 +145,8 @@ public record ItemRequest(
           Objects.requireNonNullElse(protocolVersion, Submission.DEFAULT_PROTOCOL_VERSION),
           contentType,
           ttlSeconds,
-          acknowledgeTo);
+          acknowledgeTo,
+          wake);
     }
     throw new ValidationFailedException(
         field, "must name one queue, mailbox or topic, and have only fields for this kind");

@@ -13,6 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param body the body in standard, padded base64
  * @param acknowledgeTo a mailbox of the same domain from which the sender receives. The
  *     acknowledgement is delivered there
+ * @param wake false if the envelope must cause no call of a webhook
  */
 @Schema(name = "SubmitItem")
 public record SubmitRequest(
@@ -22,7 +23,8 @@ public record SubmitRequest(
     Integer protocolVersion,
     String contentType,
     Long ttlSeconds,
-    String acknowledgeTo) {
+    String acknowledgeTo,
+    Boolean wake) {
   /** Refuses a mailbox in the body. It could only contradict the path. */
   static void requireNoMailbox(SubmitRequest request) {
     if (request.mailbox() != null) {
@@ -38,7 +40,8 @@ public record SubmitRequest(
         protocolVersion == null ? Submission.DEFAULT_PROTOCOL_VERSION : protocolVersion,
         contentType,
         ttlSeconds,
-        acknowledgeTo);
+        acknowledgeTo,
+        !Boolean.FALSE.equals(wake));
   }
 
   /** Returns the bytes of a body, or null for null. */

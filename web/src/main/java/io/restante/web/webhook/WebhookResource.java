@@ -4,7 +4,7 @@ import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.delivery.webhook.WebhookService;
 import io.restante.delivery.webhook.WebhookService.RegisteredWebhook;
-import io.restante.delivery.webhook.WebhookUrl;
+import io.restante.delivery.webhook.WebhookDefinition;
 import io.restante.engine.idempotency.StoredAnswer;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.mailbox.MailboxAddress;
@@ -59,13 +59,13 @@ public class WebhookResource {
       content = @Content(schema = @Schema(implementation = WebhookView.Registered.class)))
   public Response put(@BeanParam MailboxCall call, WebhookRequest request) {
     MailboxAddress address = call.address();
-    WebhookUrl url = WebhookUrl.parse(request.url());
+    WebhookDefinition wanted = request.toDefinition();
     return writes.runSecretAfter(
         call.facts(),
         request,
         AuthorizationCheck.on(address, Capability.MAILBOX_RECEIVE),
-        () -> webhooks.requireAllowed(call.caller(), address, url),
-        () -> answer(webhooks.put(call.caller(), address, url)));
+        () -> webhooks.requireAllowed(call.caller(), address, wanted.url()),
+        () -> answer(webhooks.put(call.caller(), address, wanted)));
   }
 
   @GET
@@ -89,7 +89,7 @@ public class WebhookResource {
         () -> webhooks.remove(call.caller(), address));
   }
 
-  private static StoredAnswer answer(UpsertResult<RegisteredWebhook> change) {
+  static StoredAnswer answer(UpsertResult<RegisteredWebhook> change) {
     return Responses.json(change.created() ? 201 : 200, WebhookView.Registered.of(change.state()));
   }
 }

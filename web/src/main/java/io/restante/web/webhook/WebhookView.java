@@ -9,6 +9,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Schema(name = "WebhookInfo")
 public record WebhookView(
     String url,
+    Integer delaySeconds,
     Instant createdAt,
     Instant succeededAt,
     Instant failedAt,
@@ -17,11 +18,16 @@ public record WebhookView(
   static WebhookView of(WebhookState state) {
     return new WebhookView(
         state.url(),
+        unlessZero(state.delaySeconds()),
         state.createdAt(),
         state.succeededAt(),
         state.failedAt(),
         state.failingSince(),
         state.lastError());
+  }
+
+  private static Integer unlessZero(int seconds) {
+    return seconds == 0 ? null : seconds;
   }
 
   /**
@@ -30,9 +36,10 @@ public record WebhookView(
    * @param secret the key that signs the calls. Only this response shows it
    */
   @Schema(name = "RegisteredWebhook")
-  public record Registered(String url, String secret, Instant createdAt) {
+  public record Registered(String url, Integer delaySeconds, String secret, Instant createdAt) {
     static Registered of(RegisteredWebhook webhook) {
-      return new Registered(webhook.url(), webhook.secret(), webhook.createdAt());
+      return new Registered(
+          webhook.url(), unlessZero(webhook.delaySeconds()), webhook.secret(), webhook.createdAt());
     }
   }
 }

@@ -1,0 +1,38 @@
+package io.restante.mailbox.store;
+
+import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxIntent;
+import java.time.Instant;
+
+/**
+ * Creates the outbox events for the webhook calls of a mailbox. An event names no envelope, so each
+ * event can do the work of all others.
+ *
+ * <p>Events are merged only if they wait for the same reason and with the same delay. So a merge
+ * does not put off the call for new mail.
+ */
+public record WebhookEvents(long mailboxId, int delaySeconds) {
+  OutboxIntent afterSubmit(Instant now) {
+    return intent(key(), now, now.plusSeconds(delaySeconds));
+  }
+
+  /** Returns the event that waits for an envelope which an earlier event has found too young. */
+  public OutboxIntent waitingAgain(Instant now, Instant dueAt) {
+    return intent(key() + ":again", now, dueAt);
+  }
+
+  /** Returns the coalesce key of an event that waits for an unavailable receiver. */
+  public String backoffKey() {
+    return key() + ":backoff";
+  }
+
+  /** Earlier releases use the same key for a webhook without a delay. */
+  private String key() {
+    return "webhook:" + mailboxId + (delaySeconds == 0 ? "" : ":" + delaySeconds);
+  }
+
+  private OutboxIntent intent(String key, Instant now, Instant dueAt) {
+    return new OutboxIntent(
+        EventType.WEBHOOK, MailboxNames.SUBJECT_TYPE, mailboxId, "{}", now, dueAt, key);
+  }
+}
