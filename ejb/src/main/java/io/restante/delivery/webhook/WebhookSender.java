@@ -1,5 +1,7 @@
 package io.restante.delivery.webhook;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -66,6 +68,9 @@ class WebhookSender implements WebhookLanes.Sender {
    */
   private final RetryAfterCache<WebhookSecret> waits = new RetryAfterCache<>();
 
+  /** The mailboxes for which a thread checks or calls. */
+  private final Set<Long> inFlight = ConcurrentHashMap.newKeySet();
+
   private final Semaphore database = new Semaphore(MAX_DATABASE_THREADS, true);
 
   private ThreadPoolExecutor threads;
@@ -102,14 +107,15 @@ class WebhookSender implements WebhookLanes.Sender {
     int callsPerHost = settings.get().callsPerHost();
     threads.setCorePoolSize(WebhookLanes.threadsFor(callsPerHost));
     lanes.setCallsPerHost(callsPerHost);
-    findDue(mailboxId, eventId)
+    findDue(mailboxId, eventId, false)
         .ifPresent(due -> lanes.add(due.target().url().hostAndPort(), mailboxId, eventId));
   }
 
   @Override
   public boolean send(long mailboxId, long eventId) {
+    boolean overlaps = !inFlight.add(mailboxId);
     try {
-      return withDatabase(() -> findDue(mailboxId, eventId))
+      return withDatabase(() -> findDue(mailboxId, eventId, overlaps))
           .map(due -> call(due, eventId))
           .orElse(true);
     } catch (MissingKeyException elsewhere) {
@@ -118,6 +124,10 @@ class WebhookSender implements WebhookLanes.Sender {
     } catch (RuntimeException failure) {
       FailureLog.failed(LOG_SUBJECT, failure);
       return true;
+    } finally {
+      if (!overlaps) {
+        inFlight.remove(mailboxId);
+      }
     }
   }
 
@@ -152,8 +162,12 @@ class WebhookSender implements WebhookLanes.Sender {
     }
   }
 
-  /** Returns the webhook if it is to be called now. Otherwise ends the attempt of the event. */
-  private Optional<DueWebhook> findDue(long mailboxId, long eventId) {
+  /**
+   * Returns the webhook if it is to be called now. Otherwise ends the attempt of the event.
+   *
+   * @param overlaps whether another call for the mailbox is in flight
+   */
+  private Optional<DueWebhook> findDue(long mailboxId, long eventId, boolean overlaps) {
     if (!gate.isRunning()) {
       events.hold(eventId);
       return Optional.empty();
@@ -169,6 +183,9 @@ class WebhookSender implements WebhookLanes.Sender {
     } else if (!due.allowed()) {
       retry.run(() -> deliveries.recordFailure(due, NOT_PERMITTED));
       finish(eventId);
+    } else if (overlaps && due.webhook().delaySeconds() > 0) {
+      // The other call probably covers the same envelopes.
+      events.hold(eventId, now.plusSeconds(1));
     } else {
       Optional<Instant> retryAt = waits.until(mailboxId, due.target().secret(), now);
       if (retryAt.isEmpty()) {
