@@ -78,6 +78,12 @@ class HostileRequestsIT {
     Dispatch.forceRunning(fixture.admin());
   }
 
+  /** The calls of a domain's webhook would be repeated during all later tests. */
+  @AfterEach
+  void removeWebhook() {
+    fixture.admin().delete("/domains/" + fixture.domain() + "/webhook");
+  }
+
   @Test
   void malformedRequestsAreRefusedWithoutAnInternalError() {
     JsonNode document = ApiDocument.read();

@@ -84,6 +84,7 @@ class KeyRotationIT {
           "topic_failure",
           "idempotency_record",
           "mailbox_webhook",
+          "domain_webhook",
           "push");
 
   private static final String PUSH_URL = "http://127.0.0.1:9/";
@@ -105,6 +106,7 @@ class KeyRotationIT {
   private static RestCollection stock;
   private static List<RestLeases<?, ?>> withDeadLetter;
   private static String pushed;
+  private static String domainWebhook;
   private static long oldKey;
   private static long newKey;
   private static long oldHashKey;
@@ -141,6 +143,8 @@ class KeyRotationIT {
     ScheduleCalls.create(target, "stored");
     pushed = RestQueue.in(fixture, Map.of()).path() + "/push";
     fixture.admin().put(pushed, Map.of("url", PUSH_URL)).expect(201);
+    domainWebhook = "/domains/" + TestDomain.newDomain(own.admin(0)).domain() + "/webhook";
+    fixture.admin().put(domainWebhook, Map.of("url", PUSH_URL)).expect(201);
     RestQueue failed = RestQueue.in(fixture, Map.of());
     failed.enqueue("dead").expect(201);
     RestGroup group = RestGroup.of(RestTopic.in(fixture, Map.of()), Map.of());
@@ -346,6 +350,8 @@ class KeyRotationIT {
     assertThat(own.admin(1).get(ScheduleCalls.saga(target)).text("data")).isEqualTo("stored");
     assertThat(own.admin(1).get(pushed).text("url")).isEqualTo(PUSH_URL);
     own.admin(1).delete(pushed).expect(204);
+    assertThat(own.admin(1).get(domainWebhook).text("url")).isEqualTo(PUSH_URL);
+    own.admin(1).delete(domainWebhook).expect(204);
     for (RestLeases<?, ?> source : withDeadLetter) {
       assertThat(
               own.admin(1).get(source.path() + "/dead-letters").json().findValuesAsText("detail"))

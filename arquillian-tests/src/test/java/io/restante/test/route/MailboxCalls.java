@@ -14,6 +14,7 @@ public final class MailboxCalls {
   private static final String MAILBOX = "/restante/v1/domains/{domain}/mailboxes/{mailbox}";
   private static final String QUARANTINE = MAILBOX + "/quarantine";
   private static final String WEBHOOK = MAILBOX + "/webhook";
+  static final String DOMAIN_WEBHOOK = "/restante/v1/domains/{domain}/webhook";
   private static final String WAKE = MAILBOX + "/wake";
   private static final String TARGET = "{\"url\":\"http://127.0.0.1:9/\"}";
   private static final String IDENTITY = "{\"sender\":\"{sender}\",\"messageId\":\"{messageId}\"";
@@ -47,6 +48,9 @@ public final class MailboxCalls {
           new Sample("PUT", WEBHOOK, RECEIVE, TARGET),
           new Sample("GET", WEBHOOK, RECEIVE, null),
           new Sample("DELETE", WEBHOOK, RECEIVE, null),
+          new Sample("PUT", DOMAIN_WEBHOOK, ADMIN, TARGET),
+          new Sample("GET", DOMAIN_WEBHOOK, ADMIN, null),
+          new Sample("DELETE", DOMAIN_WEBHOOK, ADMIN, null),
           new Sample("PUT", WAKE, RECEIVE, TARGET),
           new Sample("GET", WAKE, RECEIVE, null),
           new Sample("DELETE", WAKE, RECEIVE, null),
@@ -63,6 +67,13 @@ public final class MailboxCalls {
           new Sample("DELETE", QUARANTINE + "/{sequence}", ADMIN, null));
 
   private MailboxCalls() {}
+
+  /** Creates a domain with a webhook. It has no mailbox, so the webhook is never called. */
+  static String domainWithWebhook(TestDomain fixture) {
+    String domain = TestDomain.newDomain(fixture.admin()).domain();
+    fixture.admin().put("/domains/" + domain + "/webhook", TARGET).expect(201);
+    return domain;
+  }
 
   /**
    * Creates a mailbox in which the route succeeds. It has an envelope {@code mail}, unless the

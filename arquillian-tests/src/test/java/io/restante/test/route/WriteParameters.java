@@ -42,6 +42,9 @@ public final class WriteParameters {
       new InboxRows(fixture.domain(), scope).dead("mail", 1);
       parameters.put("scope", scope);
     }
+    if (route.template().equals(MailboxCalls.DOMAIN_WEBHOOK)) {
+      parameters.put("domain", MailboxCalls.domainWithWebhook(fixture));
+    }
     if (ScheduleCalls.covers(route)) {
       parameters.putAll(ScheduleCalls.create(fixture));
     }

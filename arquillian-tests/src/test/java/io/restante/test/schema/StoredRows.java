@@ -43,6 +43,10 @@ final class StoredRows {
     mailboxId = Rows.count("SELECT id FROM mailbox WHERE domain_id = ?", domainId);
     queueId = Rows.count("SELECT id FROM queue WHERE domain_id = ?", domainId);
     fillMailbox(mailbox, sender);
+    fixture
+        .admin()
+        .put("/domains/" + domain + "/webhook", Map.of("url", "http://127.0.0.1:9/"))
+        .expect(201);
     fillQueue(queue);
     RestTopic topic = RestTopic.withLatest(fixture, "k");
     RestGroup group = RestGroup.of(topic, Map.of("maxAttempts", 1, "ordering", "STRICT_PER_KEY"));
@@ -144,6 +148,7 @@ final class StoredRows {
     return switch (table) {
       case "announcement" -> "TRUE";
       case "domain" -> "id = " + domainId;
+      case "domain_webhook" -> "domain_id = " + domainId;
       case "prepared_part" -> "millis = 1";
       case "restante_decision" -> "id = '1'";
       case "mailbox", "queue", "topic", "collection", "schedule", "saga" ->

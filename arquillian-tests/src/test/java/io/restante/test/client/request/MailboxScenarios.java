@@ -44,6 +44,10 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(mailboxes.putWebhook(mailbox, "http://127.0.0.1:9/").text("secret")).isNotEmpty();
     assertThat(mailboxes.findWebhook(mailbox)).isPresent();
     mailboxes.deleteWebhook(mailbox);
+    mailboxes.putDomainWebhook(fixture.domain(), "http://127.0.0.1:9/", Duration.ofSeconds(5));
+    assertThat(mailboxes.findDomainWebhook(fixture.domain()).orElseThrow().number("delaySeconds"))
+        .isEqualTo(5);
+    mailboxes.deleteDomainWebhook(fixture.domain());
     mailboxes.delete(mailbox, false);
     assertThat(mailboxes.find(mailbox)).isEmpty();
   }
