@@ -1,5 +1,9 @@
 package io.restante.test.webhook;
 
+import io.restante.test.harness.TestServer;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -124,6 +128,28 @@ class DomainWebhookIT extends WakeUpCase {
     assertThat(gateway.awaitCalls("/in", 2).get(1).body()).isEqualTo(callFor(other.name()));
     await().atMost(LIMIT).until(() -> !domain.admin().get(domainWebhook).json().has("failingSince"));
     passDelay();
+  }
+
+  @Test
+  @Tag("slow")
+  void submitsAndFurtherResultsNeedNoLockOnItsRow() throws SQLException {
+    register(domainWebhook, 0).expect(201);
+    long id = Rows.count("SELECT id FROM domain WHERE name = ?", domain.domain());
+    Rows.change(
+        "UPDATE domain_webhook SET succeeded_at = created_at + INTERVAL 1 HOUR,"
+            + " failed_at = succeeded_at WHERE domain_id = ?",
+        id);
+    gateway.answering(call -> call.sendResponseHeaders(gateway.calls().size() == 1 ? 500 : 204, -1));
+
+    try (Connection holder = TestServer.openDatabase();
+        Statement statement = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      statement.execute("SELECT 1 FROM domain_webhook WHERE domain_id = " + id + " FOR UPDATE");
+      mailbox.submit("m1").expect(201);
+
+      awaitEvents("o.state = 'DONE'", 1);
+    }
+    assertThat(gateway.calls()).hasSize(2);
   }
 
   @Test
