@@ -110,6 +110,7 @@ public final class ApiCalls {
     parameters.put("schedule", "nightly");
     parameters.put("saga", "order-17");
     parameters.put("connection", "none");
+    parameters.put("device", "phone");
     parameters.put("commit", "none");
     parameters.putAll(some);
     return parameters;

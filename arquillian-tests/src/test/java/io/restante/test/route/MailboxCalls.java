@@ -12,6 +12,8 @@ public final class MailboxCalls {
   private static final String MANAGE = "mailbox:manage";
   private static final String ADMIN = "admin";
   private static final String MAILBOX = "/restante/v1/domains/{domain}/mailboxes/{mailbox}";
+  private static final String ENROL = "device:enrol";
+  private static final String DEVICES = "/restante/v1/domains/{domain}/devices";
   private static final String QUARANTINE = MAILBOX + "/quarantine";
   private static final String WEBHOOK = MAILBOX + "/webhook";
   static final String DOMAIN_WEBHOOK = "/restante/v1/domains/{domain}/webhook";
@@ -33,6 +35,9 @@ public final class MailboxCalls {
               "{\"envelopes\":[{\"mailbox\":\"{mailbox}\",\"messageId\":\"atomic\",\"body\":\"\"}]}"),
           new Sample("GET", "/restante/v1/domains/{domain}/mailboxes", MANAGE, null),
           new Sample("GET", "/restante/v1/domains/{domain}/stale-mailboxes", MANAGE, null),
+          new Sample("POST", DEVICES, ENROL, "{\"items\":[{\"name\":\"{device}\"}]}"),
+          new Sample("PUT", DEVICES + "/{device}", ENROL, "{\"submitTo\":[\"team-*\"]}"),
+          new Sample("GET", DEVICES + "/{device}", ENROL, null),
           new Sample("GET", MAILBOX + "/samples", MANAGE, null),
           new Sample("PUT", MAILBOX, MANAGE, "{\"maxPendingCount\":7}"),
           new Sample("GET", MAILBOX, MANAGE, null),

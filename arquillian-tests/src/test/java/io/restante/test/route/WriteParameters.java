@@ -4,6 +4,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RestClient;
 import io.restante.test.inbox.InboxRows;
+import io.restante.test.mailbox.RestDevice;
 import io.restante.test.mailbox.RestMailbox;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,6 +34,10 @@ public final class WriteParameters {
     }
     if (route.template().contains("{topic}") || route.template().endsWith("{domain}/events")) {
       parameters.putAll(TopicCalls.topicFor(route, fixture));
+    }
+    if (route.template().contains("{device}")) {
+      parameters.put("device", TestDomain.unique("phone"));
+      RestDevice.named(fixture, parameters.get("device")).enrol();
     }
     if (route.template().contains("{collection}")) {
       parameters.put("collection", RecordCalls.collectionFor(route, fixture).name());

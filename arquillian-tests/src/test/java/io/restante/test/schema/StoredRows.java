@@ -82,6 +82,10 @@ final class StoredRows {
         queueId);
     Rows.change(
         "INSERT INTO topic_consumer SELECT id, 'c1' FROM topic_group WHERE topic_id = ?", topicId);
+    Rows.change(
+        "INSERT INTO device SELECT domain_id, name, ?, id FROM mailbox WHERE id = ?",
+        principalId,
+        mailboxId);
     Rows.change("INSERT INTO queue_correlation VALUES (?, 1, 'hash')", queueId);
     Rows.change("INSERT INTO queue_correlation_end VALUES (?, 1, 'probe')", queueId);
     // Other applications fill the inbox, in transactions of their own.
