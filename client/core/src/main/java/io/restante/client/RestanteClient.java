@@ -10,6 +10,7 @@ import io.restante.client.monitor.Listeners;
 import io.restante.client.outbox.OutboxBuilder;
 import io.restante.client.request.AdminRequests;
 import io.restante.client.request.CommandRequests;
+import io.restante.client.request.DeviceRequests;
 import io.restante.client.request.GroupRequests;
 import io.restante.client.request.InboxRequests;
 import io.restante.client.request.MailboxRequests;
@@ -87,6 +88,10 @@ public final class RestanteClient implements AutoCloseable {
 
   public MailboxRequests mailboxes() {
     return new MailboxRequests(transport);
+  }
+
+  public DeviceRequests devices() {
+    return new DeviceRequests(transport);
   }
 
   public CommandRequests commands() {

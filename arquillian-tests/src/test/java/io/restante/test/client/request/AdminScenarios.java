@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.restante.client.RestanteClient;
 import io.restante.client.json.JsonObject;
 import io.restante.client.request.AdminRequests;
+import io.restante.client.request.DeviceRequests;
+import io.restante.client.request.Enrolment;
 import io.restante.client.request.InboxRequests;
 import io.restante.client.request.PrincipalRequests;
+import io.restante.mailbox.MailboxAddress;
 import io.restante.test.decision.StuckCommit;
 import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
@@ -28,7 +31,8 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
         this::closeConnection,
         this::pause,
         this::changeRetention,
-        this::inbox);
+        this::inbox,
+        this::devices);
   }
 
   private void principals() {
@@ -47,11 +51,25 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     principals.putGrants(id, 1, grants);
     assertThat(principals.grants(id).objects("grants")).isEqualTo(grants);
     assertThat(principals.putSubject(id, name).text("subject")).isEqualTo(name);
+    assertThat(principals.findBySubject(name).orElseThrow().text("principalId")).isEqualTo(id);
     principals.deleteSubject(id);
+    assertThat(principals.findBySubject(name)).isEmpty();
     principals.revokeToken(id, principals.issueToken(id, JsonObject.EMPTY).text("tokenId"));
     assertThat(principals.tokens(id).get(0).instant("revokedAt")).isNotNull();
     principals.disable(id);
     assertThat(principals.find(id).orElseThrow().instant("disabledAt")).isNotNull();
+    principals.erase(id);
+    assertThat(principals.find(id).filter(found -> !found.has("erasingSince"))).isEmpty();
+  }
+
+  private void devices() {
+    DeviceRequests devices = client.devices();
+    MailboxAddress phone = new MailboxAddress(fixture.domain(), "phone");
+    assertThat(devices.enrol(Enrolment.of(phone)).created()).isTrue();
+    assertThat(devices.enrol(List.of(Enrolment.of(phone))).get(0).orThrow().created()).isFalse();
+    assertThat(devices.find(phone).orElseThrow().mailbox().address()).isEqualTo(phone);
+    devices.erase(phone);
+    assertThat(devices.find(phone).filter(found -> found.erasingSince() == null)).isEmpty();
   }
 
   private void inspect() {

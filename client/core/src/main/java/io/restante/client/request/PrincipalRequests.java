@@ -2,10 +2,12 @@ package io.restante.client.request;
 
 import static io.restante.client.request.ResourcePath.path;
 
+import io.restante.client.error.RequestRejectedException;
 import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -38,6 +40,19 @@ public final class PrincipalRequests {
     return transport.find(principal(principalId).get(), Function.identity());
   }
 
+  /**
+   * Returns the principal with exactly this subject. That of an enrolled device has {@code device},
+   * with its {@code domain} and {@code name}.
+   */
+  public Optional<JsonObject> findBySubject(String subject) {
+    Request request =
+        Request.get("/principals").query("subject", Objects.requireNonNull(subject, "subject"));
+    // Release 1 ignores unknown parameters, and would answer with all principals.
+    return transport.send(request).body().objects("principals").stream()
+        .filter(principal -> subject.equals(principal.text("subject")))
+        .findFirst();
+  }
+
   /** Returns all principals. */
   public List<JsonObject> list() {
     return transport.send(Request.get("/principals"), answer -> answer.objects("principals"));
@@ -56,6 +71,19 @@ public final class PrincipalRequests {
   /** Disables a principal for good. */
   public void disable(String principalId) {
     transport.send(principal(principalId).delete());
+  }
+
+  /**
+   * Disables a principal, and starts its erasure on the server. Its name and subject are free when
+   * {@link #find} returns nothing. An enrolled device also loses its mailbox.
+   */
+  public void erase(String principalId) {
+    // Release 1 ignores unknown parameters, and would only disable the principal.
+    if (transport.send(principal(principalId).delete().query("erase", true)).status() != 202) {
+      throw new RequestRejectedException(
+          JsonObject.of("code", "NOT_ERASED")
+              .with("detail", "The server has only disabled the principal. Upgrade it to erase."));
+    }
   }
 
   /** Accepts the identity provider's tokens with this subject for a principal. */
