@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Notes the method and the path of each write on its way to a server. */
+/** Notes the method and the path of each write to a server, and the answer to each read. */
 final class RecordingProxy implements AutoCloseable {
   private static final List<String> HEADERS =
       List.of("Authorization", "Content-Type", "Idempotency-Key", "If-Match", "If-None-Match");
@@ -22,6 +22,7 @@ final class RecordingProxy implements AutoCloseable {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final List<String> writes = new CopyOnWriteArrayList<>();
+  private final List<String> answers = new CopyOnWriteArrayList<>();
   private final HttpServer server;
   private final URI target;
   private volatile boolean refusing;
@@ -39,6 +40,10 @@ final class RecordingProxy implements AutoCloseable {
 
   List<String> writes() {
     return writes;
+  }
+
+  List<String> answers() {
+    return answers;
   }
 
   /** From now on, no write reaches the server. */
@@ -70,6 +75,9 @@ final class RecordingProxy implements AutoCloseable {
           .forEach(name -> request.header(name, exchange.getRequestHeaders().getFirst(name)));
       HttpResponse<byte[]> reply =
           client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
+      if (method.equals("GET")) {
+        answers.add(new String(reply.body(), StandardCharsets.UTF_8));
+      }
       String type = reply.headers().firstValue("Content-Type").orElse("application/json");
       answer(exchange, reply.statusCode(), type, reply.body());
     }

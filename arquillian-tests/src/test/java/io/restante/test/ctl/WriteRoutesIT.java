@@ -37,6 +37,7 @@ class WriteRoutesIT {
       Map.of(
           "POST .*domain}/(messages|events|envelopes|receive)",
               "Batches over many resources. The commands send and receive take one resource.",
+          "POST .*/devices", "The batch of a sign-up service. device enrol takes one device.",
           "POST .*/commands", "An atomic command joins the writes of an application.",
           "POST .*/deliveries/(nack|renew)", "Only the consumer that has a lease needs them.",
           "POST .*/(discards|drain)", "Only a receiver needs them. receive acknowledges.",
@@ -180,6 +181,11 @@ class WriteRoutesIT {
     prints("webhook show bob", "/mail");
     ctl.ok("webhook delete bob --yes");
     ctl.ok("delete mailbox bob --yes --force");
+    ctl.ok("webhook set --all-mailboxes --delay 1m", endpoint.url("/wake"));
+    assertThat(ctl.ok("webhook show --all-mailboxes")).containsPattern("delaySeconds +60");
+    ctl.ok("webhook delete --all-mailboxes --yes");
+    ctl.ok("device enrol phone");
+    ctl.ok("device erase phone --yes");
   }
 
   /** A new operator finds why a friend is refused, clears a newsletter, and gives it a share. */

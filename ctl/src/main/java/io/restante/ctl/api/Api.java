@@ -109,11 +109,17 @@ public final class Api implements AutoCloseable {
 
   /** Returns the items of all pages, up to a limit. */
   public List<JsonObject> pages(Supplier<Request> list, String field, int limit) {
+    return pages(list, field, limit, item -> true);
+  }
+
+  /** Returns the items of all pages that pass a filter, up to a limit. */
+  public List<JsonObject> pages(
+      Supplier<Request> list, String field, int limit, Predicate<JsonObject> filter) {
     List<JsonObject> items = new ArrayList<>();
     whilePages(
         list,
         page -> {
-          items.addAll(page.objects(field));
+          page.objects(field).stream().filter(filter).forEach(items::add);
           if (page.flag("hasMore")) {
             terminal.progress("Read " + items.size() + " " + field + ".");
           }

@@ -5,6 +5,7 @@ import io.restante.ctl.operation.AuditCommand;
 import io.restante.ctl.operation.CommitCommand;
 import io.restante.ctl.operation.DeadLettersCommand;
 import io.restante.ctl.operation.DecisionTableCommand;
+import io.restante.ctl.operation.DeviceCommand;
 import io.restante.ctl.operation.FeatureCommand;
 import io.restante.ctl.operation.GrantCommand;
 import io.restante.ctl.operation.InboxCommand;
@@ -62,6 +63,7 @@ public final class Commands {
           ScheduleCommand.class,
           SagaCommand.class,
           MailboxCommand.class,
+          DeviceCommand.class,
           InboxCommand.class,
           OutboxCommand.class,
           TokenCommand.class,

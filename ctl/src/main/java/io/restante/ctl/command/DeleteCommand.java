@@ -16,10 +16,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "delete",
-    description = "Delete one thing. A principal is disabled for good.",
+    description = "Delete one thing. A principal is disabled for good, or erased.",
     footer = {
       "  restantectl delete queue hello --yes",
       "  restantectl delete topic prices --yes --force",
+      "  restantectl delete principal ann --erase --yes",
       "  restantectl delete record stock lamp --yes",
       "  restantectl delete latest prices lamp --yes",
       "  restantectl delete connection CONNECTION_ID --yes"
@@ -59,6 +60,11 @@ final class DeleteCommand implements Action {
       description = "Also delete the content of a queue, mailbox, topic or collection.")
   boolean force;
 
+  @Option(
+      names = "--erase",
+      description = "Also remove the name, subject, tokens and grants of a principal.")
+  boolean erase;
+
   static final class Kinds extends Words {
     Kinds() {
       super(KINDS, "record", "latest", "connection");
@@ -71,6 +77,9 @@ final class DeleteCommand implements Action {
     if (List.of("record", "latest").contains(word) == (key == null)) {
       throw Failure.invalid(
           "Write: restantectl delete " + word + (key == null ? " NAME KEY" : " NAME"));
+    }
+    if (erase) {
+      return erasure(session, word);
     }
     return switch (word) {
       case "record" ->
@@ -90,6 +99,20 @@ final class DeleteCommand implements Action {
               "AMQP connection " + name);
       default -> thing(session, Address.named(Kind.among(KINDS, word), session.domain(), name));
     };
+  }
+
+  private ExitCode erasure(Session session, String word) {
+    if (!word.equals("principal")) {
+      throw Failure.invalid("Only a principal takes --erase. See also: restantectl device erase");
+    }
+    Address address = Address.named(Kind.PRINCIPAL, session.domain(), name);
+    Session.requireYes(
+        yes, "The erasure of " + address + " cannot be undone. An enrolled device loses its mail.");
+    session.api().call(session.api().resolve(address).delete().query("erase", true));
+    session.result(
+        JsonObject.of("kind", word).with("name", name).with("deleted", true),
+        "Disabled " + address + ". Its erasure continues on the server.");
+    return ExitCode.OK;
   }
 
   private ExitCode part(Session session, Request request, String what) {

@@ -7,12 +7,14 @@ import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Table;
 import io.restante.ctl.terminal.Texts;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -36,6 +38,7 @@ import picocli.CommandLine.Parameters;
       "  restantectl list groups prices",
       "  restantectl list consumers orders",
       "  restantectl list senders bob",
+      "  restantectl list devices --seen-before 90d",
       "  restantectl list sagas --state TIMED_OUT --json",
       "  restantectl list tokens shop"
     })
@@ -87,6 +90,15 @@ final class ListCommand implements Action {
   @Option(names = "--by-size", description = "For senders: the most bytes first.")
   boolean bySize;
 
+  @Option(
+      names = "--seen-before",
+      paramLabel = "TIME",
+      description = "For devices and mailboxes: not seen since then, or for a length such as 90d.")
+  String seenBefore;
+
+  @Option(names = "--subject", paramLabel = "SUBJECT", description = "For principals: the subject.")
+  String subject;
+
   @Option(names = "--limit", paramLabel = "N", description = "The most items. Default: all.")
   int limit = Integer.MAX_VALUE;
 
@@ -113,6 +125,13 @@ final class ListCommand implements Action {
     }
     if (bySize && !list.equals("senders")) {
       throw Failure.invalid("Only list senders takes --by-size.");
+    }
+    if (seenBefore != null && (state != null || !List.of("devices", "mailboxes").contains(list))) {
+      throw Failure.invalid(
+          "Only list devices and list mailboxes take --seen-before, and not with --state.");
+    }
+    if (subject != null && !list.equals("principals")) {
+      throw Failure.invalid("Only list principals and device show take --subject.");
     }
     if (list.equals("consumers")) {
       return consumers(session);
@@ -212,7 +231,11 @@ final class ListCommand implements Action {
       case "nodes" -> unfiltered(list, api, Request.get("/admin/nodes"));
       case "grants", "tokens" ->
           unfiltered(list, api, Request.get("/principals/{}/" + list, api.principalId(owner)));
-      case "principals" -> pages(list, api, () -> Request.get("/principals"));
+      case "principals" -> 
+          pages(list, api, () -> Request.get("/principals").query("subject", subject));
+      case "mailboxes" -> pages(list, api, mailboxes(domain));
+      case "devices" ->
+          api.pages(filtered(mailboxes(domain)), "mailboxes", limit, each -> each.flag("enrolled"));
       case "features" -> unfiltered(list, api, Request.get("/admin/features"));
       case "connections" -> unfiltered(list, api, Request.get("/admin/amqp/connections"));
       case "beans" -> unfiltered(list, api, Request.get("/admin/beans"));
@@ -253,6 +276,13 @@ final class ListCommand implements Action {
     };
   }
 
+  private Supplier<Request> mailboxes(String domain) {
+    // A cursor is bound to the time, so all pages need the same one.
+    Instant before = Moments.past("--seen-before", seenBefore);
+    String route = before == null ? "/domains/{}/mailboxes" : "/domains/{}/stale-mailboxes";
+    return () -> Request.get(route, domain).query("seenBefore", before);
+  }
+
   private Address owner(String list, String domain) {
     return Address.parse(domain, owner, OWNERS.get(list));
   }
@@ -279,9 +309,12 @@ final class ListCommand implements Action {
   }
 
   private List<JsonObject> pages(String list, Api api, Supplier<Request> request) {
+    return api.pages(filtered(request), list, limit);
+  }
+
+  private Supplier<Request> filtered(Supplier<Request> request) {
     String wanted = state == null ? null : state.toUpperCase(Locale.ROOT);
-    return api.pages(
-        () -> request.get().query("prefix", prefix).query("state", wanted), list, limit);
+    return () -> request.get().query("prefix", prefix).query("state", wanted);
   }
 
   private static Map<String, String> columns() {
@@ -303,7 +336,8 @@ final class ListCommand implements Action {
     all.put(
         "mailboxes",
         "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook"
-            + " EXPIRED=expiredCount");
+            + " EXPIRED=expiredCount SEEN=receiverSeenAt");
+    all.put("devices", "DEVICE=mailbox PENDING=pendingCount SEEN=receiverSeenAt CREATED=createdAt");
     all.put(
         "topics",
         "topic EVENTS=storedEvents BYTES=storedBytes"

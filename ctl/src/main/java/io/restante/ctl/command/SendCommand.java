@@ -131,6 +131,9 @@ final class SendCommand implements Action {
   @Option(names = "--expires-at", paramLabel = "TIME", description = "The end of a message's life.")
   String expiresAt;
 
+  @Option(names = "--no-wake", description = "Call no webhook for this envelope.")
+  boolean noWake;
+
   @Override
   public ExitCode run(Session session) {
     Address to = Address.parse(session.domain(), target, Kind.QUEUE, Kind.TOPIC, Kind.MAILBOX);
@@ -146,6 +149,9 @@ final class SendCommand implements Action {
     if (to.kind() != Kind.QUEUE) {
       refuse("--priority or --fairness-key", "a topic or a mailbox", priority, fairnessKey);
       refuse("--replace-key", "a topic or a mailbox", replaceKey);
+    }
+    if (noWake && to.kind() != Kind.MAILBOX) {
+      throw Failure.invalid("Only a send to a mailbox takes --no-wake.");
     }
     Request request =
         switch (to.kind()) {
@@ -172,6 +178,7 @@ final class SendCommand implements Action {
 
   private ExitCode sendLines(Session session, Address to) {
     if (text
+        || noWake
         || (body != null && !body.equals("-"))
         || Stream.<Object>of(
                 contentType,
@@ -228,6 +235,7 @@ final class SendCommand implements Action {
         expiresAt);
     return JsonObject.of("messageId", id)
         .with("contentType", type == null ? contentType : type)
+        .with("wake", noWake ? false : null)
         .with("body", input(terminal).bytes());
   }
 

@@ -31,6 +31,10 @@ abstract class Words implements Iterable<String> {
             () ->
                 Failure.invalid(
                     "This command does not take the kind %s. %s"
-                        .formatted(argument, Texts.suggestion(argument, all))));
+                        .formatted(
+                            argument,
+                            word.matches("devices?")
+                                ? "See: restantectl device --help"
+                                : Texts.suggestion(argument, all))));
   }
 }

@@ -26,7 +26,7 @@ final class LineItems {
           Kind.QUEUE,
               words("headers orderingKey priority fairnessKey replaceKey notBefore expiresAt"),
           Kind.TOPIC, words("headers type key schemaVersion occurredAt correlationId causationId"),
-          Kind.MAILBOX, words("protocolVersion ttlSeconds acknowledgeTo"));
+          Kind.MAILBOX, words("protocolVersion ttlSeconds acknowledgeTo wake"));
 
   private static final List<String> OF_ALL = words("messageId eventId payload body contentType");
 

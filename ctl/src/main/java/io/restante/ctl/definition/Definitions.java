@@ -1,8 +1,10 @@
 package io.restante.ctl.definition;
 
+import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Json;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -35,6 +37,11 @@ public final class Definitions {
     Set<Section> ofDomain = new LinkedHashSet<>(sections);
     ofDomain.removeIf(section -> section.owner().indexOf(domain) != 0);
     return new Definitions(source, kept, ofDomain);
+  }
+
+  /** Returns the settings of one definition as the body of a request. */
+  public JsonObject settingsOf(Address address) {
+    return Json.object(all.get(address).settings());
   }
 
   String source() {

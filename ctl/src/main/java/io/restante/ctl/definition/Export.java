@@ -62,7 +62,7 @@ public final class Export {
    */
   public static Map<String, Object> document(
       Api api, Terminal terminal, String domain, Parts parts) {
-    Installation server = new Installation(api, terminal);
+    Installation server = new Installation(api, terminal, parts.omitted());
     Collection<Present> things = server.whole(domain);
     for (Present thing : List.copyOf(things)) {
       if (parts.items()
@@ -102,6 +102,9 @@ public final class Export {
       terminal.note(
           "To create its pushes, apply needs these variables: "
               + String.join(", ", export.variables));
+    }
+    if (things.stream().anyMatch(Present::isEnrolled)) {
+      terminal.note("Enrolled devices and their mailboxes are left out. A prune keeps them.");
     }
     if (parts.omitted().devices() && document.containsKey("principals")) {
       terminal.note("The file has no devices. With apply --prune, add: --keep devices");

@@ -63,6 +63,7 @@ final class Fields {
                   TEXT,
                   "orderingKey fairnessKey body contentType type key correlationId causationId")
               .add(INT, "priority protocolVersion schemaVersion")
+              .add(FLAG, "wake")
               .add(LONG, "ttlSeconds")
               .all);
 

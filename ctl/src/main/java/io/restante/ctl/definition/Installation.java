@@ -6,8 +6,10 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Omitted;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Terminal;
+import io.restante.error.ErrorCode;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads the definitions that a server has. It sees only what the grants of the caller show. */
 final class Installation {
@@ -23,10 +25,15 @@ final class Installation {
 
   private final Api api;
   private final Terminal terminal;
+  private final Omitted omitted;
   private final Map<Address, Present> things = new TreeMap<>();
   private final Set<Section> listed = new HashSet<>();
 
-  Installation(Api api, Terminal terminal) {
+  /**
+   * @param omitted the kinds that the caller does not need. The result may still have some of them
+   */
+  Installation(Api api, Terminal terminal, Omitted omitted) {
+    this.omitted = omitted;
     this.api = api;
     this.terminal = terminal;
   }
@@ -35,9 +42,11 @@ final class Installation {
   Collection<Present> whole(String only) {
     for (String domain : only == null ? domainNames() : List.of(only)) {
       add(Address.of(Kind.DOMAIN, domain), JsonObject.EMPTY);
-      Section.OF_DOMAIN.forEach(kind -> list(new Section(kind, List.of(domain))));
+      Section.OF_DOMAIN.stream()
+          .filter(kind -> kind != Kind.MAILBOX || !omitted.kinds().contains(kind))
+          .forEach(kind -> list(new Section(kind, List.of(domain))));
     }
-    if (only == null) {
+    if (only == null && !omitted.kinds().contains(Kind.PRINCIPAL)) {
       list(Section.PRINCIPALS);
       List.copyOf(things.values()).stream().filter(t -> !t.isUnmanaged()).forEach(this::addGrants);
     }
@@ -59,7 +68,9 @@ final class Installation {
       }
     }
     for (Definition definition : file.all()) {
-      if (definition.address().kind() != Kind.DOMAIN && !file.covers(definition.address())) {
+      Kind kind = definition.address().kind();
+      if ((kind != Kind.DOMAIN && !file.covers(definition.address()))
+          || (kind == Kind.PRINCIPAL && omitted.devices())) {
         find(definition.address());
       }
       definition.targets().stream().filter(target -> !file.has(target)).forEach(this::find);
@@ -117,9 +128,11 @@ final class Installation {
     }
     Kind kind = section.kind();
     Address owner = new Address(kind == Kind.GROUP ? Kind.TOPIC : Kind.DOMAIN, section.owner());
-    Supplier<Request> request =
-        () -> kind == Kind.PRINCIPAL ? Request.get("/principals") : owner.get('/' + kind.plural());
-    for (JsonObject state : api.pages(request, kind.plural())) {
+    List<JsonObject> states =
+        kind == Kind.PRINCIPAL
+            ? principals()
+            : api.pages(() -> owner.get('/' + kind.plural()), kind.plural());
+    for (JsonObject state : states) {
       Present thing = add(section.address(state.text(kind.nameField())), state);
       if (kind == Kind.TOPIC && thing.count("groups") > 0) {
         list(new Section(Kind.GROUP, thing.address().names()));
@@ -131,6 +144,25 @@ final class Installation {
     if (kind == Kind.QUEUE || kind == Kind.TOPIC) {
       listPushes(owner, kind);
     }
+  }
+
+  private List<JsonObject> principals() {
+    if (!omitted.devices()) {
+      return principals(null);
+    }
+    try {
+      return Stream.of("APPLICATION", "OPERATOR").flatMap(kind -> principals(kind).stream()).toList();
+    } catch (RequestRejectedException refused) {
+      if (refused.code() != ErrorCode.VALIDATION_FAILED) {
+        throw refused;
+      }
+      // Releases up to 5 cannot select a kind.
+      return principals(null).stream().filter(each -> !each.text("kind").equals("DEVICE")).toList();
+    }
+  }
+
+  private List<JsonObject> principals(String kind) {
+    return api.pages(() -> Request.get("/principals").query("kind", kind), "principals");
   }
 
   /** The list has no pages. If it is cut off, this asks each source. */

@@ -71,7 +71,8 @@ public final class Plan {
    * @throws Failure with the line of each error
    */
   public static Plan of(Definitions file, Api api, Terminal terminal, Mode mode) {
-    Plan plan = new Plan(file, new Installation(api, terminal).around(file, mode.prune()), mode);
+    Snapshot server = new Installation(api, terminal, mode.kept()).around(file, mode.prune());
+    Plan plan = new Plan(file, server, mode);
     ScheduleTrial.run(plan, api, terminal);
     return plan;
   }

@@ -43,15 +43,22 @@ record Present(Address address, Map<String, Object> settings, JsonObject state) 
     return state.has("disabledAt");
   }
 
+  /** Returns true for the principal and the mailbox of an enrolled device. */
+  boolean isEnrolled() {
+    return state.has("device") || state.flag("enrolled");
+  }
+
   /**
    * Returns true for things that a file does not manage. The first administrator has another name
    * in each installation. A disabled principal and a schedule that has ended are history. A
    * temporary resource of JMS ends with its client. Restante creates the queue of delayed events.
+   * A file would create the two parts of an enrolled device without their link.
    */
   boolean isUnmanaged() {
     return switch (address.kind()) {
       case PRINCIPAL ->
-          isDisabled() || address.name().equals("administrator-" + state.text("principalId"));
+          isEnrolled() || isDisabled() || address.name().equals("administrator-" + state.text("principalId"));
+      case MAILBOX -> isEnrolled();
       case SCHEDULE -> "ENDED".equals(state.text("state"));
       case QUEUE, TOPIC, GROUP ->
           address.names().stream().skip(1).anyMatch(TEMPORARY.asMatchPredicate());
