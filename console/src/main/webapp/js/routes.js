@@ -1,5 +1,6 @@
 /** The pages, and the grants for which the navigation shows them. */
 
+import { SEE_DEVICE } from "./actions/devices.js";
 import { SEE_QUEUE, SEE_TOPIC } from "./actions/kinds.js";
 import { Page } from "./components/page.js";
 import { html } from "./html.js";
@@ -7,6 +8,8 @@ import { AuditPage } from "./pages/audit.js";
 import { CollectionPage } from "./pages/collection.js";
 import { CollectionsPage } from "./pages/collections.js";
 import { deadLetterKinds, DeadLettersPage } from "./pages/dead-letters.js";
+import { DevicePage } from "./pages/device.js";
+import { DevicesPage } from "./pages/devices.js";
 import { ForwardsPage } from "./pages/forwards.js";
 import { GroupPage } from "./pages/group.js";
 import { HealthPage } from "./pages/health.js";
@@ -42,6 +45,7 @@ export const OF_DOMAIN = [
   { path: "dead-letters", label: T.deadLetters, shown: () => deadLetterKinds().length > 0 },
   { path: "topics", label: T.topics, shown: () => maySome(SEE_TOPIC, "topics/") },
   { path: "mailboxes", label: T.mailboxes, shown: () => maySome("mailbox:manage", "mailboxes/") },
+  { path: "devices", label: T.devices, shown: () => maySome(SEE_DEVICE, "mailboxes/") },
   { path: "schedules", label: T.schedules, shown: () => maySome("schedule:manage", "schedules/") },
   { path: "sagas", label: T.sagas, shown: () => maySome("saga:manage", "sagas/") },
   { path: "forwards", label: T.forwards, shown: () => maySome("transfer:operate", "queues/") },
@@ -68,6 +72,8 @@ const PAGES = {
   "topics/*/groups/*": GroupPage,
   mailboxes: MailboxesPage,
   "mailboxes/*": MailboxPage,
+  devices: DevicesPage,
+  "devices/*": DevicePage,
   schedules: SchedulesPage,
   "schedules/*": SchedulePage,
   sagas: SagasPage,

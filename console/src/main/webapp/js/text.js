@@ -129,6 +129,26 @@ export const T = {
   whyItIsNotDelivered: "Why it is not delivered",
   whyItReceivesNothing: "Why it receives nothing",
   defaultIs: "Default: {value}",
+  device: "Device",
+  devices: "Devices",
+  enrolled: "Enrolled",
+  erase: "Erase",
+  eraseIt: "Erase {name}",
+  erasureLeaves: "Audit records, backups and what it has sent to others stay. An erasure cannot be undone.",
+  lastSeenDevice: "Last seen",
+  openDevice: "Open the device {name}",
+  maySubmitTo: "May submit to",
+  wholeSubject: "Subject is",
+
+  // actions/devices.js
+  deviceNameHint: "Use an opaque name: the audit keeps it",
+  deviceSubjectHint: "Only if it signs in there",
+  enrolDevice: "Enrol device",
+  enrolMayChange: "If the device exists, this changes it.",
+  enrolMeans: "Creates a mailbox, and a principal that receives from it.",
+  eraseDeviceMeans: "Removes the mailbox with {envelopes}, and the tokens, grants, subject and name of the device.",
+  isEnrolled: "The device {name} is enrolled.",
+  submitToHint: "Mailboxes, such as bob, team-*",
 
   // actions/forwards.js
   createForward: "Create forward",
@@ -249,6 +269,8 @@ export const T = {
   editGrants: "Edit grants",
   grantNoun: ["grant", "grants"],
   grantsOf: "Edit the grants of {name}",
+  erasePrincipalMeans: "Disables the principal, and then removes its tokens, grants, subject and name.",
+  erasesItsMailbox: "It is an enrolled device, so its mailbox and envelopes are removed too.",
   issueMeans: "The token has all grants of the principal. It is shown only once.",
   issueToken: "Issue token",
   noSubjectMeans: "No token of the identity provider acts as this principal.",
@@ -662,6 +684,7 @@ export const T = {
   amqpAny: "AMQP: connections",
   collectionAny: "Collection: anything",
   deadLettersRedriven: "Dead letters: redriven",
+  deviceAny: "Device: anything",
   dispatchAny: "Installation: paused or resumed",
   envelopeAny: "Envelope: discard or quarantine",
   forwardAny: "Forward: anything",
@@ -707,6 +730,20 @@ export const T = {
   oneHour: "1 hour",
   oneWeek: "7 days",
   sentWithin: "Sent within",
+
+  // pages/device.js
+  erasureRuns: "The device is disabled. The server now erases it, and then frees its name.",
+  mailboxIsDeleted: "Deleted",
+  mailboxOfDevice: "Mailbox",
+  noSuchDevice: "There is no such device that you may see. It may have been erased.",
+
+  // pages/devices.js
+  devicesAre: "An enrolled device is a mailbox, and the principal that receives from it. Open one to erase it.",
+  noDevices: "No device was found.",
+  notEnrolled: "No enrolled device",
+  notSeenSince: "Not seen since",
+  subjectSearchMeans: "A subject is searched in all domains, and without the other filters.",
+  typeDeviceName: "Type the whole name of a device. A list needs the grant mailbox:manage.",
 
   // pages/forwards.js
   forwardNoun: ["forward", "forwards"],
@@ -791,6 +828,7 @@ export const T = {
     "The inbox accepts the next delivery again. It has no bodies, so the sender or the broker must deliver once more.",
 
   // pages/mailbox.js
+  belongsToDevice: "This mailbox belongs to a device. To remove both, erase the device.",
   accepted: "Accepted",
   body: "Body",
   cannotBeDecrypted: "Cannot be decrypted",

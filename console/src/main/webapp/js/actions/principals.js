@@ -51,6 +51,27 @@ export function disablePrincipal({ principalId, name, disabledAt }) {
 
 /**
  * @param {Item} principal
+ * @returns {Action | false}
+ */
+export function erasePrincipal({ principalId, name, device, erasingSince }) {
+  return (
+    !erasingSince && {
+      label: T.erase,
+      title: fill(T.eraseIt, { name }),
+      danger: true,
+      confirmName: name,
+      describe: () => html`
+        <p>${T.erasePrincipalMeans} ${device && html`<strong>${T.erasesItsMailbox}</strong>`}</p>
+        <p>${T.erasureLeaves}</p>
+      `,
+      call: () => ({ method: "DELETE", path: `/principals/${principalId}?erase=true` }),
+      next: () => pageLink("principals", { prefix: name }),
+    }
+  );
+}
+
+/**
+ * @param {Item} principal
  * @returns {Action}
  */
 export function setSubject(principal) {
@@ -140,10 +161,14 @@ export function issueToken({ principalId, name }) {
     ],
     describe: () => T.issueMeans,
     call: (body) => ({ method: "POST", path: `/principals/${principalId}/tokens`, body }),
-    result: ([{ token }]) =>
-      html`<p>${T.copyToken}</p>
-        <pre class="code secret" tabindex="0">${token}</pre>`,
+    result: ([{ token }]) => newToken(token),
   };
+}
+
+/** @param {string} token */
+export function newToken(token) {
+  return html`<p>${T.copyToken}</p>
+    <pre class="code secret" tabindex="0">${token}</pre>`;
 }
 
 /**

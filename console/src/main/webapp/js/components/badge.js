@@ -9,6 +9,7 @@ const TONES = {
   warn: [
     "PAUSED",
     "DEGRADED",
+    "ERASING",
     "TIMED_OUT",
     "LATE",
     "OVERLAP",
@@ -58,6 +59,12 @@ export function State({ of }) {
 /** @param {string} state */
 export function stateText(state) {
   return WORDS[state] ?? state[0] + state.slice(1).toLowerCase().replaceAll("_", " ");
+}
+
+/** @param {Item} principal a principal or a device */
+export function principalState({ erasingSince, disabledAt }) {
+  if (erasingSince) return "ERASING";
+  return disabledAt ? "DISABLED" : "ACTIVE";
 }
 
 /**

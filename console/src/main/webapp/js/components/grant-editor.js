@@ -11,6 +11,7 @@ const CAPABILITIES = [
   ...["publish", "read", "manage"].map((verb) => `topic:${verb}`),
   ...["consume", "manage"].map((verb) => `group:${verb}`),
   ...["submit", "receive", "manage"].map((verb) => `mailbox:${verb}`),
+  ...["enrol", "bind", "erase"].map((verb) => `device:${verb}`),
   ...["read", "write", "manage"].map((verb) => `record:${verb}`),
   ...["read", "write"].map((verb) => `protected:${verb}`),
   "schedule:manage",

@@ -43,6 +43,15 @@ export function Link({ to, query, text = to }) {
 }
 
 /**
+ * A link to a device of any domain.
+ *
+ * @param {{of: Item}} props
+ */
+export function DeviceLink({ of: { domain, name } }) {
+  return html`<a class="name" href=${pageLink(`devices/${name}`, {}, domain)}>${domain}/${name}</a>`;
+}
+
+/**
  * Returns the path of a message.
  *
  * @param {string} queue

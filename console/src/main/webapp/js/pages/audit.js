@@ -20,6 +20,7 @@ const ACTIONS = [
   ["dead-letter*", T.deadLettersRedriven],
   ["mailbox.*", T.mailboxAny],
   ["mailbox.delete*", T.mailboxDeleted],
+  ["device.*", T.deviceAny],
   ["envelope.*", T.envelopeAny],
   ["retention-change.*", T.retentionAny],
   ["webhook.*", T.webhookAny],

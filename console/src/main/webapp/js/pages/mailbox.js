@@ -1,3 +1,4 @@
+import { SEE_DEVICE } from "../actions/devices.js";
 import { MAILBOX_FIELDS } from "../actions/kinds.js";
 import {
   discardEnvelope,
@@ -17,7 +18,7 @@ import { Charts } from "../components/charts.js";
 import { Facts } from "../components/facts.js";
 import { Fullness } from "../components/fullness.js";
 import { Inconsistent } from "../components/inconsistent.js";
-import { Who } from "../components/links.js";
+import { Link, Who } from "../components/links.js";
 import { Loaded } from "../components/loaded.js";
 import { Notice } from "../components/notice.js";
 import { Page } from "../components/page.js";
@@ -114,7 +115,8 @@ function actionsOf(resource, mailbox) {
 }
 
 /**
- * Says that a limit is reached, the counters are inconsistent, or the webhook fails. Only the list shows this.
+ * Says that a device owns the mailbox, a limit is reached, the counters are inconsistent, or the webhook fails.
+ * Only the list shows this.
  *
  * @param {{name: string}} props
  */
@@ -127,6 +129,14 @@ function Trouble({ name }) {
     every: SLOWLY,
   }).data;
   return html`
+    ${
+      listed?.mailbox === name &&
+      listed.enrolled &&
+      html`<p class="lead">
+        ${T.belongsToDevice}${" "}
+        ${may(SEE_DEVICE, resource) && html`<${Link} to=${`devices/${name}`} text=${fill(T.openDevice, { name })} />`}
+      </p>`
+    }
     ${listed?.mailbox === name && listed.nearLimit && html`<${NearLimit} mailbox=${listed} />`}
     ${marked?.mailbox === name && html`<${Inconsistent} resource=${resource} />`}
     ${

@@ -1,6 +1,7 @@
 import {
   disablePrincipal,
   editGrants,
+  erasePrincipal,
   issueToken,
   removeGrant,
   revokeToken,
@@ -10,8 +11,9 @@ import { pageLink } from "../address.js";
 import { withQuery } from "../api.js";
 import { Actions } from "../components/actions.js";
 import { AuditTable } from "../components/audit-table.js";
-import { State, stateText } from "../components/badge.js";
+import { principalState, State, stateText } from "../components/badge.js";
 import { Facts } from "../components/facts.js";
+import { DeviceLink } from "../components/links.js";
 import { Loaded } from "../components/loaded.js";
 import { Notice } from "../components/notice.js";
 import { Page } from "../components/page.js";
@@ -35,8 +37,8 @@ export function PrincipalPage({ name: id }) {
     <${Page}
       title=${found?.name ?? T.principal}
       above=${[[T.access, "principals"]]}
-      badges=${found && html`<${State} of=${found.disabledAt ? "DISABLED" : "ACTIVE"} />`}
-      actions=${found && !found.disabledAt ? [setSubject(found), disablePrincipal(found)] : []}
+      badges=${found && html`<${State} of=${principalState(found)} />`}
+      actions=${found && [!found.disabledAt && setSubject(found), disablePrincipal(found), erasePrincipal(found)]}
     >
       <${Loaded} state=${state}>
         ${(/** @type {Item} */ principal) => html`
@@ -45,6 +47,7 @@ export function PrincipalPage({ name: id }) {
               of=${[
                 [T.id, html`<span class="id">${principal.principalId}</span>`],
                 [T.kind, stateText(principal.kind)],
+                [T.device, principal.device && html`<${DeviceLink} of=${principal.device} />`],
                 [T.subject, html`<${UserText} text=${principal.subject} />`],
                 [T.policyEpoch, numberText(principal.policyEpoch)],
                 [T.created, html`<${Time} of=${principal.createdAt} />`],

@@ -1,8 +1,7 @@
 import { createPrincipal } from "../actions/principals.js";
-import { parameter } from "../address.js";
 import { withQuery } from "../api.js";
-import { State, stateText } from "../components/badge.js";
-import { Filters } from "../components/filters.js";
+import { principalState, State, stateText } from "../components/badge.js";
+import { Filters, filterValues } from "../components/filters.js";
 import { Link } from "../components/links.js";
 import { Page } from "../components/page.js";
 import { PagedTable } from "../components/paged-table.js";
@@ -20,9 +19,14 @@ const COLUMNS = [
     cell: (principal) => html`<${Link} to=${`principals/${principal.principalId}`} text=${principal.name} />`,
   },
   { label: T.kind, cell: (principal) => stateText(principal.kind) },
-  { label: T.state, cell: (principal) => html`<${State} of=${principal.disabledAt ? "DISABLED" : "ACTIVE"} />` },
+  { label: T.state, cell: (principal) => html`<${State} of=${principalState(principal)} />` },
   textColumn(T.subject, "subject"),
   timeColumn(T.created, "createdAt"),
+];
+
+const FILTERS = [
+  { name: "prefix", label: T.nameStartsWith },
+  { name: "subject", label: T.wholeSubject },
 ];
 
 export function PrincipalsPage() {
@@ -30,10 +34,10 @@ export function PrincipalsPage() {
     <${Page} title=${T.access} actions=${[createPrincipal()]}>
       <p class="lead">${T.principalsAre}</p>
       <div class="panel">
-        <${Filters} fields=${[{ name: "prefix", label: T.nameStartsWith }]} />
+        <${Filters} fields=${FILTERS} />
         <${PagedTable}
           label=${T.principals}
-          path=${withQuery("/principals", { prefix: parameter("prefix") })}
+          path=${withQuery("/principals", filterValues(FILTERS))}
           field="principals"
           columns=${COLUMNS}
           noun=${T.principalNoun}
