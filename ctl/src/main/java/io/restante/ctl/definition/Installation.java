@@ -201,7 +201,13 @@ final class Installation {
   private void addGrants(Present thing) {
     if (thing.address().kind() == Kind.PRINCIPAL) {
       JsonObject state = thing.state();
-      JsonObject grants = api.call(Request.get("/principals/{}/grants", state.text("principalId")));
+      JsonObject grants =
+          api.find(Request.get("/principals/{}/grants", state.text("principalId"))).orElse(null);
+      if (grants == null) {
+        // It was erased after the list was read.
+        things.remove(thing.address());
+        return;
+      }
       add(
           thing.address(),
           state

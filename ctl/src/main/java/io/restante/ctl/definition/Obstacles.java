@@ -52,6 +52,9 @@ final class Obstacles {
   }
 
   private static String ofPrincipal(Change change) {
+    if (change.present().state().has("erasingSince")) {
+      return "The principal is being erased. Remove it from the file, or it is created again later.";
+    }
     if (change.present().isDisabled()) {
       return "The principal is disabled for good. Remove it from the file, or use another name.";
     }

@@ -144,6 +144,15 @@ class PlanTest {
     assertThat(planOfFile(file, true).notes()).singleElement().asString().contains("is your own");
   }
 
+  @Test
+  void principalThatIsBeingErasedIsNeitherPrunedNorChanged() {
+    has(Kind.PRINCIPAL, "ann", "'principalId':'1','disabledAt':'now','erasingSince':'now'");
+
+    assertThat(planOfFile("principals:", true).lines()).isEmpty();
+    assertThat(planOfFile("principals: {ann: {}}", false).lines())
+        .anyMatch(line -> line.contains("! The principal is being erased"));
+  }
+
   private void has(Kind kind, String path, String fields) {
     Address address = Address.of(kind, path.split("/", -1));
     server.put(
