@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.TestServer;
+import io.restante.test.mailbox.RestDevice;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.net.URL;
@@ -68,16 +70,30 @@ class ReleasedClientsIT {
     topic.put(Map.of()).expect(201);
     RestGroup.named(topic, "billing").put(Map.of("deadLetterQueue", "dead")).expect(201);
 
-    assertThat(run(new Baseline(release), argumentsOf(domain)))
+    assertThat(run(new Baseline(release), ClientProgram.class, argumentsOf(domain)))
         .containsExactly("delay 1000", "topics 1", "payload 2");
   }
 
-  private static List<String> run(Baseline release) throws Exception {
-    return run(release, newDomain());
+  @ParameterizedTest
+  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412"})
+  void eachClientListsDevicesAndKeepsTheGrantsOfASignUpService(String release) throws Exception {
+    TestDomain domain = TestDomain.newDomain();
+    TestPrincipal signUp = domain.principalWith("device:enrol", "device:bind", "device:erase");
+    RestDevice.named(domain, "ann").as(signUp).enrol();
+    String name = signUp.client().get("/whoami").text("name");
+    List<String> arguments =
+        List.of(TestServer.baseUri().toString(), TestServer.adminToken(), name);
+
+    assertThat(run(new Baseline(release), GrantsProgram.class, arguments))
+        .containsExactly("device:enrol", "device:bind", "device:erase");
   }
 
-  @SuppressWarnings("unchecked") // The class is a ClientProgram of another class loader.
-  private static List<String> run(Baseline release, List<String> arguments) throws Exception {
+  private static List<String> run(Baseline release) throws Exception {
+    return run(release, ClientProgram.class, newDomain());
+  }
+
+  @SuppressWarnings("unchecked") // The class is a program of another class loader.
+  private static List<String> run(Baseline release, Class<?> type, List<String> arguments) throws Exception {
     URL[] classPath = {
       release.file("jars/restante-api.jar").toUri().toURL(),
       release.file("jars/restante-client.jar").toUri().toURL(),
@@ -85,7 +101,7 @@ class ReleasedClientsIT {
     };
     try (URLClassLoader jars =
         new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
-      Object program = jars.loadClass(ClientProgram.class.getName()).getConstructor().newInstance();
+      Object program = jars.loadClass(type.getName()).getConstructor().newInstance();
       return ((UnaryOperator<List<String>>) program).apply(arguments);
     }
   }
