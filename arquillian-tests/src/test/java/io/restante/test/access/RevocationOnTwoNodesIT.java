@@ -237,6 +237,8 @@ class RevocationOnTwoNodesIT {
                 .with("If-Match", "\"2\"")
                 .put("/principals/" + last.get(stays).id() + "/grants", "{\"grants\":[]}");
         Refusals.require(withdrawn, 409, "CONFLICT");
+        String erasure = "/principals/" + last.get(stays).id() + "?erase=true";
+        Refusals.require(clients.get(stays).delete(erasure), 409, "CONFLICT");
       } finally {
         execute("UPDATE access_grant SET resource = '*' WHERE resource = 'hidden'");
         execute(EVICT_ALL);

@@ -38,7 +38,7 @@ class BackgroundBudgetIT {
   private static final String ORPHANS = "delete the samples of deleted resources";
   private static final String NEW_GRANTS = "examine new grants";
   private static final List<String> TASKS =
-      List.of(GAUGES, CHECK, STEP, ORPHANS, NEW_GRANTS, "store samples");
+      List.of(GAUGES, CHECK, STEP, ORPHANS, NEW_GRANTS, "store samples", "erase principals");
 
   /** Each makes the mailbox {@code %d} inconsistent. */
   private static final List<String> FAULTS =

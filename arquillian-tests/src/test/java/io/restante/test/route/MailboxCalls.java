@@ -38,6 +38,7 @@ public final class MailboxCalls {
           new Sample("POST", DEVICES, ENROL, "{\"items\":[{\"name\":\"{device}\"}]}"),
           new Sample("PUT", DEVICES + "/{device}", ENROL, "{\"submitTo\":[\"team-*\"]}"),
           new Sample("GET", DEVICES + "/{device}", ENROL, null),
+          new Sample("DELETE", DEVICES + "/{device}", "device:erase", null),
           new Sample("GET", MAILBOX + "/samples", MANAGE, null),
           new Sample("PUT", MAILBOX, MANAGE, "{\"maxPendingCount\":7}"),
           new Sample("GET", MAILBOX, MANAGE, null),
