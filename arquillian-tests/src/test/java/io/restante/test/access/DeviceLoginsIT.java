@@ -103,12 +103,18 @@ class DeviceLoginsIT {
   @Test
   void subjectOfADeviceIsRefusedWhileAnEarlierBuildRuns() {
     TestPrincipal principal = domain.principal();
+    String device = "/domains/" + domain.domain() + "/devices/phone";
+    Map<String, String> enrolment = Map.of("subject", subject("phone"));
 
     EarlierBuild.during(
         () -> {
           bind(principal, subject("phone")).expect(503);
+          domain.admin().put(device, enrolment).expect(503);
           bind(principal, user).expect(200);
         });
+
+    domain.admin().put(device, enrolment).expect(201);
+    domain.mailboxNamed("phone").as(RestClient.as(valid("phone"))).pull("").expect(200);
   }
 
   @Test

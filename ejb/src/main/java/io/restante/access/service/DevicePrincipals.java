@@ -13,6 +13,7 @@ import io.restante.mailbox.MailboxState;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
 import io.restante.platform.database.AfterCommitAction;
+import io.restante.platform.database.MixedVersions;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -46,6 +47,7 @@ public class DevicePrincipals {
   @Inject private AuditTrail audit;
   @Inject private ChangeLog changes;
   @Inject private TokenConfig tokenConfig;
+  @Inject private MixedVersions versions;
   @Inject private Clock clock;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
@@ -124,7 +126,7 @@ public class DevicePrincipals {
     /**
      * Returns true if the device is enrolled. Changes nothing.
      *
-     * @throws RestanteException CONFLICT or FORBIDDEN if the enrolment is refused
+     * @throws RestanteException CONFLICT, FORBIDDEN or UNAVAILABLE if the enrolment is refused
      */
     public boolean check(DeviceAccess wanted) {
       EnrolledDevice device = enrolled.get(wanted.name());
@@ -135,8 +137,11 @@ public class DevicePrincipals {
             "A principal that was not enrolled has the name for this device's principal."
                 + " Choose a different name, or ask an administrator to erase that principal.");
       }
-      if (hasNewSubject(wanted, device) && takenSubjects.contains(wanted.subject())) {
-        throw conflict("Another principal has this subject. Each device needs its own subject.");
+      if (hasNewSubject(wanted, device)) {
+        PrincipalService.requireKnownToAllNodes(wanted.subject(), versions);
+        if (takenSubjects.contains(wanted.subject())) {
+          throw conflict("Another principal has this subject. Each device needs its own subject.");
+        }
       }
       return device != null;
     }

@@ -322,9 +322,7 @@ public class PrincipalService {
    */
   private void assign(String subject, Principal principal) {
     Principal.requireSubject(subject);
-    if (DeviceSubjects.isOfDevice(subject)) {
-      versions.require(DEVICES_MIGRATION, "Subjects with a device");
-    }
+    requireKnownToAllNodes(subject, versions);
     if (store
         .findBySubject(subject)
         .filter(other -> !other.principalId().equals(principal.principalId()))
@@ -354,5 +352,12 @@ public class PrincipalService {
 
   static String newId() {
     return UuidCreator.getTimeOrderedEpoch().toString();
+  }
+
+  /** An earlier build would let a plain {@code sub} match the subject of a device. */
+  static void requireKnownToAllNodes(String subject, MixedVersions versions) {
+    if (DeviceSubjects.isOfDevice(subject)) {
+      versions.require(DEVICES_MIGRATION, "Subjects with a device");
+    }
   }
 }
