@@ -51,7 +51,7 @@ class DeviceCommandsIT {
     assertThat(found.path("submitTo").toString()).isEqualTo("[\"bob\",\"p*\"]");
     Ctl.Result repeat = signUp.run(enrol, "--submit-to", "").expect(5);
     assertThat(repeat.out()).isEmpty();
-    assertThat(repeat.err()).contains("Warning: ", "token issue");
+    assertThat(repeat.err()).contains("Warning: ", "enrolled before", "token issue");
     assertThat(signUp.ok("device show p1")).containsPattern("pendingCount +1").contains("[]");
 
     assertThat(signUp.ok("device erase p1 --yes --wait --timeout 120")).startsWith("Erased");

@@ -5,6 +5,7 @@ import io.restante.client.error.RequestRejectedException;
 import io.restante.client.error.RestanteClientException;
 import io.restante.client.error.UnknownOutcomeException;
 import io.restante.client.http.Request;
+import io.restante.client.http.Response;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
@@ -75,9 +76,14 @@ public final class Api implements AutoCloseable {
 
   /** Sends a request. All its attempts have the same key, so a write happens once. */
   public JsonObject call(Request request) {
+    return send(request).body();
+  }
+
+  /** Sends a request as {@link #call} does, and also returns the status of its answer. */
+  public Response send(Request request) {
     String key = UUID.randomUUID().toString();
     try {
-      return client.transport().withoutRetries().withKey(key).send(request).body();
+      return client.transport().withoutRetries().withKey(key).send(request);
     } catch (RestanteClientException first) {
       if (!PASSING.contains(first.codeName())) {
         throw first;
@@ -86,7 +92,7 @@ public final class Api implements AutoCloseable {
         terminal.note(first.codeName() + ": " + first.detail() + " Trying again.");
       }
       try {
-        return client.transport().withKey(key).send(request).body();
+        return client.transport().withKey(key).send(request);
       } catch (RestanteClientException last) {
         boolean stillUnknown =
             first instanceof UnknownOutcomeException && !(last instanceof RequestRejectedException);
@@ -152,7 +158,11 @@ public final class Api implements AutoCloseable {
 
   /** Sends a request, and shows the warnings of its answer. */
   public JsonObject callAndWarn(Request request) {
-    JsonObject answer = call(request);
+    return warn(call(request));
+  }
+
+  /** Shows the warnings of an answer, and returns the answer. */
+  public JsonObject warn(JsonObject answer) {
     if (answer.has("warnings")) {
       answer.texts("warnings").forEach(warning -> terminal.note("Warning: " + warning));
     }

@@ -1,6 +1,7 @@
 package io.restante.ctl.operation;
 
 import io.restante.client.http.Request;
+import io.restante.client.http.Response;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
@@ -71,8 +72,12 @@ public final class DeviceCommand {
       Address device = session.address(name, Kind.MAILBOX);
       Request request =
           Request.put(ROUTE, device.domain(), device.name()).body(body(session, device));
-      JsonObject answer = session.api().callAndWarn(request);
-      String done = "The device " + device.path() + " is enrolled.";
+      Response response = session.api().send(request);
+      JsonObject answer = session.api().warn(response.body());
+      String done =
+          response.status() == 201
+              ? "Enrolled the device " + device.path() + "."
+              : "Updated the device " + device.path() + ", which was enrolled before.";
       if (!issueToken) {
         session.result(answer, done);
       } else if (answer.has("token")) {

@@ -79,6 +79,7 @@ class DeviceRequestsIT extends ProxiedCase {
   @Test
   void eachItemOfARetriedBatchHasItsOwnResult() {
     String subject = TestDomain.unique("auth0|Zoë +&=%");
+    client().mailboxes().put(address("support"));
     proxy.next(Fault.CUT_AFTER_ANSWER);
 
     List<ItemResult<EnrolmentReceipt>> results =
@@ -87,13 +88,13 @@ class DeviceRequestsIT extends ProxiedCase {
             .enrol(
                 List.of(
                     Enrolment.of(address("tablet")).withToken(),
-                    Enrolment.of(address("watch")).withSubmitTo(List.of("a*b")),
+                    Enrolment.of(address("support")),
                     Enrolment.of(phone)
                         .withSubject(subject)
                         .withMailbox(MailboxSettings.defaults().withSharePerSender(7, 0))));
 
     assertThat(results.get(0).failure().codeName()).isEqualTo("TOKEN_LOST");
-    assertThat(results.get(1).failure().code()).isEqualTo(ErrorCode.VALIDATION_FAILED);
+    assertThat(results.get(1).failure().code()).isEqualTo(ErrorCode.CONFLICT);
     DeviceState device = results.get(2).orThrow().device();
     assertThat(device.mailbox().settings().maxPendingCountPerSender()).isEqualTo(7);
     assertThat(client.devices().find(phone)).contains(device);
