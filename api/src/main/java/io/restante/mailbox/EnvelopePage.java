@@ -11,7 +11,8 @@ import java.util.List;
  * @param beyondEnd whether the query began after a sequence that the mailbox has not reached, for
  *     example because it was created again. Then pull from the beginning
  */
-public record EnvelopePage(List<PendingEnvelope> envelopes, long position, boolean hasMore, boolean beyondEnd) {
+public record EnvelopePage(
+    List<PendingEnvelope> envelopes, long position, boolean hasMore, boolean beyondEnd) {
   public EnvelopePage {
     envelopes = List.copyOf(envelopes);
   }

@@ -1,14 +1,14 @@
 package io.restante.bench;
 
-import java.util.ArrayList;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -151,7 +151,8 @@ public final class RestSystem {
   }
 
   /** Acknowledges envelopes, if there are any. Returns their number. */
-  public static int acknowledge(HttpConnection connection, String mailbox, List<String> identities) {
+  public static int acknowledge(
+      HttpConnection connection, String mailbox, List<String> identities) {
     if (!identities.isEmpty()) {
       String items = "{\"items\":[" + String.join(",", identities) + "]}";
       connection.expect(200, "POST", mailbox(mailbox) + "/acknowledgements", JSON, bytes(items));

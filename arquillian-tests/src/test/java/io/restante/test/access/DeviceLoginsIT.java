@@ -1,13 +1,10 @@
 package io.restante.test.access;
 
-import io.restante.test.fixture.EarlierBuild;
-import io.restante.test.mcp.RawMcp;
-import java.net.http.HttpRequest;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.access.DeviceSubjects;
 import io.restante.test.amqp.SocketPeer;
+import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
@@ -16,9 +13,12 @@ import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
+import io.restante.test.mcp.RawMcp;
 import io.restante.test.request.Refusals;
 import io.restante.test.webhook.EventStream;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

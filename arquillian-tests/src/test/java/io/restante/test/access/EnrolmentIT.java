@@ -74,8 +74,11 @@ class EnrolmentIT {
     assertThat(rows()).containsExactly(3L, 4L);
     assertThat(domain.mailboxNamed("ann").counter("maxPendingCountPerSender")).isEqualTo(5);
     JsonNode found = domain.admin().get("/principals?subject=" + subject).expect(200).json();
-    assertThat(found.path("principals")).map(p -> p.at("/device/name").asText()).containsExactly("first");
-    assertThat(RestClient.as(items.at("/0/device/token").asText()).get("/whoami").text("principalId"))
+    assertThat(found.path("principals"))
+        .map(p -> p.at("/device/name").asText())
+        .containsExactly("first");
+    assertThat(
+            RestClient.as(items.at("/0/device/token").asText()).get("/whoami").text("principalId"))
         .isEqualTo(found.at("/principals/0/principalId").asText());
     assertThat(domain.admin().get("/principals?kind=OPERATOR").json().findValuesAsText("kind"))
         .containsOnly("OPERATOR");
@@ -85,9 +88,23 @@ class EnrolmentIT {
   @Tag("slow")
   void mailboxHasTheSettingsOfAPlainOneAndARepetitionWritesNothing() {
     Map<String, ?> settings =
-        Map.of("defaultTtlSeconds", 700, "maxPendingCount", 7, "maxPendingBytes", 7_000,
-            "maxEnvelopeBytes", 70, "maxPendingCountPerSender", 0, "maxPendingBytesPerSender", 900,
-            "acknowledgements", "FINALIZED", "encrypted", false);
+        Map.of(
+            "defaultTtlSeconds",
+            700,
+            "maxPendingCount",
+            7,
+            "maxPendingBytes",
+            7_000,
+            "maxEnvelopeBytes",
+            70,
+            "maxPendingCountPerSender",
+            0,
+            "maxPendingBytesPerSender",
+            900,
+            "acknowledgements",
+            "FINALIZED",
+            "encrypted",
+            false);
     Map<String, ?> request =
         Map.of("subject", subject, "submitTo", List.of("*"), "mailbox", settings);
     JsonNode first = ann.put(request).expect(201).json();
@@ -105,7 +122,8 @@ class EnrolmentIT {
   @Tag("slow")
   void badInputNamesItsFieldAndLeavesNothing() {
     Refusals.requireInvalid(ann.put(Map.of("subject", " ")), "subject");
-    Refusals.requireInvalid(ann.put(Map.of("submitTo", List.of("a", "mailboxes/b"))), "submitTo[1]");
+    Refusals.requireInvalid(
+        ann.put(Map.of("submitTo", List.of("a", "mailboxes/b"))), "submitTo[1]");
     Refusals.requireInvalid(ann.put(Map.of("submitTo", Collections.nCopies(101, "a"))), "submitTo");
     Refusals.requireInvalid(
         ann.put(Map.of("mailbox", Map.of("maxPendingCount", 0))), "mailbox.maxPendingCount");
@@ -172,7 +190,15 @@ class EnrolmentIT {
               for (int i = 0; i < 100; i++) {
                 String name = TestDomain.unique("d");
                 items.add(
-                    Map.of("name", name, "subject", name, "submitTo", List.of("*"), "issueToken", true));
+                    Map.of(
+                        "name",
+                        name,
+                        "subject",
+                        name,
+                        "submitTo",
+                        List.of("*"),
+                        "issueToken",
+                        true));
               }
               long before = statements();
               assertThat(enrolAll(items).findValuesAsText("status")).containsOnly("201");

@@ -1,6 +1,5 @@
 package io.restante.test.access;
 
-import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.TestServer;
 import io.restante.test.request.Refusals;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;

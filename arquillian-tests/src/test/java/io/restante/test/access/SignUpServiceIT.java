@@ -16,7 +16,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A caller with only the grants for devices reads no enrolled device's mail, and gains no grant. */
+/**
+ * A caller with only the grants for devices reads no enrolled device's mail, and gains no grant.
+ */
 @Tag("slow")
 class SignUpServiceIT {
   private static final Map<String, ?> TOKEN = Map.of("issueToken", true);

@@ -118,7 +118,9 @@ class DeviceCommandsIT {
 
       JsonNode exported =
           recorded.json("export --without mailboxes,devices").path("principals").path(service);
-      recorded.reading("principals: {%s: %s}".formatted(service, exported)).ok("diff - --keep devices");
+      recorded
+          .reading("principals: {%s: %s}".formatted(service, exported))
+          .ok("diff - --keep devices");
 
       assertThat(exported.findValuesAsText("capability")).containsExactly("device:enrol");
       assertThat(proxy.answers()).isNotEmpty().noneMatch(answer -> answer.contains(phone));

@@ -1,6 +1,5 @@
 package io.restante.test.mailbox;
 
-import io.restante.test.fixture.EarlierBuild;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import io.restante.client.RestanteClient;
 import io.restante.client.error.RequestRejectedException;
 import io.restante.client.request.MailStreamEnd;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
@@ -191,7 +191,10 @@ class MailStreamIT {
     mailbox.submit("m1").expect(201);
     MailboxAddress address = new MailboxAddress(domain.domain(), mailbox.name());
     try (RestanteClient client =
-        RestanteClient.builder().endpoint(TestServer.baseUri().toString()).token(receiver::token).build()) {
+        RestanteClient.builder()
+            .endpoint(TestServer.baseUri().toString())
+            .token(receiver::token)
+            .build()) {
       var mailboxes = client.mailboxes();
       List<MailStreamEnd> ends = new ArrayList<>();
 

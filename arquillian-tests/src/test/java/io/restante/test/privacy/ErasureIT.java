@@ -43,7 +43,8 @@ class ErasureIT {
     eraser.delete(device.path).expect(404);
 
     RestClient keyed = admin.withKey(device.name);
-    assertThat(device.enrol(keyed).expect(201).text("principalId")).isNotEqualTo(device.principalId);
+    assertThat(device.enrol(keyed).expect(201).text("principalId"))
+        .isNotEqualTo(device.principalId);
     assertThat(device.mailbox.as(keyed).drain(1).expect(200).text()).doesNotContain(device.mail);
     eraser.withKey("first").delete(device.path).expect(202);
     assertThat(admin.get(device.path).expect(200).json().has("erasingSince")).isFalse();
@@ -88,7 +89,9 @@ class ErasureIT {
 
     device.requireOnlyAudited(TestServer.openDatabase());
     assertThat(new ResourceRows("mailbox", "mailbox_id", id).all()).isEmpty();
-    assertThat(Rows.select("SELECT 1 FROM outbox WHERE subject_type = 'mailbox' AND subject_id = ?", id))
+    assertThat(
+            Rows.select(
+                "SELECT 1 FROM outbox WHERE subject_type = 'mailbox' AND subject_id = ?", id))
         .isEmpty();
     assertThat(Rows.count("SELECT COUNT(*) FROM idempotency_record WHERE resource = 'ownerless'"))
         .isEqualTo(9_000);
@@ -99,7 +102,10 @@ class ErasureIT {
   @Tag("slow")
   void othersKeepTheirDataAndNothingReachesTheNewDevice() {
     RestMailbox contact = fixture.mailbox(Map.of("acknowledgements", "FINALIZED"));
-    contact.as(device.client).submit("sent", new byte[1], Map.of("acknowledgeTo", device.name)).expect(201);
+    contact
+        .as(device.client)
+        .submit("sent", new byte[1], Map.of("acknowledgeTo", device.name))
+        .expect(201);
     RestMailbox ofSender = device.mailbox.as(admin.withKey("submit"));
     ofSender.submit("old").expect(201);
     RestMailbox namesake = RestMailbox.named(TestDomain.newDomain(), device.name);
@@ -114,7 +120,9 @@ class ErasureIT {
 
     assertThat(namesake.as(admin.withKey("drain")).drain(1).text()).contains("kept");
     assertThat(ofSender.submit("old").header("Idempotency-Replayed")).contains("true");
-    assertThat(contact.senders("").expect(200).text()).contains(device.principalId).doesNotContain(device.name);
+    assertThat(contact.senders("").expect(200).text())
+        .contains(device.principalId)
+        .doesNotContain(device.name);
     assertThat(contact.acknowledge(device.principalId, "sent")).containsExactly("COMMITTED");
     String states = "SELECT state FROM outbox WHERE subject_type = 'mailbox' AND subject_id = ?";
     await().untilAsserted(() -> assertThat(Rows.texts(states, oldId)).containsExactly("DONE"));
@@ -125,7 +133,8 @@ class ErasureIT {
   @Tag("slow")
   void answersOfABatchAndOfADeletedMailboxAreErased() throws SQLException {
     String devices = "/domains/" + fixture.domain() + "/devices";
-    Map<String, ?> batch = Map.of("items", List.of(Map.of("name", "other"), Map.of("name", device.name)));
+    Map<String, ?> batch =
+        Map.of("items", List.of(Map.of("name", "other"), Map.of("name", device.name)));
     admin.withKey("batch").post(devices, batch).expect(200);
     device.used().mailbox.delete(true).expect(204);
 
@@ -133,7 +142,8 @@ class ErasureIT {
     finish(device.path);
 
     device.requireOnlyAudited(TestServer.openDatabase());
-    assertThat(admin.withKey("batch").post(devices, batch).expect(200).text()).doesNotContain(device.subject);
+    assertThat(admin.withKey("batch").post(devices, batch).expect(200).text())
+        .doesNotContain(device.subject);
   }
 
   @Test
@@ -160,7 +170,9 @@ class ErasureIT {
   void principalLeavesNeitherNameNorSubjectNorItsAnswers() throws SQLException {
     String name = TestDomain.unique("person");
     Map<String, ?> person = Map.of("name", name, "kind", "OPERATOR", "subject", name);
-    String path = "/principals/" + admin.withKey(name).post("/principals", person).expect(201).text("principalId");
+    String path =
+        "/principals/"
+            + admin.withKey(name).post("/principals", person).expect(201).text("principalId");
     TestPrincipal sender = fixture.sender();
     device.mailbox.as(sender.client().withKey("own")).submit(device.mail).expect(201);
 
@@ -175,7 +187,10 @@ class ErasureIT {
       assertThat(MarkedDevice.tablesWith(database, name)).isEmpty();
       assertThat(MarkedDevice.tablesWith(database, device.mail)).containsExactly("envelope");
     }
-    assertThat(Rows.texts("SELECT action FROM audit_record WHERE resource = ? ORDER BY id", path.substring(1)))
+    assertThat(
+            Rows.texts(
+                "SELECT action FROM audit_record WHERE resource = ? ORDER BY id",
+                path.substring(1)))
         .containsExactly("principal.create", "principal.erase", "principal.erased");
     admin.post("/principals", person).expect(201);
   }
@@ -185,7 +200,8 @@ class ErasureIT {
         "INSERT INTO quarantined_envelope (mailbox_id, sequence, sender, message_id, digest,"
             + " body_bytes, protocol_version, accepted_at, body, kind, quarantined_at)"
             + " SELECT ?, seq, 's', seq, 'd', 100000, 1, NOW(), ?, 0, NOW() FROM seq_1_to_400",
-        mailboxId, device.mail);
+        mailboxId,
+        device.mail);
     Rows.change(
         "INSERT INTO tombstone (mailbox_id, sender, message_id, sequence, finalization, digest,"
             + " accepted_at, finalized_at) SELECT ?, 's', seq, seq, 0, 'd', NOW(), NOW() FROM seq_1_to_600",
@@ -214,7 +230,9 @@ class ErasureIT {
         mailboxId);
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> Rows.count("SELECT COUNT(*) FROM outbox WHERE INSTR(detail, ?)", device.name) == 1);
+        .until(
+            () ->
+                Rows.count("SELECT COUNT(*) FROM outbox WHERE INSTR(detail, ?)", device.name) == 1);
   }
 
   private long mailboxId() {

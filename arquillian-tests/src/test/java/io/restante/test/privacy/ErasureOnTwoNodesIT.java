@@ -22,15 +22,20 @@ class ErasureOnTwoNodesIT {
     RestClient first = own.admin(0);
     MarkedDevice device = new MarkedDevice(TestDomain.newDomain(own.admin(1))).used();
     CompletableFuture<Reply> waiting =
-        device.client.sendAsync("GET", device.mailbox.path() + "/envelopes?after=3&waitSeconds=20", null);
+        device.client.sendAsync(
+            "GET", device.mailbox.path() + "/envelopes?after=3&waitSeconds=20", null);
 
     first.delete(device.path).expect(202);
     Reply enrolled =
-        await().atMost(Duration.ofMinutes(1)).until(() -> device.enrol(first), reply -> reply.status() != 409).expect(201);
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> device.enrol(first), reply -> reply.status() != 409)
+            .expect(201);
 
     device.mailbox.submit("new").expect(201);
     device.mailbox.as(device.client).pull("").expect(401);
     assertThat(waiting.join().status()).isIn(401, 404);
-    assertThat(device.mailbox.as(own.admin(1).withToken(enrolled.text("token"))).pendingIds()).containsExactly("new");
+    assertThat(device.mailbox.as(own.admin(1).withToken(enrolled.text("token"))).pendingIds())
+        .containsExactly("new");
   }
 }

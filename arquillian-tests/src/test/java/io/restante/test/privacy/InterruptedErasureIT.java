@@ -82,21 +82,28 @@ class InterruptedErasureIT {
         "INVOKE MailboxDirectory.require",
         "flag(\"%s\")".formatted(device.name),
         hold.until(device.name));
-    CompletableFuture<Reply> drain = device.client.sendAsync("POST", device.mailbox.path() + "/drain", null);
+    CompletableFuture<Reply> drain =
+        device.client.sendAsync("POST", device.mailbox.path() + "/drain", null);
     hold.awaitThreads(1);
     admin.delete(device.path).expect(202);
     device.awaitErased();
     device.enrol(admin).expect(201);
     device.mailbox.submit("new").expect(201);
 
-    addRule("mailbox.service.MailboxService", "get", "ENTRY", "TRUE", "signalWake(\"%s\")".formatted(device.name));
+    addRule(
+        "mailbox.service.MailboxService",
+        "get",
+        "ENTRY",
+        "TRUE",
+        "signalWake(\"%s\")".formatted(device.name));
     device.mailbox.get().expect(200);
 
     drain.join().expect(404);
     assertThat(device.mailbox.pendingIds()).containsExactly("new");
   }
 
-  private static void addRule(String type, String method, String place, String condition, String action) {
+  private static void addRule(
+      String type, String method, String place, String condition, String action) {
     FaultServer.rules().add(RULE.formatted(type, method, place, condition, action));
   }
 }

@@ -50,7 +50,8 @@ final class MarkedDevice {
     Map<String, ?> settings = Map.of("encrypted", false, "maxPendingCountPerSender", 2_000);
     return caller.put(
         path,
-        Map.of("subject", subject, "submitTo", List.of("*"), "issueToken", true, "mailbox", settings));
+        Map.of(
+            "subject", subject, "submitTo", List.of("*"), "issueToken", true, "mailbox", settings));
   }
 
   /** Leaves an envelope, tombstones, and stored answers of two principals. */

@@ -1,14 +1,14 @@
 package io.restante.test.webhook;
 
-import io.restante.test.harness.TestServer;
-import io.restante.mailbox.Submission;
-import io.restante.mailbox.MailboxAddress;
-import io.restante.client.RestanteClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.client.RestanteClient;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Submission;
 import io.restante.test.encryption.StoredBodies;
 import io.restante.test.fixture.EarlierBuild;
+import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import io.restante.test.route.ScheduleCalls;

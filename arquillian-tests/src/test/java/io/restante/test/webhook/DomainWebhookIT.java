@@ -1,16 +1,16 @@
 package io.restante.test.webhook;
 
-import io.restante.test.harness.TestServer;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -126,7 +126,9 @@ class DomainWebhookIT extends WakeUpCase {
     other.submit("m1").expect(201);
 
     assertThat(gateway.awaitCalls("/in", 2).get(1).body()).isEqualTo(callFor(other.name()));
-    await().atMost(LIMIT).until(() -> !domain.admin().get(domainWebhook).json().has("failingSince"));
+    await()
+        .atMost(LIMIT)
+        .until(() -> !domain.admin().get(domainWebhook).json().has("failingSince"));
     passDelay();
   }
 
@@ -139,7 +141,8 @@ class DomainWebhookIT extends WakeUpCase {
         "UPDATE domain_webhook SET succeeded_at = created_at + INTERVAL 1 HOUR,"
             + " failed_at = succeeded_at WHERE domain_id = ?",
         id);
-    gateway.answering(call -> call.sendResponseHeaders(gateway.calls().size() == 1 ? 500 : 204, -1));
+    gateway.answering(
+        call -> call.sendResponseHeaders(gateway.calls().size() == 1 ? 500 : 204, -1));
 
     try (Connection holder = TestServer.openDatabase();
         Statement statement = holder.createStatement()) {

@@ -1,9 +1,9 @@
 package io.restante.test.webhook;
 
-import io.restante.client.json.JsonObject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.client.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

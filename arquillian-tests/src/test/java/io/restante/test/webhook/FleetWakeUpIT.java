@@ -60,7 +60,8 @@ class FleetWakeUpIT extends WakeUpCase {
     }
     assertThat(events("o.state = 'DONE'")).isEqualTo(DEVICES);
     assertThat(gateway.calls()).allMatch(call -> call.isSignedWith(secret));
-    assertThat(gateway.calls().stream().map(WebhookReceiver.Call::body).distinct().sorted().toList())
+    assertThat(
+            gateway.calls().stream().map(WebhookReceiver.Call::body).distinct().sorted().toList())
         .isEqualTo(
             IntStream.range(0, DEVICES)
                 .filter(device -> !isConnected(device))

@@ -1,22 +1,22 @@
 package io.restante.bench.fleet;
 
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import io.restante.bench.Client;
 import io.restante.bench.HttpConnection;
 import io.restante.bench.Load;
 import io.restante.bench.RestSystem;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Answers each hint with a pull and an acknowledgement, and each envelope of a stream with an

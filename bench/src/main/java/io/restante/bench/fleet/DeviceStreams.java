@@ -182,7 +182,11 @@ final class DeviceStreams implements AutoCloseable {
       String path = RestSystem.mailbox(StoredDevices.mailbox(number));
       String request =
           "GET %s/events%s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n\r\n"
-              .formatted(path, hasContent ? "?content=true" : "", node.getAuthority(), StoredDevices.token(number));
+              .formatted(
+                  path,
+                  hasContent ? "?content=true" : "",
+                  node.getAuthority(),
+                  StoredDevices.token(number));
       // The empty buffer of a new socket takes the whole request.
       channel.write(ByteBuffer.wrap(Texts.ascii(request)));
       key.interestOps(SelectionKey.OP_READ);

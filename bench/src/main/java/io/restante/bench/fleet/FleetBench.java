@@ -1,6 +1,5 @@
 package io.restante.bench.fleet;
 
-import org.HdrHistogram.Histogram;
 import io.restante.bench.ArtemisServer;
 import io.restante.bench.BenchForm;
 import io.restante.bench.Client;
@@ -27,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.HdrHistogram.Histogram;
 
 /** The cases of the form {@code fleet}. They share the servers, the devices and their streams. */
 public final class FleetBench {

@@ -231,7 +231,7 @@ final class ListCommand implements Action {
       case "nodes" -> unfiltered(list, api, Request.get("/admin/nodes"));
       case "grants", "tokens" ->
           unfiltered(list, api, Request.get("/principals/{}/" + list, api.principalId(owner)));
-      case "principals" -> 
+      case "principals" ->
           pages(list, api, () -> Request.get("/principals").query("subject", subject));
       case "mailboxes" -> pages(list, api, mailboxes(domain));
       case "devices" ->

@@ -151,7 +151,9 @@ final class Installation {
       return principals(null);
     }
     try {
-      return Stream.of("APPLICATION", "OPERATOR").flatMap(kind -> principals(kind).stream()).toList();
+      return Stream.of("APPLICATION", "OPERATOR")
+          .flatMap(kind -> principals(kind).stream())
+          .toList();
     } catch (RequestRejectedException refused) {
       if (refused.code() != ErrorCode.VALIDATION_FAILED) {
         throw refused;

@@ -12,7 +12,17 @@ final class Items {
   static final String FIELD = "item";
 
   private static final Map<String, Object> DEFAULTS =
-      Map.of("protocolVersion", 1L, "schemaVersion", 1L, "priority", 4L, "headers", Map.of(), "wake", true);
+      Map.of(
+          "protocolVersion",
+          1L,
+          "schemaVersion",
+          1L,
+          "priority",
+          4L,
+          "headers",
+          Map.of(),
+          "wake",
+          true);
 
   private Items() {}
 

@@ -51,13 +51,15 @@ record Present(Address address, Map<String, Object> settings, JsonObject state) 
   /**
    * Returns true for things that a file does not manage. The first administrator has another name
    * in each installation. A disabled principal and a schedule that has ended are history. A
-   * temporary resource of JMS ends with its client. Restante creates the queue of delayed events.
-   * A file would create the two parts of an enrolled device without their link.
+   * temporary resource of JMS ends with its client. Restante creates the queue of delayed events. A
+   * file would create the two parts of an enrolled device without their link.
    */
   boolean isUnmanaged() {
     return switch (address.kind()) {
       case PRINCIPAL ->
-          isEnrolled() || isDisabled() || address.name().equals("administrator-" + state.text("principalId"));
+          isEnrolled()
+              || isDisabled()
+              || address.name().equals("administrator-" + state.text("principalId"));
       case MAILBOX -> isEnrolled();
       case SCHEDULE -> "ENDED".equals(state.text("state"));
       case QUEUE, TOPIC, GROUP ->

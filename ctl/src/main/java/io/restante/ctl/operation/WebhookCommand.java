@@ -111,8 +111,7 @@ public final class WebhookCommand {
     public ExitCode run(Session session) {
       Address owner = owner(session, name);
       Session.requireYes(yes, "The secret of a deleted webhook cannot be used again.");
-      return session.done(
-          owner.delete("/webhook"), "Deleted the webhook of the " + owner + ".");
+      return session.done(owner.delete("/webhook"), "Deleted the webhook of the " + owner + ".");
     }
   }
 }

@@ -1,7 +1,5 @@
 package io.restante.access.jwt;
 
-import org.jose4j.jwt.consumer.JwtConsumer;
-import java.math.BigInteger;
 import io.restante.access.DeviceSubjects;
 import io.restante.error.RestanteException;
 import io.restante.platform.config.LiveConfig;
@@ -9,6 +7,7 @@ import io.restante.platform.config.SettingsReader;
 import io.restante.platform.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.math.BigInteger;
 import java.security.Key;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,6 +23,7 @@ import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.jwt.consumer.JwtConsumer;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.jose4j.jwt.consumer.JwtContext;
 import org.jose4j.jwx.JsonWebStructure;

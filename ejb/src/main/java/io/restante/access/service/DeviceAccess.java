@@ -30,7 +30,8 @@ public record DeviceAccess(
     if (submitTo != null) {
       if (submitTo.size() > MAX_PATTERNS) {
         throw new ValidationFailedException(
-            "submitTo", "must have at most " + MAX_PATTERNS + " items. Use a prefix such as team-*");
+            "submitTo",
+            "must have at most " + MAX_PATTERNS + " items. Use a prefix such as team-*");
       }
       for (int i = 0; i < submitTo.size(); i++) {
         requirePattern("submitTo[" + i + "]", submitTo.get(i));

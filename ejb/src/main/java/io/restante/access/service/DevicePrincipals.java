@@ -191,7 +191,8 @@ public class DevicePrincipals {
       boolean created = added.containsKey(wanted.name());
       return token == null
           ? new EnrolmentReceipt(state, created, null, null, null, warnings)
-          : new EnrolmentReceipt(state, created, token.tokenId(), token.token(), tokenEnd, warnings);
+          : new EnrolmentReceipt(
+              state, created, token.tokenId(), token.token(), tokenEnd, warnings);
     }
 
     private void checkRepetition(DeviceAccess wanted, EnrolledDevice device) {

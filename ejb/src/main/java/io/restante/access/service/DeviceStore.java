@@ -112,7 +112,12 @@ class DeviceStore {
       byPrincipal.put(name, device);
       principals.add(
           Arrays.asList(
-              PrincipalService.newId(), name, PrincipalKind.DEVICE.name(), device.subject(), 1, now));
+              PrincipalService.newId(),
+              name,
+              PrincipalKind.DEVICE.name(),
+              device.subject(),
+              1,
+              now));
     }
     ADD_PRINCIPALS.run(entities, principals);
 

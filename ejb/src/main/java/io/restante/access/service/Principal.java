@@ -138,6 +138,7 @@ class Principal {
   }
 
   PrincipalState state(MailboxAddress device) {
-    return new PrincipalState(principalId, name, kind, policyEpoch, createdAt, disabledAt, subject, erasingSince, device);
+    return new PrincipalState(
+        principalId, name, kind, policyEpoch, createdAt, disabledAt, subject, erasingSince, device);
   }
 }

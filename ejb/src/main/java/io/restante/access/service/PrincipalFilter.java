@@ -11,7 +11,8 @@ import io.restante.identifier.Identifiers;
  * @param subject only the principal with this subject, or null
  * @param kind only principals of this kind, or null
  */
-public record PrincipalFilter(String prefix, String domain, String resource, String subject, PrincipalKind kind) {
+public record PrincipalFilter(
+    String prefix, String domain, String resource, String subject, PrincipalKind kind) {
   /**
    * @throws io.restante.error.ValidationFailedException if a component is malformed
    */

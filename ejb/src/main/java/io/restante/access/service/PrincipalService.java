@@ -1,9 +1,9 @@
 package io.restante.access.service;
 
-import io.restante.access.DeviceSubjects;
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.DeviceSubjects;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.error.ErrorCode;

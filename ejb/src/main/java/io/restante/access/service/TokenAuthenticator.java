@@ -1,7 +1,7 @@
 package io.restante.access.service;
 
-import io.restante.access.jwt.JwtCache;
 import io.restante.access.Caller;
+import io.restante.access.jwt.JwtCache;
 import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.platform.dispatch.DispatchGate;

@@ -25,6 +25,9 @@ class EncryptedDomainWebhooks implements EncryptedTable {
 
   @Override
   public int encryptAgain(RowKey row) {
-    return store.lock(DomainWebhook.class, row.id()).map(webhook -> webhook.encryptAgain(keys)).orElse(0);
+    return store
+        .lock(DomainWebhook.class, row.id())
+        .map(webhook -> webhook.encryptAgain(keys))
+        .orElse(0);
   }
 }

@@ -25,6 +25,9 @@ class EncryptedWebhooks implements EncryptedTable {
 
   @Override
   public int encryptAgain(RowKey row) {
-    return store.lock(MailboxWebhook.class, row.id()).map(webhook -> webhook.encryptAgain(keys)).orElse(0);
+    return store
+        .lock(MailboxWebhook.class, row.id())
+        .map(webhook -> webhook.encryptAgain(keys))
+        .orElse(0);
   }
 }

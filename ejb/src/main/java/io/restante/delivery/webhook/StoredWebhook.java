@@ -1,7 +1,7 @@
 package io.restante.delivery.webhook;
 
-import io.restante.mailbox.MailboxAddress;
 import io.restante.access.service.AccessControl;
+import io.restante.mailbox.MailboxAddress;
 import io.restante.platform.keys.KeyRing;
 import jakarta.persistence.Column;
 import jakarta.persistence.MappedSuperclass;

@@ -18,7 +18,10 @@ record WebhookConfig(AllowedHosts hosts, int callsPerHost) {
   static WebhookConfig read(SettingsReader settings) {
     long callsPerHost =
         settings.number(
-            "restante.webhook.calls-per-host", WebhookLanes.HOST_CONCURRENCY, 1, MAX_CALLS_PER_HOST);
+            "restante.webhook.calls-per-host",
+            WebhookLanes.HOST_CONCURRENCY,
+            1,
+            MAX_CALLS_PER_HOST);
     return new WebhookConfig(AllowedHosts.read(settings, HOSTS), (int) callsPerHost);
   }
 

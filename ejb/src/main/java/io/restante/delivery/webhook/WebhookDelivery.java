@@ -1,10 +1,10 @@
 package io.restante.delivery.webhook;
 
-import io.restante.mailbox.store.WebhookEvents;
-import io.restante.mailbox.store.WakeUpStore.MailboxSnapshot;
-import io.restante.mailbox.store.WakeUpStore;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.outbox.Outbox;
+import io.restante.mailbox.store.WakeUpStore;
+import io.restante.mailbox.store.WakeUpStore.MailboxSnapshot;
+import io.restante.mailbox.store.WebhookEvents;
 import io.restante.platform.config.RateLimitedLog;
 import io.restante.platform.keys.KeyRing;
 import jakarta.ejb.Stateless;

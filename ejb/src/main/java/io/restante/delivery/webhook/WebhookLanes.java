@@ -310,8 +310,7 @@ final class WebhookLanes {
     private int capacity() {
       return rests()
           ? 0
-          : (int)
-              Math.max(callsPerHost, Math.min(MAX_WAITING_PER_HOST, MAX_WAIT_NANOS / gap()));
+          : (int) Math.max(callsPerHost, Math.min(MAX_WAITING_PER_HOST, MAX_WAIT_NANOS / gap()));
     }
 
     /** Returns the expected time from one call to the next. */

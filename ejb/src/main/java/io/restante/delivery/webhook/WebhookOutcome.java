@@ -1,7 +1,7 @@
 package io.restante.delivery.webhook;
 
-import java.util.Set;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * The result of a call.

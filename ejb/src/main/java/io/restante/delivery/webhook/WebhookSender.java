@@ -1,12 +1,7 @@
 package io.restante.delivery.webhook;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
-import io.restante.delivery.webhook.WebhookDelivery.DueWebhook;
 import io.micrometer.core.instrument.Counter;
+import io.restante.delivery.webhook.WebhookDelivery.DueWebhook;
 import io.restante.engine.outbox.EventType;
 import io.restante.engine.outbox.OutboxService;
 import io.restante.platform.database.FailureLog;
@@ -28,9 +23,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Calls the webhooks of mailboxes with new mail, on its own threads, with a lane for each host. It

@@ -1,18 +1,18 @@
 package io.restante.delivery.webhook;
 
-import io.restante.identifier.Identifiers;
-import io.restante.engine.resource.DomainService;
-import io.restante.engine.body.MixedVersionGuard;
-import io.restante.access.service.AuthorizationCheck;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.MailboxWebhooks;
 import io.restante.platform.keys.KeyRing;

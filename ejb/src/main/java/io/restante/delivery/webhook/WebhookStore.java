@@ -7,9 +7,9 @@ import jakarta.persistence.PersistenceContext;
 import java.util.Optional;
 
 /**
- * Tables {@code mailbox_webhook} and {@code domain_webhook}, by the id of the mailbox or the domain.
- * A row is deleted together with its mailbox or domain. A transaction locks it after the mailbox,
- * and before outbox rows.
+ * Tables {@code mailbox_webhook} and {@code domain_webhook}, by the id of the mailbox or the
+ * domain. A row is deleted together with its mailbox or domain. A transaction locks it after the
+ * mailbox, and before outbox rows.
  */
 @ApplicationScoped
 class WebhookStore {

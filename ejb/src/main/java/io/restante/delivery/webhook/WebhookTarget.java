@@ -13,8 +13,7 @@ record WebhookTarget(WebhookUrl url, WebhookSecret secret) {
   private static final char SEPARATOR = '\n';
 
   byte[] encrypt(KeyRing keys, String purpose) {
-    return keys.encrypt(
-        (url.text() + SEPARATOR + secret.text()).getBytes(US_ASCII), purpose);
+    return keys.encrypt((url.text() + SEPARATOR + secret.text()).getBytes(US_ASCII), purpose);
   }
 
   /**

@@ -1,12 +1,12 @@
 package io.restante.mailbox.administration;
 
-import io.restante.mailbox.service.SequenceRange;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.service.EnvelopeReader;
+import io.restante.mailbox.service.SequenceRange;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.MailboxStore;
@@ -38,7 +38,8 @@ public class EnvelopeInspection {
    *
    * @param position the sequence after which the next page begins
    */
-  public record Page(List<InspectedEnvelope> envelopes, long position, boolean hasMore, boolean beyondEnd) {}
+  public record Page(
+      List<InspectedEnvelope> envelopes, long position, boolean hasMore, boolean beyondEnd) {}
 
   /** Requires that the caller manages the mailbox, and that it exists. Returns its id. */
   public long require(Caller caller, MailboxAddress address) {

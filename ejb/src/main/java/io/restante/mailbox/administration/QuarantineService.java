@@ -1,13 +1,12 @@
 package io.restante.mailbox.administration;
 
-import io.restante.engine.resource.ResourceKind;
-import io.restante.platform.change.ChangeLog;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -21,6 +20,7 @@ import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.QuarantinedEnvelope;
 import io.restante.mailbox.store.StoredEnvelope;
+import io.restante.platform.change.ChangeLog;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -44,8 +44,9 @@ import java.util.function.Consumer;
  *       it only if they read from the beginning again
  * </ul>
  *
- * <p>Order of locks: the row of the mailbox, the rows of the envelope in both tables, audit, and for a release the change log. A
- * crash leaves the envelope in one of the two tables, with the right counters.
+ * <p>Order of locks: the row of the mailbox, the rows of the envelope in both tables, audit, and
+ * for a release the change log. A crash leaves the envelope in one of the two tables, with the
+ * right counters.
  */
 @Stateless
 public class QuarantineService {

@@ -49,7 +49,8 @@ public class StaleMailboxes {
   public Page page(Caller caller, ResourceQuery query, Instant seenBefore) {
     String domain = query.domain();
     List<String> granted = access.patterns(caller, kind.readers(), domain, kind.collection());
-    String list = "%s/stale-mailboxes?prefix=%s&seenBefore=%s".formatted(domain, query.prefix(), seenBefore);
+    String list =
+        "%s/stale-mailboxes?prefix=%s&seenBefore=%s".formatted(domain, query.prefix(), seenBefore);
     String after = query.cursor() == null ? "" : cursors.decryptText(list, query.cursor());
     ListFromClause rows = ListFromClause.of(kind, domains.requireId(domain), granted, query);
     String last = lastToExamine(rows, after);
@@ -75,7 +76,8 @@ public class StaleMailboxes {
 
   private String lastToExamine(ListFromClause rows, String after) {
     List<String> last =
-        new SqlStatement("SELECT r.name" + rows.sql() + " AND r.name > ? ORDER BY r.name LIMIT ?, 1")
+        new SqlStatement(
+                "SELECT r.name" + rows.sql() + " AND r.name > ? ORDER BY r.name LIMIT ?, 1")
             .list(entities, ResultRow::text, rows.parametersAnd(after, MAX_EXAMINED - 1));
     return last.isEmpty() ? AFTER_ALL_NAMES : last.get(0);
   }

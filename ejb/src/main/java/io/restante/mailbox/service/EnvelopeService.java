@@ -115,8 +115,7 @@ public class EnvelopeService {
     return onMailbox(
         caller,
         mailbox,
-        id ->
-            new DrainCommand(mailbox, id, limit, replay.map(r -> ofReceiver(r, mailbox, true))));
+        id -> new DrainCommand(mailbox, id, limit, replay.map(r -> ofReceiver(r, mailbox, true))));
   }
 
   /**
@@ -191,7 +190,10 @@ public class EnvelopeService {
       ReplayableRequest<T> request, MailboxAddress mailbox, boolean encrypted) {
     AnswerOwner owner = AnswerOwner.mailbox(mailbox.domain(), mailbox.mailbox());
     return new ReplayOptions<>(
-        request.key().alsoOwnedBy(List.of(owner)), request.renderer(), mailbox.resource(), encrypted);
+        request.key().alsoOwnedBy(List.of(owner)),
+        request.renderer(),
+        mailbox.resource(),
+        encrypted);
   }
 
   private static String resource(List<RequestDecision<Submission>> submissions) {

@@ -1,9 +1,5 @@
 package io.restante.mailbox.store;
 
-import io.restante.mailbox.EnvelopeKind;
-import jakarta.persistence.ColumnResult;
-import jakarta.persistence.EntityResult;
-import jakarta.persistence.SqlResultSetMapping;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.restante.engine.command.UnitOfWorkSavepoint;
@@ -14,18 +10,22 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.Acknowledgements;
+import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
 import jakarta.persistence.Column;
+import jakarta.persistence.ColumnResult;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityResult;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
+import jakarta.persistence.SqlResultSetMapping;
 import jakarta.persistence.Table;
 import jakarta.persistence.Transient;
 import java.time.Duration;
@@ -428,10 +428,23 @@ public class Mailbox {
 
   /** Returns the values for {@link MailboxStore#addAll}. */
   List<?> insertValues() {
-    return Arrays.asList(domainId, name, opaqueId, retention.name(), defaultTtlSeconds,
-        maxPendingCount, maxPendingBytes, maxPendingCountPerSender, maxPendingBytesPerSender,
-        maxEnvelopeBytes, acknowledgements.name(), encrypted, nextSequence, pendingCount,
-        pendingBytes, createdAt);
+    return Arrays.asList(
+        domainId,
+        name,
+        opaqueId,
+        retention.name(),
+        defaultTtlSeconds,
+        maxPendingCount,
+        maxPendingBytes,
+        maxPendingCountPerSender,
+        maxPendingBytesPerSender,
+        maxEnvelopeBytes,
+        acknowledgements.name(),
+        encrypted,
+        nextSequence,
+        pendingCount,
+        pendingBytes,
+        createdAt);
   }
 
   /** Returns true if these settings would change nothing. A share of 0 is the same as none. */

@@ -14,11 +14,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DeviceGrantsTest {
   private static final MailboxAddress ANN = MailboxAddress.of("ann");
-  private static final Grant RECEIVE = new Grant("main", Capability.MAILBOX_RECEIVE, "mailboxes/ann");
+  private static final Grant RECEIVE =
+      new Grant("main", Capability.MAILBOX_RECEIVE, "mailboxes/ann");
 
   @ParameterizedTest
   @CsvSource({
-    "a, a, true", "a, a*, false", "a*, a*, true", "a*, ab*, true", "ab*, a*, false", "a*, *, false", "*, *, true"
+    "a, a, true",
+    "a, a*, false",
+    "a*, a*, true",
+    "a*, ab*, true",
+    "ab*, a*, false",
+    "a*, *, false",
+    "*, *, true"
   })
   void callerGivesOnlyPatternsWithinItsOwn(String own, String wanted, boolean allowed) {
     Grant submit = DeviceGrants.toSubmit(submitTo(wanted)).get(0);

@@ -110,7 +110,8 @@ public class PrincipalResource {
           String kind,
       @Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
-    if (Stream.of(prefix, limit, cursor, domain, resource, subject, kind).allMatch(Objects::isNull)) {
+    if (Stream.of(prefix, limit, cursor, domain, resource, subject, kind)
+        .allMatch(Objects::isNull)) {
       Iterable<PrincipalView> all =
           lists.of(
               (after, batch) -> principals.list(caller, after, batch),
@@ -119,7 +120,12 @@ public class PrincipalResource {
       return new PrincipalView.Page(all, null, null, null);
     }
     PrincipalFilter filter =
-        new PrincipalFilter(Objects.requireNonNullElse(prefix, ""), domain, resource, subject, QueryValues.constant("kind", kind, PrincipalKind.class));
+        new PrincipalFilter(
+            Objects.requireNonNullElse(prefix, ""),
+            domain,
+            resource,
+            subject,
+            QueryValues.constant("kind", kind, PrincipalKind.class));
     String list = "principals?prefix=" + filter.prefix();
     PrincipalService.Page page =
         principals.page(

@@ -100,7 +100,9 @@ public class TopicStreamResource {
         call.http(),
         sink,
         sse,
-        () -> new EventStreams.Subscription(address, source(watches.open(caller, address, selection.query()), sse)));
+        () ->
+            new EventStreams.Subscription(
+                address, source(watches.open(caller, address, selection.query()), sse)));
   }
 
   private static EventStreams.Source source(TopicWatches.Watch watch, Sse sse) {
@@ -111,7 +113,10 @@ public class TopicStreamResource {
     List<OutboundSseEvent> events = new ArrayList<>();
     for (PublishedEvent event : step.events()) {
       events.add(
-          sse.newEventBuilder().id(Long.toString(event.position())).data(EventData.of(EventView.of(event))).build());
+          sse.newEventBuilder()
+              .id(Long.toString(event.position()))
+              .data(EventData.of(EventView.of(event)))
+              .build());
     }
     // With the id, a client resumes after the events that its filter has excluded.
     return new EventStreams.Page(

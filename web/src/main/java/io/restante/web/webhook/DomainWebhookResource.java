@@ -1,7 +1,7 @@
 package io.restante.web.webhook;
 
-import io.restante.delivery.webhook.WebhookService;
 import io.restante.delivery.webhook.WebhookDefinition;
+import io.restante.delivery.webhook.WebhookService;
 import io.restante.web.call.Call;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;

@@ -2,9 +2,9 @@ package io.restante.web.webhook;
 
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.delivery.webhook.WebhookDefinition;
 import io.restante.delivery.webhook.WebhookService;
 import io.restante.delivery.webhook.WebhookService.RegisteredWebhook;
-import io.restante.delivery.webhook.WebhookDefinition;
 import io.restante.engine.idempotency.StoredAnswer;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.mailbox.MailboxAddress;

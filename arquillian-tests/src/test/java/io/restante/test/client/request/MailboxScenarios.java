@@ -1,6 +1,5 @@
 package io.restante.test.client.request;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.RestanteClient;
@@ -21,6 +20,7 @@ import io.restante.test.encryption.StoredBodies;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.mailbox.RestMailbox;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;

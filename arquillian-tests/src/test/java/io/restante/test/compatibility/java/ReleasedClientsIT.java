@@ -93,7 +93,8 @@ class ReleasedClientsIT {
   }
 
   @SuppressWarnings("unchecked") // The class is a program of another class loader.
-  private static List<String> run(Baseline release, Class<?> type, List<String> arguments) throws Exception {
+  private static List<String> run(Baseline release, Class<?> type, List<String> arguments)
+      throws Exception {
     URL[] classPath = {
       release.file("jars/restante-api.jar").toUri().toURL(),
       release.file("jars/restante-client.jar").toUri().toURL(),

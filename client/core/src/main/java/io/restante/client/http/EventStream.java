@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 
 /**
  * Reads the server-sent events of Restante, which have one line of data. It asks for more bytes
@@ -121,7 +121,8 @@ final class EventStream implements HttpResponse.BodySubscriber<String>, AutoClos
   }
 
   private boolean endEvent() {
-    boolean wantsMore = data == null || handler.test(name == null ? "message" : name, JsonObject.parse(data));
+    boolean wantsMore =
+        data == null || handler.test(name == null ? "message" : name, JsonObject.parse(data));
     name = null;
     data = null;
     lastCompleteId = id;

@@ -1,6 +1,5 @@
 package io.restante.client.http;
 
-import java.util.function.BiPredicate;
 import io.restante.client.error.RequestRejectedException;
 import io.restante.client.error.RestanteClientException;
 import io.restante.client.error.TransientFailureException;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
