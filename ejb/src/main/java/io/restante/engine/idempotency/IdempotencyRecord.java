@@ -38,7 +38,9 @@ class IdempotencyRecord {
   private Long encryptionKey;
 
   /** See {@link AnswerOwner}. */
-  @Immutable private byte[] owners;
+  @Immutable
+  @Column(name = "owners")
+  private byte[] owners;
 
   protected IdempotencyRecord() {}
 

@@ -73,7 +73,7 @@ public record MailboxView(
         listed == null ? null : listed.fullPercent(),
         listed == null ? null : listed.webhook(),
         listed == null ? null : listed.nearLimit(),
-        listed != null && listed.enrolled() ? true : null);
+        (listed != null && listed.enrolled()) ? true : null);
   }
 
   @Schema(deprecated = true, description = "The same as `encrypted`")
