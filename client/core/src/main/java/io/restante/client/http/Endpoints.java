@@ -135,8 +135,11 @@ public final class Endpoints {
 
   private Response read(Request request, HttpResponse<String> answer, String key) {
     int status = answer.statusCode();
+    // Only an erasure answers 202 without a body. For other requests, that would be a proxy.
+    boolean isErasure =
+        status == 202 && answer.request().method().equals("DELETE") && answer.body().isEmpty();
     Optional<JsonObject> body =
-        status == 204 ? Optional.of(JsonObject.EMPTY) : parse(answer.body());
+        status == 204 || isErasure ? Optional.of(JsonObject.EMPTY) : parse(answer.body());
     if (request.isSuccess(status) && body.isPresent()) {
       return new Response(status, answer.headers(), body.get());
     }
