@@ -1,84 +1,53 @@
 package io.restante.delivery.webhook;
 
+import io.restante.access.Caller;
+import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.platform.keys.KeyRing;
-import jakarta.persistence.Column;
-import jakarta.persistence.MappedSuperclass;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A registered webhook, and the results of its last calls. Results are recorded under the lock of
- * its row.
+ * A registered webhook, and the results of its last calls: see {@link WebhookState}.
+ *
+ * @param id the id of the mailbox or the domain
+ * @param principal the id of the principal that has registered the webhook
  */
-@MappedSuperclass
-abstract class StoredWebhook {
+record StoredWebhook(
+    WebhookScope scope,
+    long id,
+    String principal,
+    byte[] encryptedTarget,
+    long encryptionKey,
+    int delaySeconds,
+    Instant createdAt,
+    Instant succeededAt,
+    Instant failedAt,
+    Instant failingSince,
+    String lastError) {
   /** A result within this time after a recorded one may be left out, to save writes. */
   private static final Duration WRITE_INTERVAL = Duration.ofSeconds(10);
 
-  private String principal;
-
-  private byte[] target;
-
-  @Column(name = "encryption_key")
-  private long encryptionKey;
-
-  @Column(name = "created_at")
-  private Instant createdAt;
-
-  @Column(name = "succeeded_at")
-  private Instant succeededAt;
-
-  @Column(name = "failed_at")
-  private Instant failedAt;
-
-  @Column(name = "failing_since")
-  private Instant failingSince;
-
-  @Column(name = "last_error")
-  private String lastError;
-
-  @Column(name = "delay_seconds")
-  private int delaySeconds;
-
-  /** Returns the id of the mailbox or the domain. */
-  abstract long id();
-
-  /** Returns the text that binds the encrypted URL and secret to this row. */
-  abstract String purpose();
-
   /** Returns true if the webhook serves many mailboxes. */
-  abstract boolean isShared();
+  boolean isShared() {
+    return scope == WebhookScope.DOMAIN;
+  }
 
-  /** Returns true if the principal that has registered the webhook still has the grant for it. */
-  abstract boolean isAllowed(AccessControl access, MailboxAddress mailbox);
+  /** Returns true if the principal still has the grant that the registration needed. */
+  boolean isAllowed(AccessControl access, MailboxAddress mailbox) {
+    Caller creator = new Caller(principal);
+    return isShared()
+        ? access.allows(creator, Capability.ADMIN, mailbox.domain(), WebhookScope.WHOLE_DOMAIN)
+        : access.allows(creator, Capability.MAILBOX_RECEIVE, mailbox);
+  }
 
   /** Returns the JSON of a call. No character of a name needs an escape. */
-  abstract String body(MailboxAddress mailbox);
-
-  /** Registers a webhook with a new secret. Removes the results of the previous one. */
-  WebhookSecret register(String principalId, WebhookDefinition wanted, KeyRing keys, Instant now) {
-    WebhookSecret secret = WebhookSecret.generate();
-    principal = principalId;
-    store(new WebhookTarget(wanted.url(), secret), keys);
-    delaySeconds = wanted.delaySeconds();
-    createdAt = now;
-    succeededAt = null;
-    failedAt = null;
-    failingSince = null;
-    lastError = null;
-    return secret;
-  }
-
-  int delaySeconds() {
-    return delaySeconds;
-  }
-
-  /** Returns the id of the principal that has registered the webhook. */
-  String principal() {
-    return principal;
+  String body(MailboxAddress mailbox) {
+    return isShared()
+        ? "{\"domain\":\"%s\",\"mailbox\":\"%s\"}".formatted(mailbox.domain(), mailbox.mailbox())
+        : "{\"mailbox\":\"%s\"}".formatted(mailbox.mailbox());
   }
 
   /**
@@ -88,16 +57,7 @@ abstract class StoredWebhook {
    *     key
    */
   Optional<WebhookTarget> target(KeyRing keys) {
-    return WebhookTarget.decrypt(keys, purpose(), target, encryptionKey);
-  }
-
-  /**
-   * Encrypts the webhook with the current key. Returns its size, or 0 if it cannot be decrypted.
-   */
-  int encryptAgain(KeyRing keys) {
-    Optional<WebhookTarget> decrypted = target(keys);
-    decrypted.ifPresent(present -> store(present, keys));
-    return decrypted.isPresent() ? target.length : 0;
+    return WebhookTarget.decrypt(keys, scope.purpose(id), encryptedTarget, encryptionKey);
   }
 
   /** Returns true if a success must be recorded. */
@@ -110,19 +70,9 @@ abstract class StoredWebhook {
     return !isShared() || isOld(failedAt, now);
   }
 
-  void succeeded(Instant now) {
-    if (recordsSuccess(now)) {
-      succeededAt = now;
-      failingSince = null;
-    }
-  }
-
-  void failed(String code, Instant now) {
-    if (failingSince == null || failingSince.isAfter(now)) {
-      failingSince = now;
-    }
-    failedAt = now;
-    lastError = code;
+  /** Returns the value of {@link #failingSince} after a failure. The clock may have gone back. */
+  Instant firstFailure(Instant now) {
+    return failingSince == null || failingSince.isAfter(now) ? now : failingSince;
   }
 
   WebhookState state(WebhookUrl url) {
@@ -132,10 +82,5 @@ abstract class StoredWebhook {
 
   private static boolean isOld(Instant recorded, Instant now) {
     return recorded == null || recorded.plus(WRITE_INTERVAL).isBefore(now);
-  }
-
-  private void store(WebhookTarget wanted, KeyRing keys) {
-    target = wanted.encrypt(keys, purpose());
-    encryptionKey = KeyRing.encryptionKey(target).orElseThrow();
   }
 }

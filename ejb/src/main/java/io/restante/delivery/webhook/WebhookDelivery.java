@@ -80,7 +80,10 @@ public class WebhookDelivery {
       mailboxes.markWoken(due.mailbox());
     }
     if (!read.isShared() || read.recordsSuccess(now)) {
-      store.lock(read.getClass(), read.id()).ifPresent(webhook -> webhook.succeeded(now));
+      store
+          .lock(read.scope(), read.id())
+          .filter(webhook -> webhook.recordsSuccess(now))
+          .ifPresent(webhook -> store.succeeded(webhook, now));
     }
     outbox.done(new TreeSet<>(outbox.lockOpen(new TreeSet<>(List.of(eventId)))), now);
   }
@@ -91,9 +94,9 @@ public class WebhookDelivery {
     StoredWebhook read = due.webhook();
     if (read.recordsFailure(now)) {
       store
-          .lock(read.getClass(), read.id())
+          .lock(read.scope(), read.id())
           .filter(webhook -> webhook.recordsFailure(now))
-          .ifPresent(webhook -> webhook.failed(code, now));
+          .ifPresent(webhook -> store.failed(webhook, code, now));
     }
     String domain = due.mailbox().address().domain();
     LOG.warn(
@@ -108,8 +111,8 @@ public class WebhookDelivery {
 
   private Optional<StoredWebhook> webhookOf(MailboxSnapshot mailbox) {
     Optional<StoredWebhook> own =
-        mailbox.hasOwnWebhook() ? store.read(MailboxWebhook.class, mailbox.id()) : Optional.empty();
-    return own.or(() -> store.read(DomainWebhook.class, mailbox.domainId()));
+        mailbox.hasOwnWebhook() ? store.read(WebhookScope.MAILBOX, mailbox.id()) : Optional.empty();
+    return own.or(() -> store.read(WebhookScope.DOMAIN, mailbox.domainId()));
   }
 
   private Optional<DueWebhook> due(StoredWebhook webhook, MailboxSnapshot mailbox) {

@@ -22,7 +22,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * Registers, shows and removes the webhook of a mailbox or a domain. The caller must be allowed to
@@ -77,7 +76,7 @@ public class WebhookService {
       versions.requireWakeUps("Webhooks with delaySeconds");
     }
     UpsertResult<RegisteredWebhook> result =
-        register(caller, new MailboxWebhook(mailboxes.set(address, true)), wanted);
+        register(caller, WebhookScope.MAILBOX, mailboxes.set(address, true), wanted);
     audit.record(entry(caller, "webhook.register", address));
     return result;
   }
@@ -91,7 +90,7 @@ public class WebhookService {
   public WebhookState get(Caller caller, MailboxAddress address) {
     requireReceiver(caller, address);
     long mailboxId = mailboxes.requireId(address);
-    return state(store.read(MailboxWebhook.class, mailboxId).orElseThrow(() -> none("mailbox")));
+    return state(WebhookScope.MAILBOX, mailboxId);
   }
 
   /**
@@ -102,7 +101,7 @@ public class WebhookService {
   public void remove(Caller caller, MailboxAddress address) {
     requireReceiver(caller, address);
     long mailboxId = mailboxes.set(address, false);
-    store.remove(store.lock(MailboxWebhook.class, mailboxId).orElseThrow(() -> none("mailbox")));
+    delete(WebhookScope.MAILBOX, mailboxId);
     audit.record(entry(caller, "webhook.remove", address));
   }
 
@@ -110,7 +109,7 @@ public class WebhookService {
   public static AuthorizationCheck administratorOf(String domain) {
     Identifiers.require("domain", domain);
     return (control, caller) ->
-        control.require(caller, Capability.ADMIN, domain, DomainWebhook.RESOURCE);
+        control.require(caller, Capability.ADMIN, domain, WebhookScope.WHOLE_DOMAIN);
   }
 
   /** Does {@link #requireAllowed} for the webhook of a domain. */
@@ -125,7 +124,8 @@ public class WebhookService {
       Caller caller, String domain, WebhookDefinition wanted) {
     long domainId = requireAdministrator(caller, domain);
     versions.requireWakeUps("The webhook of a domain");
-    UpsertResult<RegisteredWebhook> result = register(caller, new DomainWebhook(domainId), wanted);
+    UpsertResult<RegisteredWebhook> result =
+        register(caller, WebhookScope.DOMAIN, domainId, wanted);
     audit.record(entry(caller, "webhook.register", domain));
     return result;
   }
@@ -134,31 +134,39 @@ public class WebhookService {
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public WebhookState getForDomain(Caller caller, String domain) {
     long domainId = requireAdministrator(caller, domain);
-    return state(store.read(DomainWebhook.class, domainId).orElseThrow(() -> none("domain")));
+    return state(WebhookScope.DOMAIN, domainId);
   }
 
   /** Does {@link #remove} for the webhook of a domain. */
   public void removeForDomain(Caller caller, String domain) {
     long domainId = requireAdministrator(caller, domain);
-    store.remove(store.lock(DomainWebhook.class, domainId).orElseThrow(() -> none("domain")));
+    delete(WebhookScope.DOMAIN, domainId);
     audit.record(entry(caller, "webhook.remove", domain));
   }
 
   private UpsertResult<RegisteredWebhook> register(
-      Caller caller, StoredWebhook ifAbsent, WebhookDefinition wanted) {
-    Optional<StoredWebhook> present = store.lock(ifAbsent.getClass(), ifAbsent.id());
+      Caller caller, WebhookScope scope, long id, WebhookDefinition wanted) {
+    WebhookSecret secret = WebhookSecret.generate();
+    byte[] target = new WebhookTarget(wanted.url(), secret).encrypt(keys, scope.purpose(id));
+    boolean replaced = store.remove(scope, id);
     Instant now = clock.instant();
-    WebhookSecret secret =
-        present.orElse(ifAbsent).register(caller.principalId(), wanted, keys, now);
-    if (present.isEmpty()) {
-      store.add(ifAbsent);
-    }
+    store.add(
+        scope,
+        id,
+        new WebhookStore.NewWebhook(caller.principalId(), target, wanted.delaySeconds(), now));
     return new UpsertResult<>(
         new RegisteredWebhook(wanted.url().text(), wanted.delaySeconds(), secret.text(), now),
-        present.isEmpty());
+        !replaced);
   }
 
-  private WebhookState state(StoredWebhook webhook) {
+  private void delete(WebhookScope scope, long id) {
+    if (!store.remove(scope, id)) {
+      throw none(scope);
+    }
+  }
+
+  private WebhookState state(WebhookScope scope, long id) {
+    StoredWebhook webhook = store.read(scope, id).orElseThrow(() -> none(scope));
     return webhook.state(
         webhook.target(keys).map(WebhookTarget::url).orElseThrow(WebhookService::damaged));
   }
@@ -173,8 +181,8 @@ public class WebhookService {
     access.require(caller, Capability.MAILBOX_RECEIVE, address);
   }
 
-  private static NotFoundException none(String kind) {
-    return NotFoundException.without(kind, "webhook");
+  private static NotFoundException none(WebhookScope scope) {
+    return NotFoundException.without(scope.owner(), "webhook");
   }
 
   private static RestanteException damaged() {
@@ -188,6 +196,6 @@ public class WebhookService {
   }
 
   private static AuditEntry entry(Caller caller, String action, String domain) {
-    return AuditEntry.of(caller.principalId(), action).in(domain).on(DomainWebhook.RESOURCE);
+    return AuditEntry.of(caller.principalId(), action).in(domain).on(WebhookScope.WHOLE_DOMAIN);
   }
 }
