@@ -107,7 +107,9 @@ class WebhookSender implements WebhookLanes.Sender {
     int callsPerHost = settings.get().callsPerHost();
     threads.setCorePoolSize(WebhookLanes.threadsFor(callsPerHost));
     lanes.setCallsPerHost(callsPerHost);
-    findDue(mailboxId, eventId, false)
+    // Backpressure: on a busy node, events wait in the broker. In a full lane, each would cost a
+    // postponement, and take more time from the calls.
+    withDatabase(() -> findDue(mailboxId, eventId, false))
         .ifPresent(due -> lanes.add(due.target().url().hostAndPort(), mailboxId, eventId));
   }
 
