@@ -6,8 +6,9 @@ import io.restante.error.ValidationFailedException;
  * The subjects of tokens that have the claim of {@code restante.jwt.device-claim}, such as {@code
  * alice/restante-device:phone}.
  *
- * <p>No node accepts a token whose {@code sub} or device contains the separator. So two different
- * pairs never give one subject, and a token without the claim never matches such a subject.
+ * <p>A node with this setting refuses a token whose {@code sub} or device contains the separator.
+ * So two different pairs never give one subject, and a token without the claim never matches such a
+ * subject.
  */
 public final class DeviceSubjects {
   /** No end of it is also its beginning, so the parts need no escapes. */

@@ -83,11 +83,16 @@ class DeviceLoginsIT {
     assertThat(whoami(phone).expect(200).text("principalId")).isNotEqualTo(person.id());
     whoami(valid("unknown")).expect(401);
     whoami(lookalike).expect(401);
+  }
 
+  @Test
+  void withoutTheSettingOnlySubCountsAndNoFormIsReserved() {
     settings.close();
+    String sub = subject("a") + "/restante-device:";
 
-    whoami(lookalike).expect(401);
-    assertThat(whoami(phone).text("principalId")).isEqualTo(person.id());
+    bind(domain.principal(), sub).expect(200);
+
+    whoami(provider.token(Map.of("sub", sub, "device", "phone"))).expect(200);
   }
 
   @Test

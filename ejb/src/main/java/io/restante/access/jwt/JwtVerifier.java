@@ -114,6 +114,10 @@ public class JwtVerifier {
     return config.get().issuer();
   }
 
+  public boolean hasDeviceClaim() {
+    return config.get().deviceClaim().isPresent();
+  }
+
   /** Returns the current settings, for the log. */
   String describe() {
     return config.get().toString();
@@ -177,17 +181,22 @@ public class JwtVerifier {
             claims.getExpirationTime().getValue(),
             clock.instant().getEpochSecond() + MAX_VALIDITY_SECONDS);
     Instant expiresAt = Instant.ofEpochSecond(Math.max(0, seconds)).plus(provider.clockSkew());
-    Object device = provider.deviceClaim().map(claims::getClaimValue).orElse(null);
-    return subject(claims.getSubject(), device)
+    return subject(provider, claims)
         .filter(subject -> subject.length() <= MAX_SUBJECT)
         .map(subject -> new VerifiedSubject(subject, expiresAt));
   }
 
   /** Refuses a malformed device. With {@code sub} alone, it would get the access of its user. */
-  private static Optional<String> subject(String sub, Object device) {
+  private static Optional<String> subject(JwtConfig provider, JwtClaims claims)
+      throws MalformedClaimException {
+    String sub = claims.getSubject();
+    if (provider.deviceClaim().isEmpty()) {
+      return sub.isBlank() ? Optional.empty() : Optional.of(sub);
+    }
     if (!DeviceSubjects.isValidPart(sub)) {
       return Optional.empty();
     }
+    Object device = claims.getClaimValue(provider.deviceClaim().get());
     if (device == null) {
       return Optional.of(sub);
     }

@@ -13,7 +13,6 @@ import io.restante.mailbox.MailboxState;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
 import io.restante.platform.database.AfterCommitAction;
-import io.restante.platform.database.MixedVersions;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -47,7 +46,7 @@ public class DevicePrincipals {
   @Inject private AuditTrail audit;
   @Inject private ChangeLog changes;
   @Inject private TokenConfig tokenConfig;
-  @Inject private MixedVersions versions;
+  @Inject private DeviceSubjectCheck deviceSubjects;
   @Inject private Clock clock;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
@@ -126,7 +125,7 @@ public class DevicePrincipals {
     /**
      * Returns true if the device is enrolled. Changes nothing.
      *
-     * @throws RestanteException CONFLICT, FORBIDDEN or UNAVAILABLE if the enrolment is refused
+     * @throws RestanteException if the enrolment is refused
      */
     public boolean check(DeviceAccess wanted) {
       EnrolledDevice device = enrolled.get(wanted.name());
@@ -138,7 +137,7 @@ public class DevicePrincipals {
                 + " Choose a different name, or ask an administrator to erase that principal.");
       }
       if (hasNewSubject(wanted, device)) {
-        PrincipalService.requireKnownToAllNodes(wanted.subject(), versions);
+        deviceSubjects.require(wanted.subject());
         if (takenSubjects.contains(wanted.subject())) {
           throw conflict("Another principal has this subject. Each device needs its own subject.");
         }

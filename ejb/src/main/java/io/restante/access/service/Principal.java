@@ -1,6 +1,5 @@
 package io.restante.access.service;
 
-import io.restante.access.DeviceSubjects;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -67,9 +66,6 @@ class Principal {
         || subject.chars().anyMatch(Character::isISOControl)) {
       throw new ValidationFailedException(
           "subject", "must be 1 to " + MAX_SUBJECT + " characters without control characters");
-    }
-    if (DeviceSubjects.isOfDevice(subject)) {
-      DeviceSubjects.requireWellFormed(subject);
     }
   }
 

@@ -3,7 +3,6 @@ package io.restante.access.service;
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
-import io.restante.access.DeviceSubjects;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.error.ErrorCode;
@@ -29,7 +28,7 @@ import java.util.Set;
 public class PrincipalService {
   static final int MAX_GRANTS = 1_000;
   private static final int CAPABILITIES_MIGRATION = 19;
-  private static final int DEVICES_MIGRATION = 38;
+  static final int DEVICES_MIGRATION = 38;
   private static final Set<Capability> OF_DEVICES =
       Set.of(Capability.DEVICE_ENROL, Capability.DEVICE_BIND, Capability.DEVICE_ERASE);
   private static final int MAX_LABEL = 128;
@@ -38,6 +37,7 @@ public class PrincipalService {
   @Inject private DeviceStore devices;
   @Inject private AccessControl access;
   @Inject private MixedVersions versions;
+  @Inject private DeviceSubjectCheck deviceSubjects;
   @Inject private AuditTrail audit;
   @Inject private ChangeLog changes;
   @Inject private TokenConfig tokens;
@@ -322,7 +322,7 @@ public class PrincipalService {
    */
   private void assign(String subject, Principal principal) {
     Principal.requireSubject(subject);
-    requireKnownToAllNodes(subject, versions);
+    deviceSubjects.require(subject);
     if (store
         .findBySubject(subject)
         .filter(other -> !other.principalId().equals(principal.principalId()))
@@ -352,12 +352,5 @@ public class PrincipalService {
 
   static String newId() {
     return UuidCreator.getTimeOrderedEpoch().toString();
-  }
-
-  /** An earlier build would let a plain {@code sub} match the subject of a device. */
-  static void requireKnownToAllNodes(String subject, MixedVersions versions) {
-    if (DeviceSubjects.isOfDevice(subject)) {
-      versions.require(DEVICES_MIGRATION, "Subjects with a device");
-    }
   }
 }
