@@ -91,7 +91,7 @@ class ErasureIT {
     assertThat(new ResourceRows("mailbox", "mailbox_id", id).all()).isEmpty();
     assertThat(
             Rows.select(
-                "SELECT 1 FROM outbox WHERE subject_type = 'mailbox' AND subject_id = ?", id))
+                "SELECT 1 FROM outbox WHERE event_type = 'ACKNOWLEDGEMENT' AND subject_id = ?", id))
         .isEmpty();
     assertThat(Rows.count("SELECT COUNT(*) FROM idempotency_record WHERE resource = 'ownerless'"))
         .isEqualTo(9_000);
@@ -225,9 +225,10 @@ class ErasureIT {
   private void addDeadEvent(long mailboxId) {
     Rows.change(
         "INSERT INTO outbox (event_type, version, subject_type, subject_id, detail, state, created_at,"
-            + " available_at, attempts) VALUES ('WEBHOOK', 1, 'mailbox', ?, '{}', 'PENDING',"
-            + " UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), 9)",
+            + " available_at, attempts) VALUES ('ACKNOWLEDGEMENT', 1, 'mailbox', ?, '{}', 'PUBLISHED',"
+            + " UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), 10)",
         mailboxId);
+    Timers.trigger("reconcile outbox events");
     await()
         .atMost(Duration.ofMinutes(1))
         .until(

@@ -47,7 +47,8 @@ final class MarkedDevice {
   }
 
   Reply enrol(RestClient caller) {
-    Map<String, ?> settings = Map.of("encrypted", false, "maxPendingCountPerSender", 2_000);
+    Map<String, ?> settings =
+        Map.of("encrypted", false, "maxPendingCount", 2_000, "maxPendingCountPerSender", 2_000);
     return caller.put(
         path,
         Map.of(
