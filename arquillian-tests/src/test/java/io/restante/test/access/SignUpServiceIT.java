@@ -44,10 +44,25 @@ class SignUpServiceIT {
   }
 
   @Test
+  void repetitionNeitherSwitchesOffEncryptionNorTouchesPendingMail() {
+    ann.enrol();
+    mailbox.submitAll(List.of("m1", "m2"));
+    List<JsonNode> pending = mailbox.pullAll(10);
+    Map<String, ?> plain = Map.of("mailbox", Map.of("encrypted", false));
+
+    assertThat(ann.put(plain).expect(403).text("detail")).contains("mailbox:manage");
+    ann.put(Map.of("mailbox", Map.of("defaultTtlSeconds", 60, "maxPendingCount", 1))).expect(200);
+
+    assertThat(mailbox.pullAll(10)).hasSize(2).isEqualTo(pending);
+    ann.as(domain.principalWith("device:enrol", "mailbox:manage")).put(plain).expect(200);
+  }
+
+  @Test
   void replayHasNoToken() {
     RestClient keyed = signUp.client().withKey("key");
     String devices = "/domains/" + domain.domain() + "/devices";
-    Map<String, ?> batch = Map.of("items", List.of(Map.of("name", "bob", "issueToken", true)));
+    Map<String, ?> batch =
+        Map.of("items", List.of(Map.of("name", "bob", "issueToken", true), Map.of("nmae", "cy")));
     assertThat(ann.as(keyed).put(TOKEN).expect(201).text()).contains("rst_");
     assertThat(keyed.post(devices, batch).expect(200).text()).contains("rst_");
 

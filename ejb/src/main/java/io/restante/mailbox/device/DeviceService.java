@@ -157,6 +157,13 @@ public class DeviceService {
             "The mailbox of the device was deleted. Erase the device, and enrol it again.");
       }
       MailboxSettings wanted = settings(enrolment, mailbox.settings());
+      if (mailbox.settings().encrypted() && !wanted.encrypted()) {
+        access.requireAlso(
+            caller,
+            Capability.MAILBOX_MANAGE,
+            enrolment.access().address(),
+            "This would switch off the encryption of an enrolled device's mailbox.");
+      }
       if (!mailbox.has(wanted)) {
         mailbox.requireConsistent();
         setup.change(caller, enrolment.access().address(), mailbox, wanted);

@@ -3,6 +3,7 @@ package io.restante.web.device;
 import io.restante.access.Caller;
 import io.restante.access.service.DevicePrincipals;
 import io.restante.engine.pipeline.RequestDecision;
+import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.EnrolmentReceipt;
 import io.restante.mailbox.device.DeviceService;
 import io.restante.mailbox.device.Enrolment;
@@ -65,7 +66,7 @@ public class DeviceBatchResource {
         request.toEnrolments(call.domain()).stream()
             .map(item -> item.then(enrolment -> authorized(call.caller(), enrolment)))
             .toList();
-    if (items.stream().anyMatch(item -> item.refusal() != null)) {
+    if (items.stream().anyMatch(DeviceBatchResource::lacksGrant)) {
       // A caller that has lost a grant gets no stored answer, and one that gains it can retry.
       List<RequestDecision<EnrolmentReceipt>> outcome =
           retry.call(() -> devices.enrol(call.caller(), items));
@@ -81,6 +82,10 @@ public class DeviceBatchResource {
               Responses.json(200, view(call, request, outcome, false)),
               Responses.json(200, view(call, request, outcome, true)));
         });
+  }
+
+  private static boolean lacksGrant(RequestDecision<Enrolment> item) {
+    return item.refusal() != null && !(item.refusal() instanceof ValidationFailedException);
   }
 
   private Enrolment authorized(Caller caller, Enrolment enrolment) {
