@@ -1,0 +1,269 @@
+package io.restante.web.stream;
+
+import io.restante.engine.notification.StreamClient;
+import io.restante.engine.notification.StreamEnd;
+import io.restante.engine.notification.StreamLimits;
+import io.restante.engine.notification.StreamMetrics;
+import io.restante.web.connection.SlowClients;
+import io.restante.web.request.Authentication;
+import io.restante.web.request.ClientPresence;
+import io.restante.web.request.RequestFacts;
+import io.restante.web.stream.EventStreams.Page;
+import io.restante.web.stream.EventStreams.Source;
+import io.restante.web.stream.EventStreams.Subscription;
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.sse.OutboundSseEvent;
+import jakarta.ws.rs.sse.Sse;
+import jakarta.ws.rs.sse.SseEventSink;
+import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/**
+ * One event stream. It holds no thread while it waits for events or for its client. It asks for
+ * more events only after the client has accepted the previous ones. If that takes longer than
+ * {@code restante.stream.write-timeout}, the stream ends.
+ *
+ * <p>No page waits here: the response takes all bytes at once, and {@link SlowClients} limits the
+ * unsent bytes of the whole node.
+ */
+final class EventStream implements OpenStreams.Member {
+  private static final Logger LOG = Logger.getLogger("io.restante.web.stream.EventStreams");
+
+  private static final Duration LAST_EVENT_TIMEOUT = Duration.ofSeconds(1);
+
+  /** Otherwise each stream would hold 16 KiB of Undertow's pool. Larger events pass the buffer. */
+  private static final int BUFFER_BYTES = 256;
+
+  private final Services services;
+  private final Source source;
+  private final SseEventSink sink;
+  private final AsyncContext request;
+  private final Sse sse;
+  private final OpenStreams.Key key;
+  private final boolean reportsEnd;
+  private final String requestId;
+  private final String authorization;
+  private final Supplier<CompletionStage<Void>> sent = SlowClients.whenSent();
+  private final StreamClient client = new StreamClient(this::authenticate);
+  private final ClientPresence presence = ClientPresence.current();
+  private final AtomicBoolean ended = new AtomicBoolean();
+  private long lastHeartbeat = System.nanoTime();
+  private volatile long tokenExpirySecond;
+
+  /** Null while events are written, because the id of a heartbeat must follow their ids. */
+  private Heartbeat heartbeat;
+
+  /** The response ends only after a probe, which could otherwise read the next request. */
+  private volatile CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
+
+  /** The objects that all streams share. */
+  record Services(
+      Authentication authentication,
+      StreamLimits limits,
+      StreamMetrics metrics,
+      Executor executor,
+      OpenStreams<EventStream> open) {}
+
+  /** The current request, and the means to write its events. */
+  record Output(HttpServletRequest http, SseEventSink sink, Sse sse) {}
+
+  EventStream(Services services, Subscription wanted, Output output) {
+    HttpServletRequest http = output.http();
+    RequestFacts facts = RequestFacts.of(http);
+    this.services = services;
+    this.source = wanted.source();
+    this.reportsEnd = wanted.reportsEnd();
+    this.sse = output.sse();
+    this.sink = output.sink();
+    this.request = http.getAsyncContext();
+    this.key = new OpenStreams.Key(facts.caller().principalId(), wanted.address());
+    this.requestId = facts.requestId();
+    this.authorization = http.getHeader(HttpHeaders.AUTHORIZATION);
+  }
+
+  /** Takes a place within the limits, and begins the response. */
+  void start(Subscription wanted) {
+    readTokenExpiry();
+    request.getResponse().setBufferSize(BUFFER_BYTES);
+    services.open().add(this, wanted.replaces(), services.limits().config());
+    services.metrics().opened();
+    List<OutboundSseEvent> greeting = new ArrayList<>(wanted.first());
+    greeting.add(0, sse.newEventBuilder().comment("restante").build());
+    send(new Page(greeting, Heartbeat.WITHOUT_ID, Duration.ZERO));
+  }
+
+  void sendHeartbeatIfDue(long nanos, long interval) {
+    if (nanos - lastHeartbeat >= interval) {
+      sendHeartbeat(nanos);
+    }
+  }
+
+  void endWaitIfTokenExpired(Instant now) {
+    if (now.getEpochSecond() > tokenExpirySecond) {
+      client.endWait();
+    }
+  }
+
+  @Override
+  public OpenStreams.Key key() {
+    return key;
+  }
+
+  @Override
+  public boolean isDisconnected() {
+    synchronized (presence) {
+      probe = new CompletableFuture<>();
+      boolean isGone = !ended.get() && !presence.isThere();
+      probe.complete(null);
+      return isGone;
+    }
+  }
+
+  private void authenticate() {
+    services.authentication().caller(authorization);
+  }
+
+  private void readTokenExpiry() {
+    tokenExpirySecond =
+        services.authentication().expiry(authorization).orElse(Instant.MAX).getEpochSecond();
+  }
+
+  private void send(Page page) {
+    Heartbeat next = page.heartbeat();
+    setHeartbeat(page.events().isEmpty() ? next : null);
+    endIfFails(write(page.events()).thenRunAsync(() -> await(next), after(page.pause())));
+  }
+
+  private synchronized void sendHeartbeat(long nanos) {
+    if (heartbeat != null) {
+      lastHeartbeat = nanos;
+      endIfFails(write(List.of(heartbeat)));
+    }
+  }
+
+  private synchronized void setHeartbeat(Heartbeat next) {
+    heartbeat = next;
+  }
+
+  /** Does not block. Completes when the connection has accepted the events. */
+  private CompletionStage<Void> write(List<OutboundSseEvent> events) {
+    CompletableFuture<?> written = CompletableFuture.completedFuture(null);
+    for (OutboundSseEvent event : events) {
+      written = written.thenCompose(previous -> writeUnlessEnded(event));
+    }
+    return written
+        .thenCompose(last -> sent.get())
+        .orTimeout(services.limits().config().writeTimeout().toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private CompletionStage<?> writeUnlessEnded(OutboundSseEvent event) {
+    return ended.get()
+        ? CompletableFuture.failedStage(new ClosedChannelException())
+        : sink.send(event);
+  }
+
+  private Executor after(Duration pause) {
+    return pause.isZero()
+        ? services.executor()
+        : CompletableFuture.delayedExecutor(
+            pause.toMillis(), TimeUnit.MILLISECONDS, services.executor());
+  }
+
+  /** Sends on the thread that has read the events, so that pages do not queue up in memory. */
+  private void await(Heartbeat next) {
+    setHeartbeat(next);
+    CompletableFuture.completedStage(client)
+        .thenCompose(source::next)
+        .thenAccept(
+            page -> {
+              if (client.isThere()) {
+                authenticate();
+                readTokenExpiry();
+                send(page);
+              }
+            })
+        .exceptionally(
+            failure -> {
+              endWith(EndView.ofFailedRead(failure, requestId));
+              return null;
+            });
+  }
+
+  private void endIfFails(CompletionStage<Void> write) {
+    write.exceptionally(
+        failure -> {
+          end(causeOfFailedWrite(failure));
+          return null;
+        });
+  }
+
+  @Override
+  public void end(StreamEnd cause) {
+    endWith(new EndView(cause, null));
+  }
+
+  /**
+   * Ends the response, and does not wait. The caller may be the thread that stops the node, that of
+   * a connection, or that of all time-outs in the JVM.
+   *
+   * <p>{@link SseEventSink#close} is no option: RESTEasy 6.2 waits there without a limit for a
+   * flush, which never ends if the connection was closed before it became writable.
+   */
+  private void endWith(EndView last) {
+    if (ended.compareAndSet(false, true)) {
+      services.open().remove(this);
+      services.metrics().ended(last.reason());
+      client.disconnect();
+      var unused =
+          CompletableFuture.allOf(probe, report(last))
+              .whenComplete((nothing, failure) -> completeRequest());
+    }
+  }
+
+  private CompletableFuture<?> report(EndView last) {
+    boolean isReported =
+        switch (last.reason()) {
+          case DISCONNECTED, SLOW -> false;
+          case REPLACED -> true;
+          default -> reportsEnd;
+        };
+    if (!isReported) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return CompletableFuture.completedFuture(last)
+        .thenApply(view -> sse.newEventBuilder().name("end").data(EventData.of(view)).build())
+        .thenCompose(event -> sink.send(event))
+        .orTimeout(LAST_EVENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void completeRequest() {
+    try {
+      request.complete();
+    } catch (RuntimeException failure) {
+      LOG.debug("The request of a stream has ended already.", failure);
+    }
+  }
+
+  private static StreamEnd causeOfFailedWrite(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof RejectedExecutionException) {
+      return StreamEnd.STOPPING;
+    }
+    return cause instanceof TimeoutException ? StreamEnd.SLOW : StreamEnd.DISCONNECTED;
+  }
+}
