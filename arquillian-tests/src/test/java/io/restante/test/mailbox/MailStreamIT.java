@@ -1,5 +1,6 @@
 package io.restante.test.mailbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,7 +19,9 @@ import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.TestServer;
 import io.restante.test.request.Refusals;
 import io.restante.test.webhook.EventStream;
+import java.io.BufferedReader;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -142,7 +145,11 @@ class MailStreamIT {
       try (InputStream body = response.body()) {
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.version()).isEqualTo(version);
-        assertThat(body.readNBytes(47)).asString().endsWith("data: {}\n\n");
+        assertThat(
+                new BufferedReader(new InputStreamReader(body, UTF_8))
+                    .lines()
+                    .anyMatch("data: {}"::equals))
+            .isTrue();
       }
     }
 
