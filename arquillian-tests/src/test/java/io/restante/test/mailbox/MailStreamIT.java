@@ -167,13 +167,28 @@ class MailStreamIT {
         RawHttp stalled = RawHttp.connectSlowly(TestServer.baseUri())) {
       settings.set("restante.stream.write-timeout", "PT1S").apply();
 
-      stalled.send(
-          "GET /restante/v1%s/events?content=true HTTP/1.0\r\nAuthorization: Bearer %s\r\n\r\n"
-              .formatted(mailbox.path(), receiver.token()));
+      requestContent(stalled);
 
       await().atMost(LIMIT).until(() -> ended("slow") > before);
       assertThat(stalled.lines().filter(line -> line.contains("messageId")).count())
           .isBetween(1L, 16L);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void closedConnectionEndsAStalledStreamBeforeTheWriteTimeout() {
+    IntStream.range(0, 9).forEach(i -> mailbox.submit("m" + i, new byte[1 << 20]).expect(201));
+    try (LiveSettings settings = TestServer.settings();
+        RawHttp stalled = RawHttp.connectSlowly(TestServer.baseUri())) {
+      settings.set("restante.stream.write-timeout", "PT2M").apply();
+      requestContent(stalled);
+      assertThat(stalled.lines().anyMatch(line -> line.contains("messageId"))).isTrue();
+      double before = ended("disconnected");
+
+      stalled.cut();
+
+      await().atMost(LIMIT).until(() -> ended("disconnected") > before);
     }
   }
 
@@ -225,6 +240,12 @@ class MailStreamIT {
               receiver.client().get(mailbox.path() + "/events?content=true"), 503, "UNAVAILABLE");
           open("replace=true");
         });
+  }
+
+  private void requestContent(RawHttp connection) {
+    connection.send(
+        "GET /restante/v1%s/events?content=true HTTP/1.0\r\nAuthorization: Bearer %s\r\n\r\n"
+            .formatted(mailbox.path(), receiver.token()));
   }
 
   private static double ended(String cause) {

@@ -37,14 +37,19 @@ public final class ClientPresence {
    */
   public boolean isThere() {
     try {
-      ServerConnection connection = exchange.getConnection();
-      return connection.isOpen()
-          && (connection instanceof HttpServerConnection http
-              ? isReadable(http)
-              : Connectors.getConduitSinkChannel(exchange).isOpen());
+      return isOpen()
+          && (!(exchange.getConnection() instanceof HttpServerConnection http) || isReadable(http));
     } catch (RuntimeException broken) {
       return false;
     }
+  }
+
+  /** Returns false if the server knows of a disconnect. Reads nothing, so any thread may ask. */
+  public boolean isOpen() {
+    ServerConnection connection = exchange.getConnection();
+    return connection.isOpen()
+        && (connection instanceof HttpServerConnection
+            || Connectors.getConduitSinkChannel(exchange).isOpen());
   }
 
   private static boolean isReadable(HttpServerConnection http) {

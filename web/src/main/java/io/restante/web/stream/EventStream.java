@@ -171,8 +171,9 @@ final class EventStream implements OpenStreams.Member {
         .orTimeout(services.limits().config().writeTimeout().toMillis(), TimeUnit.MILLISECONDS);
   }
 
+  /** On a closed connection, RESTEasy would wait, and keep the page until the write timeout. */
   private CompletionStage<?> writeUnlessEnded(OutboundSseEvent event) {
-    return ended.get()
+    return ended.get() || !presence.isOpen()
         ? CompletableFuture.failedStage(new ClosedChannelException())
         : sink.send(event);
   }
@@ -186,6 +187,10 @@ final class EventStream implements OpenStreams.Member {
 
   /** Sends on the thread that has read the events, so that pages do not queue up in memory. */
   private void await(Heartbeat next) {
+    if (!presence.isOpen()) {
+      end(StreamEnd.DISCONNECTED);
+      return;
+    }
     setHeartbeat(next);
     CompletableFuture.completedStage(client)
         .thenCompose(source::next)
