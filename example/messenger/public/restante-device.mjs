@@ -100,6 +100,11 @@ export class Device {
   /** @type {Set<string>} the envelopes whose handler has returned, the oldest first */
   #handled = new Set();
   #receiving = false;
+  /**
+   * A server that starts can run an abandoned request after its retry, and so replace the stream of the retry. Until
+   * this time, a replacement may have this cause. `Infinity` means that no stream has started since that request.
+   */
+  #lateRequestUntil = 0;
   #closed = false;
   /** @type {Set<() => void>} */
   #onClose = new Set();
@@ -177,7 +182,8 @@ export class Device {
       while (!this.#closed) {
         try {
           await this.#stream(handler, { replace, onConnection, onProgress: () => (failures = 0) });
-          return "REPLACED";
+          if (!replace || performance.now() > this.#lateRequestUntil) return "REPLACED";
+          throw retryable("NETWORK", "An earlier request of this client may have replaced its stream.");
         } catch (error) {
           if (!this.#closed) await this.#backOff(error, failures++, Infinity);
         }
@@ -228,12 +234,15 @@ export class Device {
   async #stream(handler, { replace, onConnection, onProgress }) {
     const connection = new AbortController();
     const path = `${segment(this.#options.name)}/events?content=true&replace=${replace}`;
+    let answered = false;
     let started = false;
     try {
       const { body, headers } = await this.#wait(this.#fetch(path, connection.signal), this.#times.requestMillis);
       if (!body || !headers.get("Content-Type")?.startsWith("text/event-stream")) {
         throw retryable("BAD_RESPONSE", "The response is no event stream.");
       }
+      answered = true;
+      this.#lateRequestUntil = Math.min(this.#lateRequestUntil, performance.now() + this.#times.requestMillis);
       const reader = body.getReader();
       const parser = new EventParser();
       for (;;) {
@@ -262,6 +271,9 @@ export class Device {
           throw retryable("NETWORK", `The server has ended the stream: ${end.reason}.`);
         }
       }
+    } catch (error) {
+      if (!answered && /^(TIMEOUT|NETWORK|HTTP_5)/.test(asRestanteError(error).code)) this.#lateRequestUntil = Infinity;
+      throw error;
     } finally {
       connection.abort();
       if (started) onConnection(false);

@@ -274,6 +274,19 @@ describe("receive", { timeout: 120_000 }, () => {
     assert.deepEqual(pauses, [500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 500]);
   });
 
+  test("reconnects if its own unanswered request may have replaced it, but only for a while", async (t) => {
+    const { device, next, expire } = await setUp(t);
+    const receiving = device.receive(() => {});
+    await next();
+    await expire(30_000);
+    (await next()).stream(end("REPLACED"));
+    const third = await Promise.race([next(), receiving.then(assert.fail)]);
+    const later = performance.now() + 30_001;
+    t.mock.method(performance, "now", () => later);
+    third.stream(end("REPLACED"));
+    assert.equal(await receiving, "REPLACED");
+  });
+
   test("stops if a newer stream replaces it, or its mailbox is gone", async (t) => {
     const { device, next, retries } = await setUp(t);
     const replaced = device.receive(assert.fail);

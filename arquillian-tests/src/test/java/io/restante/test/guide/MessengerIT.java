@@ -80,6 +80,8 @@ class MessengerIT {
     browser.onWebError(error -> complaints.add(error.error()));
     browser.onConsoleMessage(
         message -> {
+          // The retries of the client explain a failure.
+          System.out.println("Messenger: " + message.text().lines().findFirst().orElse(""));
           if (message.type().equals("error") && !message.text().startsWith("Failed to load")) {
             complaints.add(message.text());
           }
@@ -124,6 +126,7 @@ class MessengerIT {
     sender = tab().continueAs("sender").send("receiver", "5");
     own.node(0).start().awaitReady();
     client.awaitSuccess();
+    sender.hasStatus("Online");
     receiver.has("received", "1", "2", "3", "4", "5");
 
     String id = admin.get(DOMAIN + "/devices/receiver").expect(200).text("principalId");
