@@ -101,7 +101,7 @@ export class Device {
   #handled = new Set();
   #receiving = false;
   /**
-   * A server that starts can run an abandoned request after its retry, and so replace the stream of the retry. Until
+   * If a proxy keeps an abandoned request open, the server can run it late, and replace the stream of its retry. Until
    * this time, a replacement may have this cause. `Infinity` means that no stream has started since that request.
    */
   #lateRequestUntil = 0;

@@ -60,7 +60,9 @@ final class OpenStreams<S extends OpenStreams.Member> {
    *
    * @throws RestanteException RESOURCE_EXHAUSTED if there is still no room. Nothing is replaced
    */
-  void add(S stream, boolean replaces, StreamConfig limits) {
+  void add(S stream, boolean wantsToReplace, StreamConfig limits) {
+    // A node that starts holds requests, so it can run an abandoned one after its retry.
+    boolean replaces = wantsToReplace && !stream.isDisconnected();
     List<S> replaced;
     try {
       replaced = admit(stream, replaces, limits);

@@ -28,7 +28,18 @@ class OpenStreamsTest {
 
     assertThat(older).allMatch(stream -> stream.end == StreamEnd.REPLACED);
     assertThat(open.all()).containsExactlyInAnyOrder(otherMailbox, otherPrincipal, newer);
-    assertThat(probes).isZero();
+    assertThat(probes).isOne();
+  }
+
+  @Test
+  void abandonedRequestDoesNotReplaceTheStreamOfItsRetry() {
+    Connection retry = add("ann", "a", true);
+    Connection abandoned = new Connection(retry.key);
+    abandoned.isClosed = true;
+
+    open.add(abandoned, true, LIMITS);
+
+    assertThat(retry.end).isNull();
   }
 
   @Test
@@ -38,7 +49,7 @@ class OpenStreamsTest {
     add("ann", "a", false);
     Connection third = add("ann", "a", false);
     assertThatThrownBy(() -> add("ann", "b", true)).hasMessageStartingWith("This principal");
-    assertThat(probes).isEqualTo(3);
+    assertThat(probes).isEqualTo(4);
 
     third.isClosed = true;
     add("ann", "a", false);
