@@ -3,6 +3,7 @@ package io.restante.access.service;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.identifier.Address;
+import io.restante.identifier.Identifiers;
 
 /**
  * Checks the grant that a write needs. The check runs before the stored answer of an earlier
@@ -16,6 +17,12 @@ public interface AuthorizationCheck {
   /** Requires a capability on a resource. */
   static AuthorizationCheck on(Address address, Capability wanted) {
     return (access, caller) -> access.require(caller, wanted, address);
+  }
+
+  /** Requires {@code admin} on all resources of a domain. */
+  static AuthorizationCheck administratorOf(String domain) {
+    Identifiers.require("domain", domain);
+    return (access, caller) -> access.require(caller, Capability.ADMIN, domain, "*");
   }
 
   /**

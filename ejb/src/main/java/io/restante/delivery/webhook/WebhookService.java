@@ -12,7 +12,6 @@ import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.MailboxWebhooks;
 import io.restante.platform.keys.KeyRing;
@@ -105,13 +104,6 @@ public class WebhookService {
     audit.record(entry(caller, "webhook.remove", address));
   }
 
-  /** Returns the check of the grant that the webhook of a domain needs. */
-  public static AuthorizationCheck administratorOf(String domain) {
-    Identifiers.require("domain", domain);
-    return (control, caller) ->
-        control.require(caller, Capability.ADMIN, domain, WebhookScope.WHOLE_DOMAIN);
-  }
-
   /** Does {@link #requireAllowed} for the webhook of a domain. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public void requireAllowedForDomain(Caller caller, String domain, WebhookUrl url) {
@@ -173,7 +165,7 @@ public class WebhookService {
 
   /** Returns the id of the domain. */
   private long requireAdministrator(Caller caller, String domain) {
-    administratorOf(domain).check(access, caller);
+    AuthorizationCheck.administratorOf(domain).check(access, caller);
     return domains.requireId(domain);
   }
 

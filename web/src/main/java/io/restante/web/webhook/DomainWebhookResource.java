@@ -1,5 +1,6 @@
 package io.restante.web.webhook;
 
+import io.restante.access.service.AuthorizationCheck;
 import io.restante.delivery.webhook.WebhookDefinition;
 import io.restante.delivery.webhook.WebhookService;
 import io.restante.web.call.Call;
@@ -56,7 +57,7 @@ public class DomainWebhookResource {
     return writes.runSecretAfter(
         call.facts(),
         request,
-        WebhookService.administratorOf(domain),
+        AuthorizationCheck.administratorOf(domain),
         () -> webhooks.requireAllowedForDomain(call.caller(), domain, wanted.url()),
         () -> WebhookResource.answer(webhooks.putForDomain(call.caller(), domain, wanted)));
   }
@@ -78,7 +79,7 @@ public class DomainWebhookResource {
     String domain = call.domain();
     return writes.run(
         call.facts(),
-        WebhookService.administratorOf(domain),
+        AuthorizationCheck.administratorOf(domain),
         () -> webhooks.removeForDomain(call.caller(), domain));
   }
 }
