@@ -23,10 +23,14 @@ import java.util.List;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class ChangeLogReader {
+  /**
+   * The upper bits of {@code UUID_SHORT()} are the id of the server and the second of its start.
+   * They also rise with each 16 million calls, which costs one needless eviction.
+   */
   private static final SqlStatement READ =
       new SqlStatement(
           """
-          SELECT EXISTS (SELECT 1 FROM feature f WHERE f.name = '%s')
+          SELECT UUID_SHORT() >> 24, EXISTS (SELECT 1 FROM feature f WHERE f.name = '%s')
               AND NOT EXISTS (SELECT 1 FROM node n WHERE n.seen_at > ?
                 AND (n.version_instance = n.instance AND n.schema_version >= %d) IS NOT TRUE),
             c.number, c.stamp, l.number, l.stamp, l.kind, l.changed_id
@@ -39,9 +43,10 @@ public class ChangeLogReader {
   @PersistenceContext private EntityManager entities;
   @Inject private Clock clock;
 
-  private record JoinedRow(boolean isOn, Position end, Row row) {
+  private record JoinedRow(long serverRun, boolean isOn, Position end, Row row) {
     static JoinedRow read(ResultRow row) throws SQLException {
       return new JoinedRow(
+          row.number(),
           row.flag(),
           new Position(row.number(), row.number()),
           new Row(new Position(row.number(), row.number()), new Change(row.text(), row.text())));
@@ -55,9 +60,10 @@ public class ChangeLogReader {
             entities, JoinedRow::read, clock.instant().minus(MixedVersions.NODE_TIMEOUT), from);
     if (found.isEmpty()) {
       // A restore has created the table, and has not filled it yet.
-      return new ChangePage(false, Position.START, List.of());
+      return new ChangePage(0, false, Position.START, List.of());
     }
     return new ChangePage(
+        found.get(0).serverRun(),
         found.get(0).isOn(),
         found.get(0).end(),
         found.stream().map(JoinedRow::row).filter(row -> row.change().kind() != null).toList());

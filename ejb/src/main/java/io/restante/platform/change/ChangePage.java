@@ -6,11 +6,12 @@ import java.util.Optional;
 /**
  * One read of the change log. All components are of the same snapshot.
  *
+ * @param serverRun differs after each start of the database server
  * @param isOn the state of the {@link NotificationSwitch}
  * @param end the position of the last change
  * @param rows the last row that the reader knew, and all later ones, as far as they exist
  */
-public record ChangePage(boolean isOn, Position end, List<Row> rows) {
+public record ChangePage(long serverRun, boolean isOn, Position end, List<Row> rows) {
   /** The number of a change, and the random stamp of its transaction. */
   public record Position(long number, long stamp) {
     /** The position of a log that has never had a row. */

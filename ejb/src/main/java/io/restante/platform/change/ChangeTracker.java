@@ -42,8 +42,10 @@ public class ChangeTracker {
   private volatile long refreshedAt;
   private volatile long failedAt;
 
-  /** Only the thread that follows the log uses it. */
+  /** Only the thread that follows the log uses this field and the next. */
   private Position position = Position.UNKNOWN;
+
+  private long serverRun;
 
   /** For the container. */
   protected ChangeTracker() {}
@@ -87,6 +89,11 @@ public class ChangeTracker {
     } catch (RuntimeException failure) {
       failedAt = now();
       throw failure;
+    }
+    if (page.serverRun() != serverRun) {
+      // A database can crash, lose commits and start again between two reads.
+      serverRun = page.serverRun();
+      known = Position.UNKNOWN;
     }
     boolean wasOn = notifications.isOn();
     List<Change> all = List.of(Change.ALL);

@@ -17,6 +17,7 @@ final class ChangeRig {
 
   final Map<String, Long> versions = new HashMap<>();
   final List<Row> log = new ArrayList<>();
+  long serverRun;
   boolean isOn = true;
 
   /** Runs between the snapshot of a read and its return. */
@@ -48,6 +49,7 @@ final class ChangeRig {
     long first = Math.max(from, log.size() + 1L - SLOTS);
     return returned(
         new ChangePage(
+            serverRun,
             isOn,
             log.isEmpty() ? Position.START : log.get(log.size() - 1).position(),
             log.stream().filter(row -> row.position().number() >= first).toList()));

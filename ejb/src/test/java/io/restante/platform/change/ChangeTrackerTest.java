@@ -56,6 +56,16 @@ class ChangeTrackerTest {
   }
 
   @Test
+  void restartOfTheDatabaseBetweenTwoReadsCountsAsAChange() {
+    long before = node.tracker.now();
+    rig.serverRun++;
+
+    run(1);
+
+    assertThat(node.tracker.mayHaveChangedSince(Change.ofResource("MAILBOX", 1), before)).isTrue();
+  }
+
+  @Test
   void outageCountsAsAChangeBeforeTheDatabaseIsBack() {
     long before = node.tracker.now();
     run(1);
