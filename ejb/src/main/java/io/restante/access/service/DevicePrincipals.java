@@ -197,7 +197,9 @@ public class DevicePrincipals {
     private void checkRepetition(DeviceAccess wanted, EnrolledDevice device) {
       if (device.principal.isDisabled()) {
         throw conflict(
-            "The device is disabled, or is being erased. Its name is free after its erasure.");
+            device.principal.state().erasingSince() == null
+                ? "The device is disabled. To use its name again, erase it."
+                : "The device is being erased. Its name is free when the erasure has finished.");
       }
       DeviceGrants rules = new DeviceGrants(wanted.address(), ofCaller);
       if (hasNewSubject(wanted, device) && !rules.mayActAsDevice(device.grants)) {
