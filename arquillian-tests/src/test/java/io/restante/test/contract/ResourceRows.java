@@ -11,6 +11,13 @@ import java.util.List;
  * @param column the column by which other tables refer to it: {@code mailbox_id}
  */
 public record ResourceRows(String table, String column, long key) {
+  private static final String COLUMNS =
+      """
+      SELECT CONCAT('t.', column_name) FROM information_schema.columns
+      WHERE table_schema = DATABASE() AND table_name = ?
+        AND column_name NOT IN ('ready_messages', 'scheduled_messages', 'counted_stamp')
+      ORDER BY ordinal_position
+      """;
 
   public static ResourceRows of(String kind, String domain, String name) {
     String key = "SELECT r.id FROM %s r JOIN domain d ON d.id = r.domain_id";
@@ -22,7 +29,7 @@ public record ResourceRows(String table, String column, long key) {
 
   /**
    * Returns each row as a text that begins with the name of its table. Leaves out the time of the
-   * receiver, which a timer stores.
+   * receiver and the counted backlog of a queue, which timers store.
    */
   public List<String> all() {
     List<String> all = new ArrayList<>(of(table, "id"));
@@ -39,7 +46,9 @@ public record ResourceRows(String table, String column, long key) {
   }
 
   private List<String> of(String from, String by) {
-    return Rows.texts("SELECT '%1$s', t.* FROM %1$s t WHERE %2$s = ?".formatted(from, by), key)
+    String columns = String.join(", ", Rows.texts(COLUMNS, from));
+    return Rows.texts(
+            "SELECT '%1$s', %3$s FROM %1$s t WHERE %2$s = ?".formatted(from, by, columns), key)
         .stream()
         .sorted()
         .toList();
