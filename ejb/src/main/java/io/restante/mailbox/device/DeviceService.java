@@ -58,7 +58,7 @@ public class DeviceService {
    *     refusals of the others
    */
   public List<RequestDecision<EnrolmentReceipt>> enrol(
-      Caller caller, List<RequestDecision<Enrolment>> items) {
+      Caller caller, List<RequestDecision<DeviceEnrolment>> items) {
     List<DeviceAccess> wanted =
         items.stream()
             .filter(item -> item.refusal() == null)
@@ -71,7 +71,7 @@ public class DeviceService {
     }
     Batch batch = new Batch(caller, wanted);
     List<RequestDecision<DeviceAccess>> decisions = new ArrayList<>();
-    for (RequestDecision<Enrolment> item : items) {
+    for (RequestDecision<DeviceEnrolment> item : items) {
       RequestDecision<DeviceAccess> decision = item.then(batch::accept);
       // A temporary refusal must not become part of a stored answer.
       if (decision.refusal() != null
@@ -123,7 +123,7 @@ public class DeviceService {
     }
 
     /** Accepts an enrolment, or refuses it before its first change. */
-    DeviceAccess accept(Enrolment enrolment) {
+    DeviceAccess accept(DeviceEnrolment enrolment) {
       DeviceAccess wanted = enrolment.access();
       if (devices.check(wanted)) {
         changeMailbox(enrolment);
@@ -149,7 +149,7 @@ public class DeviceService {
       return devices.receipt(wanted, mailbox.state(wanted.address(), lastSeen.get(mailbox.id())));
     }
 
-    private void changeMailbox(Enrolment enrolment) {
+    private void changeMailbox(DeviceEnrolment enrolment) {
       Mailbox mailbox = locked.get(enrolment.access().name());
       if (mailbox == null) {
         throw new RestanteException(
@@ -170,7 +170,7 @@ public class DeviceService {
       }
     }
 
-    private MailboxSettings settings(Enrolment enrolment, MailboxSettings current) {
+    private MailboxSettings settings(DeviceEnrolment enrolment, MailboxSettings current) {
       try {
         return setup.validate(current, enrolment.settings());
       } catch (ValidationFailedException e) {

@@ -36,10 +36,10 @@ final class ErasureRunner {
 
   private final ErasureSteps steps;
   private final LongSupplier nanos;
-  private final Map<Erasure, NextStep> next = new LinkedHashMap<>();
+  private final Map<PendingErasure, NextStep> next = new LinkedHashMap<>();
 
   /** The erasures that share the current scan of stored answers. Others wait for the next scan. */
-  private List<Erasure> scanning = List.of();
+  private List<PendingErasure> scanning = List.of();
 
   /** Is empty if the scan has reached the end of the stored answers. */
   private Optional<byte[]> position = Optional.empty();
@@ -51,7 +51,7 @@ final class ErasureRunner {
 
   synchronized void run() {
     try {
-      List<Erasure> unfinished = steps.oldest(MAX_ERASURES);
+      List<PendingErasure> unfinished = steps.oldest(MAX_ERASURES);
       next.keySet().retainAll(Set.copyOf(unfinished));
       unfinished.forEach(erasure -> next.putIfAbsent(erasure, afterEviction(Step.MAILBOX)));
       runEach(Step.MAILBOX, this::eraseMailbox);
@@ -66,10 +66,10 @@ final class ErasureRunner {
   }
 
   /** Gives the erasures one batch each in turn, so that a full or locked mailbox stops no other. */
-  private void runEach(Step step, Function<Erasure, NextStep> batch) {
+  private void runEach(Step step, Function<PendingErasure, NextStep> batch) {
     long end = in(STEP_BUDGET);
-    for (List<Erasure> due = due(step); !due.isEmpty() && !hasPassed(end); due = due(step)) {
-      Erasure erasure = due.get(0);
+    for (List<PendingErasure> due = due(step); !due.isEmpty() && !hasPassed(end); due = due(step)) {
+      PendingErasure erasure = due.get(0);
       next.remove(erasure);
       try {
         next.computeIfAbsent(erasure, batch);
@@ -80,7 +80,7 @@ final class ErasureRunner {
     }
   }
 
-  private NextStep eraseMailbox(Erasure erasure) {
+  private NextStep eraseMailbox(PendingErasure erasure) {
     if (!steps.eraseMailbox(erasure)) {
       return atOnce(Step.MAILBOX);
     }
@@ -104,14 +104,14 @@ final class ErasureRunner {
   }
 
   /** Returns null if the erasure has finished. */
-  private NextStep erasePrincipal(Erasure erasure) {
+  private NextStep erasePrincipal(PendingErasure erasure) {
     if (steps.hasMail(erasure)) {
       return afterEviction(Step.MAILBOX);
     }
     return steps.erasePrincipal(erasure) ? null : atOnce(Step.PRINCIPAL);
   }
 
-  private List<Erasure> due(Step step) {
+  private List<PendingErasure> due(Step step) {
     return next.entrySet().stream()
         .filter(each -> each.getValue().step() == step && hasPassed(each.getValue().dueNanos()))
         .map(Map.Entry::getKey)

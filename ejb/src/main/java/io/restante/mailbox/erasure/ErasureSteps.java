@@ -31,45 +31,45 @@ public class ErasureSteps {
   @Inject private PrincipalService principals;
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public List<Erasure> oldest(int limit) {
+  public List<PendingErasure> oldest(int limit) {
     return store.oldest(limit);
   }
 
   /** Deletes a batch of the mailbox. Returns true if the mailbox is gone. */
-  public boolean eraseMailbox(Erasure erasure) {
+  public boolean eraseMailbox(PendingErasure erasure) {
     return erasure.mailboxId() == null
         || isFinished(erasure)
         || mailboxes.eraseBatch(erasure.mailboxId());
   }
 
   /** Runs a batch of {@link AnswerEraser#eraseAfter}. */
-  public Optional<byte[]> eraseAnswers(List<Erasure> erasures, byte[] after) {
+  public Optional<byte[]> eraseAnswers(List<PendingErasure> erasures, byte[] after) {
     Set<AnswerOwner> owners =
-        store.lock(erasures).stream().flatMap(Erasure::answerOwners).collect(Collectors.toSet());
+        store.lock(erasures).stream().flatMap(PendingErasure::answerOwners).collect(Collectors.toSet());
     return owners.isEmpty() ? Optional.empty() : answers.eraseAfter(after, owners);
   }
 
   /** Deletes a batch of dead outbox events. Returns true if none is left. */
-  public boolean eraseDeadEvents(List<Erasure> erasures) {
+  public boolean eraseDeadEvents(List<PendingErasure> erasures) {
     return events.erase(
         MailboxNames.SUBJECT_TYPE,
         store.lock(erasures).stream()
             .filter(erasure -> erasure.mailbox() != null)
-            .collect(Collectors.toMap(Erasure::mailboxId, Erasure::mailbox)));
+            .collect(Collectors.toMap(PendingErasure::mailboxId, PendingErasure::mailbox)));
   }
 
   /** Returns true if a prepared commit has mail, or if a restore has brought the mailbox back. */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public boolean hasMail(Erasure erasure) {
+  public boolean hasMail(PendingErasure erasure) {
     return store.hasMail(erasure);
   }
 
   /** Deletes a batch of tokens, and with the last one the principal. Returns true if it is gone. */
-  public boolean erasePrincipal(Erasure erasure) {
+  public boolean erasePrincipal(PendingErasure erasure) {
     return isFinished(erasure) || principals.eraseBatch(erasure.principalId());
   }
 
-  private boolean isFinished(Erasure erasure) {
+  private boolean isFinished(PendingErasure erasure) {
     return store.lock(List.of(erasure)).isEmpty();
   }
 }

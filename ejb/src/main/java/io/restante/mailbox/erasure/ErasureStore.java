@@ -53,27 +53,27 @@ class ErasureStore {
         .findAny();
   }
 
-  List<Erasure> oldest(int limit) {
+  List<PendingErasure> oldest(int limit) {
     return OLDEST.list(entities, ErasureStore::read, limit);
   }
 
   /** Locks erasures by ascending id, and returns those that no other node has finished. */
-  List<Erasure> lock(List<Erasure> erasures) {
-    String ids = JsonList.ofIds(erasures.stream().map(Erasure::id).sorted().toList());
+  List<PendingErasure> lock(List<PendingErasure> erasures) {
+    String ids = JsonList.ofIds(erasures.stream().map(PendingErasure::id).sorted().toList());
     Set<String> locked = Set.copyOf(LOCK.list(entities, ResultRow::text, ids));
     return erasures.stream().filter(erasure -> locked.contains(erasure.principalId())).toList();
   }
 
   /** Returns true if the mailbox exists, or if a prepared commit has an envelope for it. */
-  boolean hasMail(Erasure erasure) {
+  boolean hasMail(PendingErasure erasure) {
     return erasure.mailboxId() != null
         && !MAIL.list(entities, ResultRow::number, erasure.mailboxId()).isEmpty();
   }
 
-  private static Erasure read(ResultRow row) throws SQLException {
+  private static PendingErasure read(ResultRow row) throws SQLException {
     String domain = row.text();
     String device = row.text();
-    return new Erasure(
+    return new PendingErasure(
         row.number(),
         row.text(),
         row.text(),

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ErasureRunnerTest {
-  private final List<Erasure> unfinished = new ArrayList<>();
+  private final List<PendingErasure> unfinished = new ArrayList<>();
   private final List<String> calls = new ArrayList<>();
   private final Set<String> withMail = new HashSet<>();
   private final ErasureRunner runner = new ErasureRunner(new RecordedSteps(), () -> this.now);
@@ -84,7 +84,7 @@ class ErasureRunnerTest {
   }
 
   private void begin(String... names) {
-    Stream.of(names).forEach(name -> unfinished.add(new Erasure(1, name, name, null, null)));
+    Stream.of(names).forEach(name -> unfinished.add(new PendingErasure(1, name, name, null, null)));
     runner.run();
   }
 
@@ -102,7 +102,7 @@ class ErasureRunnerTest {
   /** Each batch that leaves work takes a second. */
   private final class RecordedSteps extends ErasureSteps {
     @Override
-    public List<Erasure> oldest(int limit) {
+    public List<PendingErasure> oldest(int limit) {
       if (isDown) {
         throw new IllegalStateException("down");
       }
@@ -110,7 +110,7 @@ class ErasureRunnerTest {
     }
 
     @Override
-    public boolean eraseMailbox(Erasure erasure) {
+    public boolean eraseMailbox(PendingErasure erasure) {
       calls.add("mailbox " + erasure.name());
       if (erasure.name().equals("locked")) {
         throw new IllegalStateException("locked");
@@ -119,24 +119,24 @@ class ErasureRunnerTest {
     }
 
     @Override
-    public Optional<byte[]> eraseAnswers(List<Erasure> erasures, byte[] after) {
-      calls.add("answers " + erasures.stream().map(Erasure::name).toList() + " " + after.length);
+    public Optional<byte[]> eraseAnswers(List<PendingErasure> erasures, byte[] after) {
+      calls.add("answers " + erasures.stream().map(PendingErasure::name).toList() + " " + after.length);
       int done = after.length + 1;
       return ends(done == scanBatches) ? Optional.empty() : Optional.of(new byte[done]);
     }
 
     @Override
-    public boolean eraseDeadEvents(List<Erasure> erasures) {
+    public boolean eraseDeadEvents(List<PendingErasure> erasures) {
       return calls.add("events");
     }
 
     @Override
-    public boolean hasMail(Erasure erasure) {
+    public boolean hasMail(PendingErasure erasure) {
       return withMail.contains(erasure.name());
     }
 
     @Override
-    public boolean erasePrincipal(Erasure erasure) {
+    public boolean erasePrincipal(PendingErasure erasure) {
       calls.add("principal " + erasure.name());
       return unfinished.remove(erasure);
     }

@@ -6,7 +6,7 @@ import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.device.Enrolment;
+import io.restante.mailbox.device.DeviceEnrolment;
 import io.restante.web.idempotency.OwnedRequest;
 import io.restante.web.json.BatchItems;
 import io.restante.web.mailbox.MailboxRequest;
@@ -32,7 +32,7 @@ public record DeviceBatchRequest(
       MailboxRequest mailbox) {}
 
   /** Returns the enrolment of each item, or the reason why it is refused. */
-  List<RequestDecision<Enrolment>> toEnrolments(String domain) {
+  List<RequestDecision<DeviceEnrolment>> toEnrolments(String domain) {
     Identifiers.require("domain", domain);
     Set<String> names = new HashSet<>();
     for (Item item : Items.require(items)) {

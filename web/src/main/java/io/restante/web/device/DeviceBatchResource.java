@@ -6,7 +6,7 @@ import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.EnrolmentReceipt;
 import io.restante.mailbox.device.DeviceService;
-import io.restante.mailbox.device.Enrolment;
+import io.restante.mailbox.device.DeviceEnrolment;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.web.call.Call;
 import io.restante.web.error.OpenApiRefusals;
@@ -62,7 +62,7 @@ public class DeviceBatchResource {
       description = "The result for each device",
       content = @Content(schema = @Schema(implementation = DeviceView.Batch.class)))
   public Response enrolBatch(@BeanParam Call call, DeviceBatchRequest request) {
-    List<RequestDecision<Enrolment>> items =
+    List<RequestDecision<DeviceEnrolment>> items =
         request.toEnrolments(call.domain()).stream()
             .map(item -> item.then(enrolment -> authorized(call.caller(), enrolment)))
             .toList();
@@ -84,11 +84,11 @@ public class DeviceBatchResource {
         });
   }
 
-  private static boolean lacksGrant(RequestDecision<Enrolment> item) {
+  private static boolean lacksGrant(RequestDecision<DeviceEnrolment> item) {
     return item.refusal() != null && !(item.refusal() instanceof ValidationFailedException);
   }
 
-  private Enrolment authorized(Caller caller, Enrolment enrolment) {
+  private DeviceEnrolment authorized(Caller caller, DeviceEnrolment enrolment) {
     principals.authorize(caller, enrolment.access());
     return enrolment;
   }

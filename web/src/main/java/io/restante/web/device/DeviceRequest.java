@@ -2,7 +2,7 @@ package io.restante.web.device;
 
 import io.restante.access.service.DeviceAccess;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.device.Enrolment;
+import io.restante.mailbox.device.DeviceEnrolment;
 import io.restante.web.mailbox.MailboxRequest;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -12,8 +12,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record DeviceRequest(
     String subject, List<String> submitTo, Boolean issueToken, MailboxRequest mailbox) {
 
-  Enrolment toEnrolment(MailboxAddress address) {
-    return new Enrolment(
+  DeviceEnrolment toEnrolment(MailboxAddress address) {
+    return new DeviceEnrolment(
         new DeviceAccess(address, subject, submitTo, Boolean.TRUE.equals(issueToken)),
         current -> mailbox == null ? current : mailbox.applyTo(current));
   }

@@ -4,7 +4,7 @@ import io.restante.access.service.DevicePrincipals;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.mailbox.EnrolmentReceipt;
 import io.restante.mailbox.device.DeviceService;
-import io.restante.mailbox.device.Enrolment;
+import io.restante.mailbox.device.DeviceEnrolment;
 import io.restante.web.call.DeviceCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
@@ -56,7 +56,7 @@ public class DeviceResource {
       description = "Enrolled",
       content = @Content(schema = @Schema(implementation = DeviceView.class)))
   public Response enrol(@BeanParam DeviceCall call, DeviceRequest request) {
-    Enrolment enrolment = request.toEnrolment(call.address());
+    DeviceEnrolment enrolment = request.toEnrolment(call.address());
     return writes.runShownOnce(
         call.facts(),
         request,

@@ -9,4 +9,4 @@ import java.util.function.UnaryOperator;
  *
  * @param settings returns the settings of the mailbox for the current ones, or for the defaults
  */
-public record Enrolment(DeviceAccess access, UnaryOperator<MailboxSettings> settings) {}
+public record DeviceEnrolment(DeviceAccess access, UnaryOperator<MailboxSettings> settings) {}

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param mailboxId null unless the principal is an enrolled device
  * @param mailbox null if the principal is no device, or if an earlier build has deleted its domain
  */
-public record Erasure(
+public record PendingErasure(
     long id, String principalId, String name, Long mailboxId, MailboxAddress mailbox) {
 
   Stream<AnswerOwner> answerOwners() {
