@@ -92,6 +92,25 @@ record SagaIT(TestDomain domain, RestQueue queue) {
   }
 
   @Test
+  void stepCanDeclineTheWakeUp(RestMailbox mailbox) {
+    List<?> steps =
+        List.of(
+            step("silent", Map.of("mailbox", mailbox.name(), "body", "AA==", "wake", false)),
+            step("loud", Map.of("mailbox", mailbox.name(), "body", "AA==")));
+    saga().put(0, Map.of("steps", steps)).expect(201);
+
+    saga().end("cancel", 1).expect(200);
+
+    assertThat(mailbox.count()).isEqualTo(2);
+    assertThat(
+            Rows.count(
+                "SELECT COUNT(*) FROM envelope e JOIN mailbox m ON m.id = e.mailbox_id"
+                    + " JOIN domain d ON d.id = m.domain_id WHERE d.name = ? AND e.wake",
+                domain.domain()))
+        .isOne();
+  }
+
+  @Test
   void callerWithTheGrantsTakesOverTheStepsOfADisabledPrincipal(
       RestMailbox mailbox, RestTopic topic) {
     TestPrincipal owner = domain.principal(domain.grant("admin", "*"));
