@@ -105,7 +105,10 @@ class WebhookSender implements WebhookLanes.Sender {
   /** Adds a call for a mailbox, if it needs one now. Does not wait for the call. */
   void enqueue(long mailboxId, long eventId) {
     int callsPerHost = settings.get().callsPerHost();
-    threads.setCorePoolSize(WebhookLanes.threadsFor(callsPerHost));
+    int poolSize = WebhookLanes.threadsFor(callsPerHost);
+    if (threads.getCorePoolSize() != poolSize) {
+      threads.setCorePoolSize(poolSize);
+    }
     lanes.setCallsPerHost(callsPerHost);
     // Backpressure: on a busy node, events wait in the broker. In a full lane, each would cost a
     // postponement, and take more time from the calls.

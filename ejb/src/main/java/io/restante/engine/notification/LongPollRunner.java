@@ -32,7 +32,10 @@ public class LongPollRunner {
     /** Returns the resource, after a check that the caller may still read it. */
     ResourceId resource();
 
-    /** Throws if {@link #resource} would. Audits nothing. Any thread may call this. */
+    /**
+     * Throws if the waiter must read again although nothing has arrived, for example because {@link
+     * #resource} would throw. Audits nothing. Any thread may call this.
+     */
     default void check() {}
 
     CompletionStage<Attempt<T>> read(ResourceId resource);

@@ -1,5 +1,6 @@
 package io.restante.mailbox.store;
 
+import io.restante.mailbox.EnvelopeKind;
 import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -70,6 +71,7 @@ public class MailboxContentEraser {
   private void subtractFromShares(List<EnvelopeHead> batch) {
     Map<SenderStore.SenderKey, MailboxSpace> changes =
         batch.stream()
+            .filter(head -> head.kind() == EnvelopeKind.MESSAGE)
             .collect(
                 Collectors.toMap(
                     head -> new SenderStore.SenderKey(head.mailboxId(), head.sender()),
