@@ -1,5 +1,6 @@
 package io.restante.node;
 
+import io.restante.platform.server.InternalsCheck;
 import io.restante.access.service.AdministratorBootstrap;
 import io.restante.engine.encryption.EncryptionKeys;
 import io.restante.engine.notification.NotificationThreads;
@@ -80,6 +81,7 @@ public class NodeStart {
 
   @PostConstruct
   void start() {
+    InternalsCheck.run();
     try {
       schema.configure();
       administrator.configure();

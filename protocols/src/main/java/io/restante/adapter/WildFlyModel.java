@@ -1,5 +1,9 @@
 package io.restante.adapter;
 
+import io.restante.platform.time.Deadline;
+import io.restante.platform.config.WarningOnce;
+import io.restante.platform.config.ProcessState;
+import java.time.Duration;
 import java.lang.management.ManagementFactory;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -13,13 +17,29 @@ final class WildFlyModel {
 
   private static final Logger LOG = Logger.getLogger("io.restante.adapter.ServerModel");
 
+  /** Each delivery asks for the size of the pool until it is known, and a read is expensive. */
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+  private static volatile Deadline nextRead = Deadline.in(Duration.ZERO);
+
   private WildFlyModel() {}
 
   /**
-   * Returns the greatest number of connections of {@code RestanteDS}, or 0 while the server boots.
+   * Returns the greatest number of connections of {@code RestanteDS}. Returns 0 while the server
+   * boots, or if it hides its model.
    */
   static int connections() {
-    return (int) number("subsystem=datasources,data-source=RestanteDS", "maxPoolSize");
+    if (!nextRead.isOver()) {
+      return 0;
+    }
+    boolean hasBooted = !ProcessState.isStarting();
+    int size = (int) number("subsystem=datasources,data-source=RestanteDS", "maxPoolSize");
+    if (size == 0 && hasBooted && !ProcessState.isSuspended()) {
+      nextRead = Deadline.in(RETRY_DELAY);
+      WarningOnce.log(
+          "Restante cannot read the management model. So all MDBs share 8 slots instead of half of the pool RestanteDS, and messages that wait in Artemis cause no warning. With role-based access control, give the role Monitor to the user anonymous. Otherwise, add /subsystem=jmx/expose-model=resolved.");
+    }
+    return size;
   }
 
   /** Returns the number of messages in a queue of Artemis, or 0 if there is no such queue. */

@@ -16,12 +16,21 @@ public final class ProcessState {
   private static final Logger LOG = Logger.getLogger("io.restante.config.ProcessState");
   private static final Logger SUSPENSION_LOG =
       Logger.getLogger("io.restante.notification.Suspension");
-  private static final String MBEAN = "jboss.root:type=state";
+  private static final String PROCESS_STATE = "ProcessState";
+  private static final String RUNNING_STATE = "RunningState";
+
+  /** Role-based access control does not apply to this MBean within the process. */
+  public static final String MBEAN = "jboss.root:type=state";
 
   private static final Set<String> NOT_RUNNING =
       Set.of("starting", "pre-suspend", "suspending", "suspended", "stopping");
 
   private ProcessState() {}
+
+  /** Returns true if the server has the MBean with both attributes. */
+  public static boolean isShown() {
+    return !read(PROCESS_STATE).isEmpty() && !read(RUNNING_STATE).isEmpty();
+  }
 
   public static boolean isStarting() {
     return is("starting");
@@ -29,7 +38,7 @@ public final class ProcessState {
 
   /** Returns true from the beginning of a suspension or a stop, and until the end of a start. */
   public static boolean isSuspended() {
-    String state = read("RunningState");
+    String state = read(RUNNING_STATE);
     if (state.isEmpty()) {
       SUSPENSION_LOG.debug("The server does not show whether it is suspended.");
     }
@@ -49,7 +58,7 @@ public final class ProcessState {
   }
 
   private static boolean is(String state) {
-    return state.equals(read("ProcessState"));
+    return state.equals(read(PROCESS_STATE));
   }
 
   private static String read(String attribute) {

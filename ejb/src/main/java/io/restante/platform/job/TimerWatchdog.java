@@ -1,5 +1,6 @@
 package io.restante.platform.job;
 
+import io.restante.platform.server.ServerMember;
 import io.restante.platform.config.ProcessState;
 import io.restante.platform.database.FailureLog;
 import jakarta.annotation.PostConstruct;
@@ -86,7 +87,7 @@ public class TimerWatchdog {
 
   /** The API of timers does not show that an administrator has suspended one. */
   private static boolean isActive(Timer timer) throws ReflectiveOperationException {
-    return (Boolean) timer.getClass().getMethod("isActive").invoke(timer);
+    return (Boolean) ServerMember.TIMER_IS_ACTIVE.call(timer);
   }
 
   private void report(Duration latest) {

@@ -1,5 +1,6 @@
 package io.restante.jms;
 
+import io.restante.jms.server.RecognizedClass;
 import io.restante.jms.connection.Demarcation;
 import io.restante.jms.connection.ServerConnectionFactory;
 import jakarta.resource.NotSupportedException;
@@ -21,9 +22,6 @@ import javax.security.auth.Subject;
 public class ConnectionDefinition implements ManagedConnectionFactory {
 
   private static final long serialVersionUID = 1L;
-
-  /** The service of WildFly that starts a factory which an application has defined. */
-  private static final String ACTIVATOR = ".ResourceAdapterActivatorService";
 
   private String user;
   private String clientId;
@@ -95,13 +93,12 @@ public class ConnectionDefinition implements ManagedConnectionFactory {
    * enlists nothing. They still follow the transaction.
    */
   private static boolean isOfAnApplication() {
-    return StackWalker.getInstance()
-        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().contains(ACTIVATOR)));
+    return RecognizedClass.FACTORY_ACTIVATOR.isCalling();
   }
 
   /** WildFly passes {@code transactional} of a definition only as the kind of its manager. */
   private static boolean isTransactional(ConnectionManager manager) {
-    return !manager.getClass().getSimpleName().startsWith("NoTx");
+    return !RecognizedClass.MANAGER_WITHOUT_TRANSACTIONS.isClassOf(manager);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.restante.jms;
 
+import org.jboss.logging.Logger;
+import io.restante.jms.server.RecognizedClass;
 import io.restante.jms.bean.Activation;
 import io.restante.jms.bean.DeliveryWorkers;
 import io.restante.jms.bean.MdbReceiver;
@@ -23,6 +25,8 @@ import javax.transaction.xa.XAResource;
 
 /** The resource adapter. It has one {@link MdbReceiver} for each active message-driven bean. */
 public final class RestanteAdapter implements ResourceAdapter {
+  private static final Logger LOG = Logger.getLogger(RestanteAdapter.class);
+
 
   /** How long a deactivation waits for the deliveries that run. */
   private static final Duration DEACTIVATION_TIMEOUT = Duration.ofSeconds(60);
@@ -49,6 +53,7 @@ public final class RestanteAdapter implements ResourceAdapter {
     // so that must not be the EAR.
     new CompletableFuture<Void>().orTimeout(1, TimeUnit.SECONDS).complete(null);
     workers = new DeliveryWorkers(server.getWorkManager());
+    RecognizedClass.warnings().forEach(LOG::warn);
     ServerState.adapterStarts();
     endOfListening = ServerState.onStop(() -> late.forEach(MdbReceiver::interrupt));
   }

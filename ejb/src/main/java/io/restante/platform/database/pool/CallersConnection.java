@@ -1,5 +1,6 @@
 package io.restante.platform.database.pool;
 
+import io.restante.platform.server.ServerMember;
 import jakarta.transaction.Status;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -81,7 +82,7 @@ public final class CallersConnection {
   /** The EAR does not see the classes of the pool, and {@code unwrap} needs one of the driver. */
   private static Connection underlying(Connection handle) throws SQLException {
     try {
-      return (Connection) handle.getClass().getMethod("getUnderlyingConnection").invoke(handle);
+      return (Connection) ServerMember.UNDERLYING_CONNECTION.call(handle);
     } catch (ReflectiveOperationException failure) {
       handle.close();
       throw failure.getCause() instanceof SQLException cause

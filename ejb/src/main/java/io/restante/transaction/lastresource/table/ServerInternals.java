@@ -1,5 +1,7 @@
 package io.restante.transaction.lastresource.table;
 
+import io.restante.platform.server.ServerClass;
+import io.restante.platform.server.ServerMember;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionFactory;
@@ -7,7 +9,6 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,8 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.sql.DataSource;
 import javax.transaction.xa.XAResource;
@@ -35,12 +34,6 @@ final class ServerInternals {
 
   private final TransactionManager transactions;
   private final TransactionSynchronizationRegistry registry;
-  private final Map<Signature, Optional<Method>> methods = new ConcurrentHashMap<>();
-
-  /** Has only classes of the server, so it keeps no class loader of an application. */
-  private final Map<Signature, Optional<Field>> fields = new ConcurrentHashMap<>();
-
-  private record Signature(Class<?> type, String name, int parameters) {}
 
   /** The server is of another version, or has JTS. */
   static final class Missing extends RuntimeException {
@@ -61,7 +54,7 @@ final class ServerInternals {
   /** Returns Narayana's form of the thread's transaction. */
   Object transaction() {
     try {
-      return call(transactions.getTransaction(), "getProviderInterface", Object.class);
+      return call(transactions.getTransaction(), ServerMember.PROVIDER_INTERFACE, Object.class);
     } catch (SystemException failure) {
       throw new Missing("getTransaction", failure);
     }
@@ -69,12 +62,12 @@ final class ServerInternals {
 
   /** Returns the enlisted resources. Each connection of a pool always has the same one. */
   List<Object> resources(Object transaction) {
-    return List.copyOf(((Map<?, ?>) call(transaction, "getResources")).keySet());
+    return List.copyOf(((Map<?, ?>) call(transaction, ServerMember.RESOURCES)).keySet());
   }
 
   /** Returns the errors of a commit, which its status may not show. */
   List<Throwable> failures(Object transaction) {
-    return ((List<?>) call(transaction, "getDeferredThrowables"))
+    return ((List<?>) call(transaction, ServerMember.DEFERRED_THROWABLES))
         .stream().map(Throwable.class::cast).toList();
   }
 
@@ -84,47 +77,35 @@ final class ServerInternals {
    */
   boolean hasLastSynchronizationOf(Class<?> owner) {
     try {
-      List<?> all = (List<?>) read(registry.getResource(read(registry, "key")), "preJcaSyncs");
+      List<?> all = (List<?>) read(registry.getResource(read(registry, ServerMember.REGISTRY_KEY)), ServerMember.PRE_JCA_SYNCS);
       return all.get(all.size() - 1).getClass().getNestHost() == owner;
-    } catch (ReflectiveOperationException | RuntimeException unknown) {
+    } catch (RuntimeException unknown) {
       return false;
     }
-  }
-
-  private Object read(Object target, String name) throws IllegalAccessException {
-    return field(target.getClass(), name).get(target);
-  }
-
-  private Field field(Class<?> type, String name) {
-    return fields
-        .computeIfAbsent(
-            new Signature(type, name, 0),
-            same ->
-                Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                    .flatMap(each -> Stream.of(each.getDeclaredFields()))
-                    .filter(field -> field.getName().equals(name) && field.trySetAccessible())
-                    .findFirst())
-        .orElseThrow(() -> new Missing(name, null));
   }
 
   /** Returns the JNDI name of a resource, or else the name of its class. */
   String nameOf(Object resource) {
     return isOfPool(resource)
-        ? String.valueOf(call(resource, "getJndiName"))
+        ? String.valueOf(call(resource, isXa(resource) ? ServerMember.XA_JNDI_NAME : ServerMember.LOCAL_JNDI_NAME))
         : resource.getClass().getName();
   }
 
   boolean isOfPool(Object resource) {
-    return resource.getClass().getName().startsWith("org.jboss.jca.");
+    return resource.getClass().getName().startsWith(ServerClass.Jca.PACKAGE);
   }
 
   boolean isXa(Object resource) {
-    return !resource.getClass().getName().startsWith("org.jboss.jca.core.tx.jbossts.Local");
+    return !resource.getClass().getName().startsWith(ServerClass.Jca.LOCAL_PREFIX);
   }
 
   /** Returns the field through which an enlisted XA resource of a pool calls its connection. */
   XaDelegate delegateOf(Object resource) {
-    return new XaDelegate(resource, field(resource.getClass(), "xaResource"));
+    try {
+ return new XaDelegate(resource, ServerMember.XA_DELEGATE.fieldOf(resource.getClass()));
+} catch (NoSuchFieldException failure) {
+ throw new Missing(ServerMember.XA_DELEGATE.label(), failure);
+}
   }
 
   record XaDelegate(Object resource, Field field) {
@@ -151,7 +132,7 @@ final class ServerInternals {
 
   /** Returns the connection of the driver behind a handle of a pool. */
   Connection underlying(Connection handle) {
-    return (Connection) call(handle, "getUnderlyingConnection");
+    return (Connection) call(handle, ServerMember.UNDERLYING_CONNECTION);
   }
 
   /** Returns the running datasources with a JNDI name. Each application can have its own. */
@@ -159,9 +140,9 @@ final class ServerInternals {
     Object services = services();
     Set<Object> seen = new HashSet<>();
     List<PooledDatasource> found = new ArrayList<>();
-    for (Object service : (List<?>) call(services, "getServiceNames")) {
-      if (DATASOURCES.stream().anyMatch(call(service, "getCanonicalName").toString()::startsWith)) {
-        Object controller = call(services, "getService", service);
+    for (Object service : (List<?>) call(services, ServerMember.SERVICE_NAMES)) {
+      if (DATASOURCES.stream().anyMatch(call(service, ServerMember.CANONICAL_NAME).toString()::startsWith)) {
+        Object controller = call(services, ServerMember.SERVICE_CONTROLLER, service);
         if (controller != null
             && isUp(controller)
             && seen.add(controller)
@@ -183,11 +164,11 @@ final class ServerInternals {
 
     private PooledDatasource(Object controller) {
       this.controller = controller;
-      Object service = call(controller, "getService");
-      handles = (DataSource) call(service, "getValue");
-      connections = ((Object[]) call(call(service, "getDeploymentMD"), "getConnectionManagers"))[0];
-      factory = (ManagedConnectionFactory) call(connections, "getManagedConnectionFactory");
-      name = String.valueOf(call(connections, "getJndiName"));
+      Object service = call(controller, ServerMember.SERVICE);
+      handles = (DataSource) call(service, ServerMember.SERVICE_VALUE);
+      connections = ((Object[]) call(call(service, ServerMember.DEPLOYMENT_METADATA), ServerMember.CONNECTION_MANAGERS))[0];
+      factory = (ManagedConnectionFactory) call(connections, ServerMember.MANAGER_FACTORY);
+      name = String.valueOf(call(connections, ServerMember.MANAGER_JNDI_NAME));
     }
 
     /** Returns an object that is the same as long as the datasource runs. */
@@ -198,11 +179,11 @@ final class ServerInternals {
     /** Returns true if a resource of the thread's transaction has the usual login of this pool. */
     boolean isEnlistedAs(Object resource) {
       return listener()
-          .filter(listener -> resource.equals(call(listener, "getXAResource")))
-          .map(listener -> call(call(listener, "getManagedConnection"), "getProperties"))
+          .filter(listener -> resource.equals(call(listener, ServerMember.LISTENER_RESOURCE)))
+          .map(listener -> call(call(listener, ServerMember.LISTENER_CONNECTION), ServerMember.CONNECTION_LOGIN))
           .filter(
               login ->
-                  login.equals(call(factory, "getConnectionProperties", login, subject(), null)))
+                  login.equals(call(factory, ServerMember.FACTORY_LOGIN, login, subject(), null)))
           .isPresent();
     }
 
@@ -214,16 +195,16 @@ final class ServerInternals {
       return () ->
           member.ifPresent(
               listener -> {
-                Enum<?> state = (Enum<?>) call(listener, "getState");
-                if (state.name().equals("NORMAL")) {
-                  call(listener, "setState", call(state, "valueOf", "DESTROY"));
+                Object state = call(listener, ServerMember.LISTENER_STATE);
+                if (state.equals(read(state, ServerMember.STATE_NORMAL))) {
+                  call(listener, ServerMember.SET_LISTENER_STATE, read(state, ServerMember.STATE_DESTROY));
                 }
               });
     }
 
     /** Returns the pool's record of the connection that the thread's transaction has. */
     private Optional<Object> listener() {
-      return ((Map<?, ?>) call(call(connections, "getPool"), "getManagedConnectionPools"))
+      return ((Map<?, ?>) call(call(connections, ServerMember.MANAGER_POOL), ServerMember.SUBPOOLS))
           .values().stream().map(registry::getResource).filter(Objects::nonNull).findAny();
     }
 
@@ -242,7 +223,7 @@ final class ServerInternals {
       try {
         ManagedConnection opened = factory.createManagedConnection(subject(), null);
         return new OpenedConnection(
-            (Connection) call(opened, "getRealConnection"), opened::destroy);
+            (Connection) call(opened, ServerMember.REAL_CONNECTION), opened::destroy);
       } catch (ResourceException failure) {
         throw new SQLException(failure);
       }
@@ -251,63 +232,48 @@ final class ServerInternals {
     @Override
     public boolean isUp() {
       return ServerInternals.this.isUp(controller)
-          && handles.equals(call(call(controller, "getService"), "getValue"));
+          && handles.equals(call(call(controller, ServerMember.SERVICE), ServerMember.SERVICE_VALUE));
     }
 
     private Subject subject() {
-      return (Subject) call(connections, "getSubject");
+      return (Subject) call(connections, ServerMember.MANAGER_SUBJECT);
     }
   }
 
   /** Other services have similar names. The container refuses to show some of them. */
   private boolean isDatasource(Object controller) {
     try {
-      return method(call(controller, "getService").getClass(), "getDeploymentMD", 0).isPresent();
+      return ServerMember.DEPLOYMENT_METADATA.isIn(call(controller, ServerMember.SERVICE).getClass());
     } catch (Missing refused) {
       return false;
     }
   }
 
   private boolean isUp(Object controller) {
-    return call(controller, "getState").toString().equals("UP");
+    return call(controller, ServerMember.SERVICE_STATE).toString().equals("UP");
   }
 
-  private Object services() {
+  private static Object services() {
     try {
-      // The loader of deployments is a class of the module that has the container.
-      Object loader =
-          call(call(ServerInternals.class.getClassLoader(), "getModule"), "getModuleLoader");
-      return Class.forName(
-              "org.jboss.as.server.CurrentServiceContainer",
-              true,
-              loader.getClass().getClassLoader())
-          .getMethod("getServiceContainer")
-          .invoke(null);
+      return ServerMember.SERVICE_CONTAINER.callStatic();
     } catch (ReflectiveOperationException failure) {
-      throw new Missing("CurrentServiceContainer", failure);
+      throw new Missing(ServerMember.SERVICE_CONTAINER.label(), failure);
     }
   }
 
-  private Object call(Object target, String name, Object... arguments) {
+  private static Object call(Object target, ServerMember method, Object... arguments) {
     try {
-      return method(target.getClass(), name, arguments.length)
-          .orElseThrow()
-          .invoke(target, arguments);
+      return method.call(target, arguments);
     } catch (ReflectiveOperationException | RuntimeException failure) {
-      throw new Missing(name, failure);
+      throw new Missing(method.label(), failure);
     }
   }
 
-  private Optional<Method> method(Class<?> type, String name, int parameters) {
-    return methods.computeIfAbsent(
-        new Signature(type, name, parameters),
-        same ->
-            Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
-                .filter(
-                    method ->
-                        method.getName().equals(name) && method.getParameterCount() == parameters)
-                .filter(Method::trySetAccessible)
-                .findFirst());
+  private static Object read(Object target, ServerMember field) {
+    try {
+      return field.read(target);
+    } catch (ReflectiveOperationException failure) {
+      throw new Missing(field.label(), failure);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.jms.bean;
 
+import io.restante.jms.server.RecognizedClass;
 import io.restante.jms.connection.JmsMessageDecoder;
 import io.restante.jms.connection.MessageDestinationProxy;
 import io.restante.jms.server.JtaTransactions;
@@ -21,9 +22,6 @@ import org.jboss.logging.Logger;
 
 /** Calls {@code onMessage} of an MDB with one message, in the transaction of the container. */
 final class MdbInvoker {
-
-  /** What WildFly throws instead of calling a bean, while it suspends or undeploys. */
-  private static final String UNAVAILABLE_EXCEPTION = "EJBComponentUnavailableException";
 
   private static final Logger LOG = Logger.getLogger("io.restante.jms.bean.Endpoint");
 
@@ -94,7 +92,7 @@ final class MdbInvoker {
             MessageDestinationProxy.around(message, lookup.object()));
     trace(message, ofBean == null ? "has returned from onMessage" : "has failed in onMessage");
     Throwable ofCommit = end(endpoint);
-    if (ofBean != null && ofBean.getClass().getSimpleName().equals(UNAVAILABLE_EXCEPTION)) {
+    if (ofBean != null && RecognizedClass.BEAN_UNAVAILABLE.isClassOf(ofBean)) {
       return released(delivery, ofBean);
     }
     return keepsOrder
