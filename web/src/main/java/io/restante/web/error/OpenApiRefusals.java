@@ -111,7 +111,8 @@ public final class OpenApiRefusals {
 
   /** Returns the codes that the route declares. Removes the extension from the document. */
   private static List<ErrorCode> declaredCodes(Operation operation) {
-    Object also = operation.getExtensions() == null ? null : operation.getExtension(ALSO);
+    // WildFly 35 has MicroProfile OpenAPI 4.0, which lacks getExtension.
+    Object also = operation.getExtensions() == null ? null : operation.getExtensions().get(ALSO);
     if (also == null) {
       return List.of();
     }
