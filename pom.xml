@@ -55,6 +55,7 @@
 
     <!-- The server and its libraries. These versions are those of WildFly. -->
     <version.wildfly>39.0.1.Final</version.wildfly>
+    <version.wildfly.oldest>35.0.1.Final</version.wildfly.oldest>
     <version.opentelemetry.wildfly>1.48.0</version.opentelemetry.wildfly>
     <version.jakartaee>10.0.0</version.jakartaee>
     <version.hibernate>6.6.40.Final</version.hibernate>

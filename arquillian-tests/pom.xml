@@ -466,6 +466,33 @@
                   </artifactItems>
                 </configuration>
               </execution>
+              <!-- The tests of the package "portability" install Restante on these servers. -->
+              <execution>
+                <id>copy-servers</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.wildfly</groupId>
+                      <artifactId>wildfly-dist</artifactId>
+                      <version>${version.wildfly.oldest}</version>
+                      <type>zip</type>
+                      <destFileName>wildfly-oldest.zip</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.wildfly</groupId>
+                      <artifactId>wildfly-dist</artifactId>
+                      <version>${version.wildfly}</version>
+                      <type>zip</type>
+                      <destFileName>wildfly-current.zip</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

@@ -76,6 +76,16 @@ public final class Ledger {
    */
   Ledger(Host host, Map<String, Integer> slots, String resources) {
     String name = TestDomain.unique("ledger");
+    host.deploy(archive(name, slots, resources));
+    servlet = host.application(name);
+  }
+
+  /** Calls an {@link #archive} that the caller has deployed. */
+  public Ledger(RestClient servlet) {
+    this.servlet = servlet;
+  }
+
+  public static WebArchive archive(String name, Map<String, Integer> slots, String resources) {
     WebArchive archive =
         ShrinkWrap.create(WebArchive.class, name + ".war")
             .addPackage(LedgerBean.class.getPackage())
@@ -104,8 +114,7 @@ public final class Ledger {
                       .formatted(String.join("", beans))),
               "ejb-jar.xml");
     }
-    host.deploy(archive);
-    servlet = host.application(name);
+    return archive;
   }
 
   /** Returns the SQL that {@code restantectl decision-table} prints, without its semicolon. */
@@ -232,7 +241,7 @@ public final class Ledger {
     }
   }
 
-  List<String> waiting() {
+  public List<String> waiting() {
     return call("/waiting", "").join().lines().toList();
   }
 
@@ -240,7 +249,7 @@ public final class Ledger {
     patiently().until(() -> waiting().contains(gate));
   }
 
-  void open(String gate) {
+  public void open(String gate) {
     call("/open", gate).join();
   }
 

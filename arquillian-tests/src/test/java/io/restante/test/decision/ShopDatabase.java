@@ -105,7 +105,7 @@ public final class ShopDatabase implements AutoCloseable {
   }
 
   /** Returns the first column of a result, or nothing if the statement has none. */
-  static List<String> column(Callable<Connection> database, String sql) {
+  public static List<String> column(Callable<Connection> database, String sql) {
     try (Connection connection = database.call();
         Statement statement = connection.createStatement()) {
       List<String> texts = new ArrayList<>();

@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,41 +19,68 @@ import java.util.stream.Collectors;
  * The code blocks of a page for operators, usually that about high availability, with the addresses
  * of this machine.
  */
-final class Page {
+public final class Page {
 
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\n(.*?)```");
 
   private final String text;
   private final Map<String, String> addresses = new HashMap<>();
+  private final Set<String> used = new HashSet<>();
 
   Page() throws IOException {
     this("high-availability.md");
   }
 
-  Page(String name) throws IOException {
+  public Page(String name) throws IOException {
     text = Files.readString(Path.of("../docs/operations", name));
   }
 
   /** Replaces a host, port or path of the page in all later blocks. */
-  void replace(String ofThePage, String local) {
+  public void replace(String ofThePage, String local) {
     addresses.put(ofThePage, local);
   }
 
   /** Returns a block as the page has it, by its number after the heading. */
-  String original(String heading, int index) {
+  public String original(String heading, int index) {
     int start = text.indexOf("# " + heading + "\n");
     assertThat(start).as("the heading %s", heading).isNotNegative();
     List<String> blocks =
         BLOCK.matcher(text.substring(start)).results().map(block -> block.group(1)).toList();
+    used.add(blocks.get(index));
     return blocks.get(index);
   }
 
-  String block(String heading, int index) {
+  /** Returns the first block that contains a text. */
+  public String blockWith(String part) {
+    String block =
+        BLOCK
+            .matcher(text)
+            .results()
+            .map(found -> found.group(1))
+            .filter(each -> each.contains(part))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError("The page has no block with " + part));
+    used.add(block);
+    return local(block);
+  }
+
+  /** Returns the blocks for a shell that the test has not asked for. */
+  public List<String> unusedCommands() {
+    return BLOCK
+        .matcher(text)
+        .results()
+        .filter(found -> found.group().startsWith("```sh\n"))
+        .map(found -> found.group(1))
+        .filter(block -> !used.contains(block))
+        .toList();
+  }
+
+  public String block(String heading, int index) {
     return local(original(heading, index));
   }
 
   /** Fails if a host remains, so that no program of the test looks for it. */
-  String local(String block) {
+  public String local(String block) {
     String longestFirst =
         addresses.keySet().stream()
             .sorted(Comparator.comparing(String::length).reversed())

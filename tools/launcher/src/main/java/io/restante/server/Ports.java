@@ -63,7 +63,7 @@ public final class Ports {
   }
 
   /** Returns an offset of at least {@value #FIRST} at which all of the ports are free. */
-  static int offset(int... ports) {
+  public static int offset(int... ports) {
     return offsetBetween(FIRST, LAST - IntStream.of(ports).max().orElse(0), ports);
   }
 
