@@ -51,8 +51,8 @@ public class NodeRegistry {
     } else {
       if (!first && !row.isInstance(node.instance())) {
         conflicts.add(
-            "Another running node is also named %s. Set a different RESTANTE_NODE on each node."
-                .formatted(node.name()));
+            "Another running node is also named %s. Set a different %s on each node."
+                .formatted(node.name(), node.nameSetting()));
       }
       row.seen(node, schema.lastMigration(), keys.primaryEncryptionKey(), now);
     }

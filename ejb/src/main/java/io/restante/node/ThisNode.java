@@ -14,35 +14,33 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
+import org.jboss.logging.Logger;
 
 /** The name of this node and the build of Restante that it runs. */
 @ApplicationScoped
 public class ThisNode {
+  private static final Logger LOG = Logger.getLogger(ThisNode.class);
   private static final Optional<String> COMMIT = readCommit();
 
   private final String instance = UUID.randomUUID().toString();
-  private String name;
+  private NodeName name;
 
   /** For the container. */
   protected ThisNode() {}
 
-  /**
-   * The name is the transaction manager's node identifier ({@code 50-transactions.cli}). If that
-   * would be too long, the launcher shortens it, and passes the whole name in a property.
-   */
   @Inject
   public ThisNode(SettingsReader settings) {
-    name =
-        settings
-            .text("restante.node.name")
-            .or(() -> settings.text("jboss.tx.node.id"))
-            .or(() -> settings.text("RESTANTE_NODE"))
-            .orElse("1");
+    name = NodeName.read(settings, System.getProperties());
+    name.warning().ifPresent(LOG::warn);
   }
 
-  /** Returns the value of {@code RESTANTE_NODE}. */
   public String name() {
-    return name;
+    return name.value();
+  }
+
+  /** Returns the setting with which an administrator gives this node another name. */
+  public String nameSetting() {
+    return name.setting();
   }
 
   /** Returns an id that is new at each start. */
@@ -55,10 +53,10 @@ public class ThisNode {
     String server =
         String.join(
             " ",
-            name,
+            name(),
             System.getProperty("jboss.qualified.host.name"),
             System.getProperty("jboss.server.data.dir"));
-    return new HolderStore.NodeRun(Sha256.of(server), name, instance);
+    return new HolderStore.NodeRun(Sha256.of(server), name(), instance);
   }
 
   /** Returns the process of this server. Unlike the instance, it outlives a deployment. */
