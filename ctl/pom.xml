@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <!-- It has the SQL for the table of decisions. -->
+    <!-- It has the migrations, and the SQL for the table of decisions. -->
     <dependency>
       <groupId>io.restante</groupId>
       <artifactId>restante-db</artifactId>

@@ -60,6 +60,14 @@ class CommandLineTest {
             Files.readString(Path.of("../db/src/main/resources/db/decision", database + ".sql")));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"34", "034", "V034"})
+  void laterMigrationsArePrintedWithoutAServer(String from) {
+    assertThat(run("schema --from " + from)).isZero();
+
+    assertThat(out.toString(UTF_8)).contains("'V035__", "'V040__").doesNotContain("V034__");
+  }
+
   @Test
   void versionShowsTheCommitOfTheBuildWithoutAServer() throws IOException {
     String commit =
@@ -107,6 +115,9 @@ class CommandLineTest {
         "send q 1 --no-wake | Only a send to a mailbox",
         "seek t/g --yes | one of --after, --time",
         "grant add shop queue:enqueue | queue:enqueue=queues/orders",
+        "schema --from 0.5.0 | 034 for release 5",
+        "schema --from -1 | the last migration",
+        "schema --from 999 | has the migrations up to",
         "audit --since soon | 10m",
         "token | Usage: restantectl token"
       })

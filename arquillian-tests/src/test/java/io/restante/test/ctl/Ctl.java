@@ -34,7 +34,7 @@ public record Ctl(Map<String, String> environment, Path directory, byte[] input)
         .with("RESTANTE_DOMAIN", domain.domain());
   }
 
-  static Ctl in(Path directory) {
+  public static Ctl in(Path directory) {
     return new Ctl(Map.of(), directory, new byte[0]);
   }
 

@@ -38,6 +38,12 @@ class ExecutableJarIT {
   }
 
   @Test
+  void jarHasTheMigrations() throws Exception {
+    assertThat(bash("restantectl schema"))
+        .isEqualTo(Ctl.in(directory).ok("schema").lines().toList());
+  }
+
+  @Test
   void completionOffersTheCommands() throws Exception {
     assertThat(
             bash(

@@ -114,7 +114,7 @@ class RefusedStartIT {
       Redeployment.Attempt attempt = ear.with(Map.of("restante.db.migrate", "off"));
 
       assertThat(attempt.deployed()).isFalse();
-      assertThat(attempt.log()).contains("migration not applied to database: 001");
+      assertThat(attempt.log()).contains("lacks migration 001", "\"restantectl schema\"");
       assertThat(tables(connection)).isEmpty();
     }
     assertThat(ear.with(Map.of()).deployed()).as("deployed with migrations").isTrue();

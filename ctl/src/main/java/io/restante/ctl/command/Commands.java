@@ -18,6 +18,7 @@ import io.restante.ctl.operation.SagaCommand;
 import io.restante.ctl.operation.ScheduleCommand;
 import io.restante.ctl.operation.SeekCommand;
 import io.restante.ctl.operation.WebhookCommand;
+import io.restante.ctl.schema.SchemaCommand;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Root;
 import io.restante.ctl.session.Session;
@@ -78,6 +79,7 @@ public final class Commands {
           FeatureCommand.class,
           CommitCommand.class,
           FromArtemisCommand.class,
+          SchemaCommand.class,
           DecisionTableCommand.class,
           PreflightCommand.class,
           ContextCommand.class,

@@ -14,6 +14,9 @@ final class Rights {
   private static final Pattern GRANT =
       Pattern.compile("GRANT (.+?) ON (?:\\*|[`\"](.+?)[`\"])\\.(\\*|[`\"].+?[`\"]) TO .*");
   private static final String ALL = "ALL PRIVILEGES";
+  private static final String ADVICE =
+      " Grant ALL on it. Or grant SELECT, INSERT, UPDATE and DELETE, run the SQL of"
+          + " \"restantectl schema\", and set RESTANTE_DB_MIGRATE=off.";
 
   private final Set<String> global = new HashSet<>();
   private final Set<String> ofDatabase = new HashSet<>();
@@ -52,7 +55,7 @@ final class Rights {
     } else if (ofTables) {
       findings.warn("rights", lacks + " Its rights on single tables are not checked.");
     } else {
-      findings.fail("rights", lacks + " Grant ALL on it, or see RESTANTE_DB_MIGRATE.");
+      findings.fail("rights", lacks + ADVICE);
     }
     if (Stream.of(ALL, "SUPER", "READ_ONLY ADMIN").anyMatch(global::contains)) {
       findings.warn(

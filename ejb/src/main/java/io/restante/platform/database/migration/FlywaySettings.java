@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 
-/** Configures Flyway for a database. */
+/** Configures Flyway for a database. {@code restantectl schema} has the same rules in SQL. */
 final class FlywaySettings {
 
   private static final String CREATE = "CREATE SEQUENCE IF NOT EXISTS ";

@@ -1,5 +1,6 @@
 package io.restante.platform.database.migration;
 
+import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.format1.Format1Upgrade;
 import io.restante.platform.keys.KeyRing;
 import java.sql.Connection;
@@ -7,8 +8,11 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.CoreErrorCode;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
 import org.jboss.logging.Logger;
@@ -25,6 +29,9 @@ import org.jboss.logging.Logger;
  */
 public final class MigrationRunner {
   private static final Logger LOG = Logger.getLogger("io.restante.database.Migrations");
+
+  /** The user lacks a right on the database, such as LOCK TABLES, or on a table. */
+  private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142);
 
   private final DataSource dataSource;
   private final Flyway flyway;
@@ -71,6 +78,12 @@ public final class MigrationRunner {
       Format1Upgrade.refuseFormat1(connection);
     }
     refuseOtherSchemas();
+    if (!inState(MigrationState.PENDING).isEmpty() || !inState(MigrationState.FAILED).isEmpty()) {
+      throw new IllegalStateException(
+          ("The table flyway_schema_history is missing or lacks migration %03d, and"
+                  + " restante.db.migrate is off. %s")
+              .formatted(lastApplied() + 1, advice()));
+    }
     flyway.validate();
     return version();
   }
@@ -87,9 +100,45 @@ public final class MigrationRunner {
   private void applyAlone(Connection connection) throws SQLException {
     refuseOtherSchemas();
     for (MigrationInfo failed : inState(MigrationState.FAILED)) {
+      LOG.warnf("Migration %s was interrupted. It runs again.", failed.getVersion());
       forget(failed, connection);
     }
-    flyway.migrate();
+    try {
+      flyway.migrate();
+    } catch (FlywayException failure) {
+      if (failure.getErrorCode() == CoreErrorCode.NON_EMPTY_SCHEMA_WITHOUT_SCHEMA_HISTORY_TABLE) {
+        throw new IllegalStateException(
+            "Found non-empty schema(s) without the table flyway_schema_history. Restore that table,"
+                + " or use an empty database. To create the tables by hand, run the SQL of"
+                + " \"restantectl schema\", which includes the history.",
+            failure);
+      }
+      if (!ACCESS_DENIED.contains(DatabaseErrors.number(failure))) {
+        throw failure;
+      }
+      // With the row of a failed migration, no node of the earlier release could start.
+      for (MigrationInfo failed : inState(MigrationState.FAILED)) {
+        forget(failed, connection);
+      }
+      // With the SQL error as its cause, the log would show that error in place of this message.
+      throw new IllegalStateException(
+          "The database user may not change the schema: %s. %s Or grant ALL on the database."
+              .formatted(DatabaseErrors.message(failure), advice()));
+    }
+  }
+
+  private String advice() {
+    int applied = lastApplied();
+    return "Let a database administrator run the SQL of \"restantectl schema%s\"."
+        .formatted(applied == 0 ? "" : " --from %03d".formatted(applied));
+  }
+
+  /** The numbers of the migrations have no gaps. */
+  private int lastApplied() {
+    return (int)
+        inState(MigrationState.SUCCESS).stream()
+            .filter(migration -> !migration.getType().isSynthetic())
+            .count();
   }
 
   private String version() {
@@ -127,7 +176,6 @@ public final class MigrationRunner {
   /** Flyway's own repair would also accept migrations that differ. */
   private void forget(MigrationInfo failed, Connection connection) throws SQLException {
     String version = failed.getVersion().getVersion();
-    LOG.warnf("Migration %s was interrupted. It runs again.", version);
     try (PreparedStatement delete =
         connection.prepareStatement(
             "DELETE FROM %s WHERE version = ? AND success = 0"

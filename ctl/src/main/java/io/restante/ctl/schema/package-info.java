@@ -1,0 +1,2 @@
+/** Prints the migrations as SQL for a database administrator. Connects to nothing. */
+package io.restante.ctl.schema;
