@@ -39,6 +39,18 @@ case " $* " in
 *" -Prun "* | *" -P run "*) set -- --quiet '-P!checks' -Daether.dependencyCollector.impl=bf "$@" ;;
 esac
 
+# Restante's second addition. If the command needs an installed MariaDB, it looks for one before the build begins.
+case " $* " in
+*" -Prun "* | *" -P run "*) needs_mariadb=true ;;
+*" -DskipTests"* | *" -DskipITs"* | *" -Dmaven.test.skip"* | *" -Prelease "* | *" -pl "*) needs_mariadb=false ;;
+*" verify "*) needs_mariadb=true ;;
+*) needs_mariadb=false ;;
+esac
+if $needs_mariadb && { [ -n "${RESTANTE_MARIADB-}" ] || [ "$(uname -sm)" != "Linux x86_64" ]; }; then
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" \
+    "$(dirname "$0")/tools/launcher/src/main/java/io/restante/server/MariaDbPrograms.java"
+fi
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

@@ -27,6 +27,10 @@
 @REM   MVNW_VERBOSE - true: enable verbose log; others: silence the output
 @REM ----------------------------------------------------------------------------
 
+@REM Restante's addition to the Maven Wrapper. These commands start servers, which needs a Unix.
+@IF "%~1"=="-Prun" (echo On Windows, run this command in WSL 2. To install it: wsl --install >&2 & exit /b 1)
+@IF "%~1%~2"=="verify" (echo On Windows, run this command in WSL 2. To install it: wsl --install >&2 & exit /b 1)
+
 @IF "%__MVNW_ARG0_NAME__%"=="" (SET __MVNW_ARG0_NAME__=%~nx0)
 @SET __MVNW_CMD__=
 @SET __MVNW_ERROR__=

@@ -25,7 +25,7 @@ release=$("$java" -Xmx16m -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\(
 
 # Without a locale, as under systemd, Java would read only ASCII from paths, arguments and variables.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
-C | POSIX) export LC_ALL=C.UTF-8 ;;
+C | POSIX) if [ "$(uname)" = Darwin ]; then export LC_ALL=en_US.UTF-8; else export LC_ALL=C.UTF-8; fi ;;
 esac
 
 # Some tools do not restore the modes of files when they unpack a zip. Only the owner can repair this.

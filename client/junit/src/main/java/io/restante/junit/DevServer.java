@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,6 +37,8 @@ final class DevServer {
   private static final String SHORT_LIVED =
       "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC";
 
+  private static final String MARIADB = "RESTANTE_MARIADB";
+
   private final Path data;
   private final Path output;
 
@@ -54,6 +57,9 @@ final class DevServer {
             .redirectOutput(output.toFile());
     // The variables of the application are not meant for the server.
     command.environment().keySet().removeIf(name -> name.startsWith("RESTANTE_"));
+    Options.get("mariadb")
+        .or(() -> Optional.ofNullable(System.getenv(MARIADB)))
+        .ifPresent(choice -> command.environment().put(MARIADB, choice));
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
     command.environment().put("RESTANTE_JAVA_OPTS", SHORT_LIVED);
     shell = command.start();

@@ -67,9 +67,9 @@ record Installation(String endpoint, String token, RestanteClient client, DevSer
   }
 
   private static Installation start() {
-    if (!System.getProperty("os.name").equals("Linux")) {
+    if (System.getProperty("os.name").startsWith("Windows")) {
       throw new IllegalStateException(
-          "The embedded server needs Linux. Start Restante elsewhere, and set RESTANTE_TEST_ENDPOINT and RESTANTE_TEST_TOKEN.");
+          "On Windows, run the tests in WSL 2. Or start Restante elsewhere, and set RESTANTE_TEST_ENDPOINT and RESTANTE_TEST_TOKEN.");
     }
     long begun = System.nanoTime();
     try {

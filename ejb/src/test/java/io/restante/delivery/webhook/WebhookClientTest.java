@@ -22,6 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -217,6 +219,7 @@ class WebhookClientTest {
 
   /** The pool must not use a connection to another address of the same host. */
   @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "Its only IPv4 loopback address is 127.0.0.1")
   void connectionIsUsedAgainForTheSameAddressOnly() throws IOException {
     answer(200, "ok");
     String url = "http://nowhere.invalid:" + port() + "/";

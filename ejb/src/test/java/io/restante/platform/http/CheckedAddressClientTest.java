@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -192,6 +194,7 @@ class CheckedAddressClientTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "Its only IPv4 loopback address is 127.0.0.1")
   void laterAddressesAreTried() throws IOException {
     serve(connection -> answer(connection, OK));
     List<HttpHost> addresses = new ArrayList<>();

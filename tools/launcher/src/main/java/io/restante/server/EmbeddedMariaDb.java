@@ -15,8 +15,8 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * A MariaDB server with the programs of the {@link Distribution} and its own data directory. It
- * accepts connections on 127.0.0.1 only.
+ * A MariaDB server with the programs of a {@link MariaDbChoice} and its own data directory. It
+ * reads no option file, and accepts connections on 127.0.0.1 only.
  *
  * <p>It has a database {@code restante} and a user with the same name. The user's password is
  * random, and is in a file that only its owner can read. Every commit is flushed to disk, so {@link
@@ -37,7 +37,8 @@ public final class EmbeddedMariaDb implements AutoCloseable {
   private static final Duration CLIENT_LIMIT = Duration.ofMinutes(10);
 
   private final Distribution distribution;
-  private final Path home;
+  private final MariaDbChoice choice;
+  private final MariaDbPrograms programs;
   private final Path directory;
   private final Path data;
   private final String password;
@@ -51,13 +52,15 @@ public final class EmbeddedMariaDb implements AutoCloseable {
 
   private EmbeddedMariaDb(Builder builder) {
     this.distribution = builder.distribution;
-    this.home = distribution.mariaDb();
+    this.choice = builder.choice;
+    this.programs = choice.programs();
     this.directory = builder.directory;
     this.data = directory.resolve("data");
     OrphanProcesses.stop(dataArgument());
     if (builder.fresh) {
       Directories.delete(directory);
     }
+    DataVersion.require(data, programs);
     this.password = SecretFile.readOrCreate(directory.resolve("password"), "");
     this.bufferPool = builder.bufferPool;
     this.redoLog = builder.redoLog;
@@ -84,6 +87,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
       throw new IllegalStateException("MariaDB is already running, process id " + pid());
     }
     install();
+    DataVersion.recordIfMissing(data, programs);
     Directories.createPrivate(temporary());
     SecretFile.write(initFile(), initStatements());
     process = launch("MariaDB", log(), serverCommand());
@@ -209,7 +213,11 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     }
     Path draft = directory.resolve("data.new");
     Directories.delete(draft);
-    Directories.copy(SystemTables.of(distribution), draft);
+    if (choice.embedded()) {
+      Directories.copy(SystemTables.of(distribution, programs), draft);
+    } else {
+      SystemTables.create(programs, draft);
+    }
     try {
       Files.move(draft, data, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
@@ -225,7 +233,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
         "[client]\nhost=127.0.0.1\nport=%d\nskip-ssl\nuser=%s\npassword=%s\n"
             .formatted(port, NAME, password));
     List<String> command = new ArrayList<>();
-    command.add(home.resolve("bin").resolve(program).toString());
+    command.add(programs.program(program).toString());
     command.add("--defaults-file=" + options);
     command.addAll(List.of(arguments));
     launch(program, directory.resolve(program + ".log"), command).awaitSuccess(CLIENT_LIMIT);
@@ -233,11 +241,11 @@ public final class EmbeddedMariaDb implements AutoCloseable {
 
   private List<String> serverCommand() {
     List<String> command = new ArrayList<>();
-    command.add(home.resolve("bin/mariadbd").toString());
+    command.add(programs.server().toString());
     command.add("--no-defaults");
     command.add(dataArgument());
-    command.add("--basedir=" + home);
-    command.add("--lc-messages-dir=" + home.resolve("share"));
+    command.add("--basedir=" + programs.home());
+    command.add("--lc-messages-dir=" + programs.messages());
     command.add("--init-file=" + initFile());
     // At its start, MariaDB deletes all temporary tables in this directory, also those of others.
     command.add("--tmpdir=" + temporary());
@@ -257,7 +265,10 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     command.add("--innodb-buffer-pool-size=" + bufferPool);
     command.add(redoLogArgument(redoLog));
     command.addAll(options);
-    SystemTables.asRoot(command);
+    if (System.getProperty("user.name").equals("root")) {
+      // Without this option, MariaDB refuses to run as root.
+      command.add("--user=root");
+    }
     return command;
   }
 
@@ -304,6 +315,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     private final List<String> statements = new ArrayList<>();
     private Map<String, String> environment = Map.of();
     private Distribution distribution;
+    private MariaDbChoice choice;
     private String bufferPool = "512M";
     private String redoLog = SMALL_REDO_LOG;
     private boolean fresh;
@@ -366,12 +378,21 @@ public final class EmbeddedMariaDb implements AutoCloseable {
       if (distribution == null) {
         distribution = Distribution.current();
       }
+      if (choice == null) {
+        choice = MariaDbChoice.of(distribution, MariaDbPrograms.setting());
+      }
       return new EmbeddedMariaDb(this);
     }
 
     /** Creates the server and starts it. */
     public EmbeddedMariaDb start() {
       return build().start();
+    }
+
+    /** Sets the programs. By default, {@value MariaDbPrograms#VARIABLE} chooses them. */
+    Builder choice(MariaDbChoice choice) {
+      this.choice = choice;
+      return this;
     }
 
     /** Keeps the port in a file, for the next run. */

@@ -32,6 +32,8 @@ public final class Launcher {
         --port PORT           the HTTP port. Default: 8080, or a free port if 8080 is in use
         --data-dir DIRECTORY  keeps data, logs and run.json. Default: RESTANTE_DATA_DIR, or ./.restante
         --demo                lets a small shop send messages, which the console shows
+        Except on Linux x86-64, it needs an installed MariaDB. RESTANTE_MARIADB chooses one on any
+        platform: "system" for the mariadbd on PATH, or the path of a mariadbd.
 
       run  Runs a node on your MariaDB, in the foreground.
         --environment FILE    reads variables from the file. They take precedence over the environment
@@ -90,13 +92,6 @@ public final class Launcher {
   private static void dev(Map<String, String> options, List<String> properties) {
     String port = options.get("--port");
     int httpPort = port == null ? 0 : ServerPorts.parse("--port", port);
-    String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
-    if (!platform.equals("Linux amd64")) {
-      throw new IllegalStateException(
-          "The embedded MariaDB needs Linux on x86-64, but this is "
-              + platform
-              + ". Use 'restante run' with a MariaDB of your own");
-    }
     String named = options.getOrDefault("--data-dir", System.getenv(DATA_DIRECTORY));
     Path data = Path.of(named == null || named.isBlank() ? ".restante" : named);
     Distribution distribution = Distribution.current();

@@ -18,7 +18,10 @@ public final class PackedFiles {
     Path configuration = target.resolve("wildfly/standalone/configuration");
     Files.createDirectories(configuration);
     Files.copy(configured.resolve(WildFlyHome.CONFIG), configuration.resolve(WildFlyHome.CONFIG));
-    Directories.copy(
-        SystemTables.of(distribution), target.resolve("mariadb").resolve(SystemTables.PACKED));
+    Path tables = target.resolve("mariadb").resolve(SystemTables.PACKED);
+    MariaDbChoice.embeddedIn(distribution)
+        .ifPresentOrElse(
+            programs -> Directories.copy(SystemTables.of(distribution, programs), tables),
+            () -> Output.say("Warning: 'restante dev' of this zip needs an installed MariaDB"));
   }
 }

@@ -153,9 +153,14 @@ final class RunFile {
                -d '{"messageId":"first","payload":"Hello"}'; echo
           curl -X POST $QUEUE/receive -H "$ADMIN" -H "$JSON" -d '{}'; echo
 
-        The message returns after 30 seconds unless you acknowledge it: see docs/guides/queues.md.\
+        The message returns after 30 seconds unless you acknowledge it: see docs/guides/queues.md.
+        To use the command line restantectl, build it once:
+
+          ./mvnw -q -pl ctl -am package -DskipTests
+          export RESTANTE_DATA_DIR=%s
+          java -jar ctl/target/restantectl.jar --help
         """
-        .formatted(baseUrl(), adminToken);
+        .formatted(baseUrl(), adminToken, forShell(file.getParent()));
   }
 
   private static String forShell(Path path) {

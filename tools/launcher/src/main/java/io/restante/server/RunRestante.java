@@ -25,13 +25,15 @@ public final class RunRestante {
   private static final String AUTO_CREATE_FILE = "amqp-auto-create";
 
   private final RunOptions options;
+  private final MariaDbChoice mariaDb;
   private EmbeddedMariaDb database;
   private WildFlyServer server;
   private StarterContent content;
   private volatile boolean stopping;
 
-  private RunRestante(RunOptions options) {
+  private RunRestante(RunOptions options, MariaDbChoice mariaDb) {
     this.options = options;
+    this.mariaDb = mariaDb;
   }
 
   /**
@@ -44,13 +46,14 @@ public final class RunRestante {
   }
 
   static void run(RunOptions options) {
+    MariaDbChoice mariaDb = MariaDbChoice.of(options.distribution(), MariaDbPrograms.setting());
     // A leftover WildFly stops before its database, so that it can end cleanly.
     DirectoryLock lock =
         DirectoryLock.takeOver(
             options.data(),
             "Its addresses are in run.json there. Stop it, or choose another data directory");
     try (lock) {
-      new RunRestante(options).runUntilStopped();
+      new RunRestante(options, mariaDb).runUntilStopped();
     }
   }
 
@@ -92,6 +95,7 @@ public final class RunRestante {
     database =
         EmbeddedMariaDb.in(file("mariadb"))
             .distribution(options.distribution())
+            .choice(mariaDb)
             .redoLog("96M")
             // The datasources of applications have this port.
             .portIn(file("mariadb-port"))
@@ -102,7 +106,11 @@ public final class RunRestante {
 
   private synchronized void startDatabase() {
     requireNotStopping();
-    Output.say("Starting MariaDB");
+    MariaDbPrograms programs = mariaDb.programs();
+    Output.say(
+        mariaDb.embedded()
+            ? "Starting MariaDB"
+            : "Starting MariaDB " + programs.series() + " from " + programs.server());
     database.start();
   }
 

@@ -20,6 +20,10 @@ final class ServerProcess {
    */
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
+  /** The substitute on macOS, which has no setsid. The command inherits the ignored signals. */
+  private static final List<String> IGNORING_THE_TERMINAL =
+      List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$@\"", "sh");
+
   private static final int TAIL = 4_000;
 
   private final String name;
@@ -55,7 +59,7 @@ final class ServerProcess {
 
   private static ProcessBuilder builder(
       List<String> command, Path directory, Map<String, String> environment) {
-    ProcessBuilder builder = new ProcessBuilder(ownSession(command)).directory(directory.toFile());
+    ProcessBuilder builder = new ProcessBuilder(detached(command)).directory(directory.toFile());
     builder.environment().putAll(environment);
     return builder.redirectErrorStream(true);
   }
@@ -69,14 +73,13 @@ final class ServerProcess {
   }
 
   /**
-   * Returns a command that starts in its own session. So Ctrl-C in the terminal ends only the
-   * launcher, which then stops its servers in order.
+   * Returns a command that the terminal's signals do not end. So Ctrl-C ends only the launcher,
+   * which then stops its servers in order.
    */
-  private static List<String> ownSession(List<String> command) {
-    if (!Files.isExecutable(SETSID)) {
-      return command;
-    }
-    return Stream.concat(Stream.of(SETSID.toString()), command.stream()).toList();
+  private static List<String> detached(List<String> command) {
+    List<String> prefix =
+        Files.isExecutable(SETSID) ? List.of(SETSID.toString()) : IGNORING_THE_TERMINAL;
+    return Stream.concat(prefix.stream(), command.stream()).toList();
   }
 
   long pid() {

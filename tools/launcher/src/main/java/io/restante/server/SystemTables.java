@@ -8,11 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
- * The data directory of a new MariaDB, without any secret. It is created once for a distribution,
- * and each new server gets a copy. Copying takes a tenth of the time of an installation.
+ * The data directory of a new MariaDB, without any secret. For the embedded programs, it is created
+ * once, and each new server gets a copy. Copying takes a tenth of the time of an installation.
  */
 final class SystemTables {
 
@@ -33,37 +32,56 @@ final class SystemTables {
           "bin/my_print_defaults",
           "bin/resolveip");
 
-  private final Path home;
+  private final MariaDbPrograms programs;
   private final Path work;
 
-  private SystemTables(Path home, Path work) {
-    this.home = home;
+  private SystemTables(MariaDbPrograms programs, Path work) {
+    this.programs = programs;
     this.work = work;
   }
 
   /** Returns the directory. Servers share it, so copy it before you change it. */
-  static Path of(Distribution distribution) {
+  static Path of(Distribution distribution, MariaDbPrograms embedded) {
     if (distribution.isPacked()) {
       return distribution.mariaDb().resolve(PACKED);
     }
-    Path work = distribution.directory().resolve("installed");
-    SystemTables tables = new SystemTables(distribution.mariaDb(), work);
-    tables.makeExecutable();
-    DirectoryMutex.in(work, tables::install);
+    SystemTables tables = new SystemTables(embedded, workDirectory(distribution));
+    DirectoryMutex.in(tables.work, tables::install);
     return tables.data();
   }
 
-  /** Adds the option without which MariaDB does not run as root. */
-  static void asRoot(List<String> command) {
-    if (Objects.equals(System.getProperty("user.name"), "root")) {
-      command.add("--user=root");
-    }
+  static Path workDirectory(Distribution distribution) {
+    return distribution.directory().resolve("installed");
+  }
+
+  /**
+   * Runs MariaDB's installer, which writes its log and its temporary files beside the new
+   * directory. It gets no {@code --user}, because it would then change the owner of the
+   * installation's PAM plugin.
+   */
+  static void create(MariaDbPrograms programs, Path data) {
+    List<String> command = new ArrayList<>();
+    command.add(programs.program(MariaDbPrograms.INSTALLER).toString());
+    command.addAll(List.of("--no-defaults", "--force", "--skip-name-resolve", "--skip-test-db"));
+    // The tables are part of the server zip, so they name neither this machine nor its user.
+    command.addAll(List.of("--cross-bootstrap", "--auth-root-socket-user=root"));
+    // The script would split an absolute base directory at its spaces.
+    command.add("--basedir=.");
+    command.add("--datadir=" + data);
+    command.add(EmbeddedMariaDb.redoLogArgument(EmbeddedMariaDb.SMALL_REDO_LOG));
+    ServerProcess.start(
+            MariaDbPrograms.INSTALLER,
+            data.resolveSibling("install.log"),
+            command,
+            programs.home(),
+            Map.of("TMPDIR", data.getParent().toString()))
+        .awaitSuccess(LIMIT);
   }
 
   /** Returns the name of the directory, which is different for each release of MariaDB. */
   private Path data() {
     try {
-      long released = Files.getLastModifiedTime(home.resolve("bin/mariadbd")).toMillis();
+      long released = Files.getLastModifiedTime(programs.server()).toMillis();
       return work.resolve("tables-" + released);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -77,9 +95,7 @@ final class SystemTables {
     strip();
     Path draft = work.resolve("draft");
     Directories.delete(draft);
-    ServerProcess.start(
-            "mariadb-install-db", work.resolve("install.log"), command(draft), work, Map.of())
-        .awaitSuccess(LIMIT);
+    create(programs, draft);
     try {
       Files.move(draft, data());
     } catch (IOException e) {
@@ -95,33 +111,20 @@ final class SystemTables {
     if (Files.isExecutable(STRIP)) {
       List<String> command = new ArrayList<>(List.of(STRIP.toString(), "--preserve-dates"));
       command.addAll(PROGRAMS);
-      ServerProcess.start("strip", work.resolve("strip.log"), command, home, Map.of())
+      ServerProcess.start("strip", work.resolve("strip.log"), command, programs.home(), Map.of())
           .endsWithin(LIMIT);
     }
   }
 
-  private void makeExecutable() {
-    PROGRAMS.forEach(this::makeExecutable);
-    makeExecutable(INSTALLER);
+  /** Restores the modes of the embedded programs, which their jar does not have. */
+  static void makeExecutable(Path home) {
+    PROGRAMS.forEach(program -> setExecutable(home.resolve(program)));
+    setExecutable(home.resolve(INSTALLER));
   }
 
-  private void makeExecutable(String program) {
-    Path path = home.resolve(program);
+  private static void setExecutable(Path path) {
     if (!Files.isExecutable(path) && !path.toFile().setExecutable(true)) {
       throw new IllegalStateException("Cannot make " + path + " executable");
     }
-  }
-
-  private List<String> command(Path draft) {
-    List<String> command = new ArrayList<>();
-    command.add(home.resolve(INSTALLER).toString());
-    command.addAll(List.of("--no-defaults", "--force", "--skip-name-resolve", "--skip-test-db"));
-    // The tables are part of the server zip, so they name neither this machine nor its user.
-    command.addAll(List.of("--cross-bootstrap", "--auth-root-socket-user=root"));
-    command.add("--basedir=" + home);
-    command.add("--datadir=" + draft);
-    command.add(EmbeddedMariaDb.redoLogArgument(EmbeddedMariaDb.SMALL_REDO_LOG));
-    asRoot(command);
-    return command;
   }
 }

@@ -85,14 +85,14 @@ class EmbeddedMariaDbIT {
     return EmbeddedMariaDb.in(directory.resolve(name)).bufferPool("32M");
   }
 
-  private static void execute(EmbeddedMariaDb database, String sql) throws SQLException {
+  static void execute(EmbeddedMariaDb database, String sql) throws SQLException {
     try (Connection connection = database.connect();
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
   }
 
-  private static String query(EmbeddedMariaDb database, String sql) throws SQLException {
+  static String query(EmbeddedMariaDb database, String sql) throws SQLException {
     try (Connection connection = database.connect();
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
