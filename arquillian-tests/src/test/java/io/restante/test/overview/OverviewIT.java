@@ -135,6 +135,10 @@ record OverviewIT(TestDomain domain) {
         .isEqualTo(
             sum(domain.admin().get(topic.path() + "/groups").json().path("groups"), "/lag/events"));
 
+    JsonNode totals = get(domain.admin(), "/overview").path("totals");
+    assertThat(totals.path("groupDeadLetters").asInt()).isEqualTo(1);
+    assertThat(totals.path("deadLetterMessages").asInt()).isZero();
+
     topic.purge(Map.of("through", 2, "force", true)).expect(200);
     assertThat(attention(domain.admin()))
         .contains("GROUP_IDLE " + absent.resource() + " HISTORY_LOST");
@@ -194,6 +198,10 @@ record OverviewIT(TestDomain domain) {
                         "FAILING schedules/once RESOURCE_EXHAUSTED",
                         "TIMED_OUT sagas/* 1",
                         "NEARLY_FULL queues/full 100"));
+    JsonNode entries = get(admin, "/overview").path("attention");
+    assertThat(entries.findValuesAsText("sender")).containsExactly("forward", "saga", "schedule");
+    assertThat(entries.findValuesAsText("target")).hasSize(3).containsOnly("queues/full");
+    assertThat(entries.findValuesAsText("quota")).containsExactly("maxStoredMessages");
     JsonNode forward = get(admin, "/forwards").at("/forwards/0");
     assertThat(forward.path("source").asText()).isEqualTo("source");
     assertThat(forward.path("waitingMessages").asInt()).isEqualTo(1);
@@ -209,10 +217,28 @@ record OverviewIT(TestDomain domain) {
         .isZero();
     RestClient reader = domain.principal(domain.grant("queue:inspect", "queues/source")).client();
     assertThat(attention(reader)).containsExactly("FAILING queues/source RESOURCE_EXHAUSTED");
+    assertThat(get(reader, "/overview").findValuesAsText("target")).isEmpty();
     assertThat(get(reader, "/queues/source").at("/failingSenders/0/kind").asText())
         .isEqualTo("forward");
     admin.delete(path("/schedules/once")).expect(204);
     admin.with("If-Match", "\"1\"").post(path("/sagas/refused/complete"), Map.of()).expect(200);
+  }
+
+  @Test
+  @Tag("slow")
+  void targetInAnotherDomainIsNamedWithItsDomain() {
+    TestDomain other = TestDomain.newDomain();
+    RestQueue full = RestQueue.in(other, Map.of("maxStoredMessages", 1));
+    full.enqueue("filler").expect(201);
+    String forward = queue("source", Map.of(), 1).path() + "/forward";
+    domain.admin().put(forward, Map.of("domain", other.domain(), "queue", full.name())).expect(201);
+
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () ->
+                assertThat(get(domain.admin(), "/overview").findValuesAsText("target"))
+                    .containsExactly(full.path()));
   }
 
   @Test

@@ -40,6 +40,12 @@ public final class Rounds {
     return runAfter(Duration.ofMinutes(1));
   }
 
+  /** Runs the next round with the current number of envelopes in each domain. */
+  public static void nextWithGauges() {
+    Timers.trigger("read the gauges of resources");
+    next();
+  }
+
   /** Runs a first round, also if an earlier test has left the last round in the future. */
   public static Instant begin() {
     Rows.change("REPLACE INTO sample_round (slot, comparable) VALUES (1, FALSE)");

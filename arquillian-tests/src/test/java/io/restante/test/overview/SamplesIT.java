@@ -228,6 +228,29 @@ record SamplesIT(TestDomain domain) {
   }
 
   @Test
+  @Tag("slow")
+  void domainHasTheSumsOfItsMailboxesAlsoAfterADeletion() {
+    RestMailbox kept = domain.mailbox();
+    RestMailbox deleted = domain.mailbox();
+    Instant first = Rounds.begin();
+    kept.submitAll(List.of("m1", "m2"));
+    deleted.submitAll(List.of("m1", "m2", "m3"));
+    TestDomain.newDomain().mailbox().submit("foreign").expect(201);
+    kept.drain(1).expect(200);
+    Rounds.nextWithGauges();
+    deleted.delete(true).expect(204);
+    kept.submit("m3").expect(201);
+    Rounds.nextWithGauges();
+    Rounds.nextWithGauges();
+
+    JsonNode sums =
+        domain.admin().get(path("/samples?of=mailboxes/*&from=" + first)).expect(200).json();
+    assertThat(values(sums, "sent")).containsExactly(0L, 5L, 1L, 0L);
+    assertThat(values(sums, "finished")).containsExactly(0L, 1L, 0L, 0L);
+    assertThat(values(sums, "stored")).containsExactly(0L, 4L, 2L, 2L);
+  }
+
+  @Test
   void rangeAndGrantsAreChecked() {
     RestQueue queue = RestQueue.in(domain, Map.of());
     RestClient ofOne = domain.principal(domain.grant("queue:inspect", queue.resource())).client();
@@ -237,6 +260,13 @@ record SamplesIT(TestDomain domain) {
     ofOne.get(queue.path() + "/samples").expect(200);
     ofOne.get(path("/samples")).expect(404);
     ofAll.get(path("/samples")).expect(200);
+    ofAll.get(path("/samples?of=mailboxes/*")).expect(404);
+    domain
+        .principal(domain.grant("mailbox:manage", "mailboxes/*"))
+        .client()
+        .get(path("/samples?of=mailboxes/*"))
+        .expect(200);
+    Refusals.requireInvalid(ofAll.get(path("/samples?of=topics/*")), "of");
     domain
         .principal(domain.grant("queue:enqueue", "*"))
         .client()

@@ -89,6 +89,7 @@ class PushAnswersIT extends PushCase {
     eventually(() -> assertThat(Metrics.of("restante_push_failing")).isEqualTo(1));
     JsonNode overview = domain.admin().get(inDomain("overview")).json();
     assertThat(overview.path("attention").findValuesAsText("code")).contains("HTTP_429");
+    assertThat(overview.path("attention").findValuesAsText("sender")).containsOnly("push");
 
     endpoint.answering(204);
     push(source, Map.of()).expect(200);

@@ -2,7 +2,6 @@ package io.restante.delivery.push;
 
 import io.restante.access.Capability;
 import io.restante.monitoring.overview.AttentionCondition;
-import io.restante.monitoring.overview.AttentionReason;
 import io.restante.monitoring.overview.OverviewBuilder;
 import io.restante.monitoring.overview.OverviewFinding;
 import io.restante.monitoring.overview.OverviewPart;
@@ -18,7 +17,7 @@ import java.util.List;
 class PushOverview implements OverviewPart {
   private static final String GROUP = "CONCAT(r.name, '/groups/', g.name)";
   private static final AttentionCondition FAILING =
-      AttentionCondition.since(AttentionReason.FAILING, "p.failing_since").withCode("p.last_error");
+      AttentionCondition.failing("push", "p.failing_since", "p.last_error", "NULL");
 
   private static final String LAST_CALL_FAILED =
       "p.failing_since IS NULL AND p.failed_at > clock.now - INTERVAL 1 HOUR"

@@ -1,14 +1,15 @@
 package io.restante.delivery.transfer;
 
 import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.engine.resource.ListedKind;
 import io.restante.monitoring.overview.AttentionCondition;
-import io.restante.monitoring.overview.AttentionReason;
 import io.restante.monitoring.overview.OverviewBuilder;
 import io.restante.monitoring.overview.OverviewPart;
 import io.restante.platform.backoff.Failing;
 import io.restante.platform.database.ResultRow;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -18,6 +19,14 @@ import java.util.List;
  */
 @ApplicationScoped
 public class ForwardDescription implements ListedKind<ForwardDescription.Item>, OverviewPart {
+  /** Names the peer and the domain only if the target is not in the domain of the source. */
+  private static final String TARGET =
+      """
+      CONCAT(IF(f.peer IS NULL AND f.domain = (SELECT d.name FROM domain d WHERE d.id = r.domain_id),
+        '', CONCAT(COALESCE(CONCAT(f.peer, ':'), ''), '/domains/', f.domain, '/')), 'queues/', f.queue)""";
+
+  @Inject private AccessControl access;
+
   /**
    * A forward in a list.
    *
@@ -63,7 +72,7 @@ public class ForwardDescription implements ListedKind<ForwardDescription.Item>, 
             Failing.of(row.text(), row.instant(), row.instant())));
   }
 
-  /** Adds the forwards that back off. */
+  /** Adds the forwards that back off. Only a caller that may read a forward gets its target. */
   @Override
   public void addTo(OverviewBuilder overview) {
     overview
@@ -71,8 +80,14 @@ public class ForwardDescription implements ListedKind<ForwardDescription.Item>, 
         .granted(
             List.of(Capability.TRANSFER_OPERATE, Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT),
             "r.name")
-        .check(
-            AttentionCondition.since(AttentionReason.FAILING, "f.failing_since")
-                .withCode("f.last_error"));
+        .find(AttentionCondition.failing("forward", "f.failing_since", "f.last_error", TARGET))
+        .stream()
+        .map(OverviewBuilder.ResourceAttention::entry)
+        .map(entry -> mayRead(overview, entry.resource()) ? entry : entry.withoutTarget())
+        .forEach(overview::add);
+  }
+
+  private boolean mayRead(OverviewBuilder overview, String source) {
+    return access.allows(overview.caller(), Capability.TRANSFER_OPERATE, overview.domain(), source);
   }
 }

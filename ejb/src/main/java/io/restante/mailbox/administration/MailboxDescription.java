@@ -35,7 +35,7 @@ import java.util.Map;
 @ApplicationScoped
 public class MailboxDescription
     implements ListedKind<ListedMailbox>, SampledKind<MailboxAddress>, OverviewPart {
-  private static final int SAMPLE_CODE = 3;
+  static final int SAMPLE_CODE = 3;
   private static final String PENDING = "r.pending_count";
   private static final String QUARANTINED = "r.quarantined_count";
 
@@ -52,7 +52,7 @@ public class MailboxDescription
   private static final AttentionCondition INCONSISTENT =
       AttentionCondition.since(AttentionReason.INCONSISTENT, "r.inconsistent_since");
   private static final AttentionCondition FAILING =
-      AttentionCondition.since(AttentionReason.FAILING, "w.failing_since").withCode("w.last_error");
+      AttentionCondition.failing("webhook", "w.failing_since", "w.last_error", "NULL");
   private static final AttentionCondition NEARLY_FULL =
       AttentionCondition.nearlyFull(MailboxLimits.NEAR_PERCENT).withCode(MailboxLimits.NEAR_LIMIT);
 

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -56,7 +57,9 @@ class MailboxSummaries {
       new RollingScan<>(after -> reader.sliceEnd("mailbox", after), this::read);
 
   private volatile List<Slice> slices = List.of();
-  private volatile long refreshedAt;
+  
+  /** Null before the first refresh. */
+  private volatile Long refreshedAt;
 
   /**
    * The mailboxes of a domain, as they were last read.
@@ -102,8 +105,7 @@ class MailboxSummaries {
             .flatMap(slice -> slice.domains().stream())
             .filter(part -> part.domainId() == domainId)
             .toList();
-    if (parts.stream().mapToLong(DomainPart::rows).sum() < RollingScan.ROW_BUDGET
-        || ticker.nanos() - refreshedAt > MAX_TASK_DELAY.toNanos()) {
+    if (parts.stream().mapToLong(DomainPart::rows).sum() < RollingScan.ROW_BUDGET || isStale()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -113,6 +115,20 @@ class MailboxSummaries {
                 .flatMap(part -> RollingScan.ids(part.candidates()))
                 .limit(MAX_CANDIDATES)
                 .toList()));
+  }
+
+  /** Returns the pending envelopes by domain id, or nothing if the scan does not run. */
+  Optional<Map<Long, Long>> pendingByDomain() {
+    return isStale()
+        ? Optional.empty()
+        : Optional.of(
+            slices.stream()
+                .flatMap(slice -> slice.domains().stream())
+                .collect(Collectors.toMap(DomainPart::domainId, DomainPart::pending, Long::sum)));
+  }
+
+  private boolean isStale() {
+    return refreshedAt == null || ticker.nanos() - refreshedAt > MAX_TASK_DELAY.toNanos();
   }
 
   private Slice read(long after, long last) {

@@ -215,8 +215,7 @@ public final class OverviewBuilder {
       StringBuilder columns = new StringBuilder(id + ", " + name);
       StringBuilder first = new StringBuilder("CASE");
       for (AttentionCondition each : conditions) {
-        columns.append(
-            ", %s, %s, %s, %s".formatted(each.holds(), each.count(), each.since(), each.code()));
+        columns.append(", ").append(each.columns());
         first.append(" WHEN %s THEN %d".formatted(each.holds(), List.of(conditions).indexOf(each)));
       }
       String rest =
@@ -236,7 +235,7 @@ public final class OverviewBuilder {
         boolean holds = row.flag();
         Attention entry =
             new Attention(
-                condition.reason(), resource, row.numberOrNull(), row.instant(), row.text());
+                condition.reason(), resource, row.numberOrNull(), row.instant(), row.text(), row.text(), row.text(), row.text());
         if (holds) {
           found.add(new ResourceAttention(resourceId, entry));
         }

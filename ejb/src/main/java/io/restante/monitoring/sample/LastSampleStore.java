@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  */
 @ApplicationScoped
 public class LastSampleStore {
+  /** The resources whose samples are in memory at one time. */
+  static final int PAGE_SIZE = 2_000;
+
   /** Selects resources whose values have changed, or whose last growth must become zero. */
   private static final String CHANGED =
       """
@@ -117,8 +120,9 @@ public class LastSampleStore {
     return " LEFT JOIN sample_counter s ON s.kind = " + kind + " AND s.subject = " + subject;
   }
 
-  /** Returns resources that need a sample, by ascending id. Locks nothing. */
-  List<ChangedCounters> changed(SampledKind.Source kind, Instant now, IdRange ids, int limit) {
+  /** Returns a page of resources that need a sample, by ascending id. Locks nothing. */
+  List<ChangedCounters> changed(SampledKind<?> sampled, Instant now, Instant minute, IdRange ids) {
+    SampledKind.Source kind = sampled.source();
     String expired = kind.series().contains(ChartSeries.EXPIRED) ? "n.expired" : "0";
     return SqlStatement.numbered(
             CHANGED.formatted(kind.counters(), join(kind.code(), "n.id"), expired))
@@ -134,8 +138,10 @@ public class LastSampleStore {
                     row.instant()),
             now,
             ids.after(),
-            limit,
-            ids.last());
+            PAGE_SIZE,
+            ids.last(),
+            minute,
+            sampled.valuesInMemory());
   }
 
   /** Returns the smallest range that has all resources of a kind. */

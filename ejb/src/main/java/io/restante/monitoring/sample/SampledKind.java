@@ -16,7 +16,8 @@ public interface SampledKind<A extends Address> {
    * Where the samples of a kind come from.
    *
    * <p>The statement {@code counters} selects these columns for all resources, and locks nothing.
-   * Its parameter {@code ?1} is the current time.
+   * Its parameter {@code ?1} is the current time, {@code ?5} the minute of the round, and {@code
+   * ?6} the result of {@link SampledKind#valuesInMemory}.
    *
    * <ul>
    *   <li>{@code id}
@@ -39,6 +40,11 @@ public interface SampledKind<A extends Address> {
   }
 
   Source source();
+
+  /** Returns values that the statement of the counters cannot read cheaply, as JSON, or null. */
+  default String valuesInMemory() {
+    return null;
+  }
 
   /**
    * Returns about how many resources there are, if rounds may sample them in turn. Returns 0 if

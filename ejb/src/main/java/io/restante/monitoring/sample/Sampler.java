@@ -23,9 +23,6 @@ import java.util.List;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class Sampler {
-  /** The resources whose samples are in memory at one time. */
-  private static final int PAGE_SIZE = 2_000;
-
   /** If a kind has more resources and allows it, a round samples only a part of them. */
   private static final int ROUND_BUDGET = 100_000;
 
@@ -51,9 +48,9 @@ public class Sampler {
       List<LastSampleStore.ChangedCounters> page = List.of();
       do {
         long after = page.isEmpty() ? ids.after() : page.get(page.size() - 1).subject();
-        page = last.changed(kind, clock.instant(), new IdRange(after, ids.last()), PAGE_SIZE);
+        page = last.changed(sampled, clock.instant(), minute, new IdRange(after, ids.last()));
         store(kind, page, round, minute);
-      } while (page.size() == PAGE_SIZE);
+      } while (page.size() == LastSampleStore.PAGE_SIZE);
     }
     rounds.save(round.next(minute));
   }

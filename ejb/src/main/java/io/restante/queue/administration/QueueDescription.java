@@ -59,12 +59,20 @@ public class QueueDescription
   private static final String WAITING =
       "(c.stored_messages - c.in_flight_messages - c.dead_letter_messages)";
 
-  private static final String FULL_PERCENT =
+  private static final String QUOTA_PERCENTS =
       """
-      GREATEST(100 * c.stored_messages DIV r.max_stored_messages,
+      100 * c.stored_messages DIV r.max_stored_messages,
         100 * c.stored_bytes DIV r.max_stored_bytes,
         COALESCE(100 * c.dead_letter_messages DIV NULLIF(r.max_dead_letter_messages, 0), 0),
-        COALESCE(100 * c.dead_letter_bytes DIV NULLIF(r.max_dead_letter_bytes, 0), 0))""";
+        COALESCE(100 * c.dead_letter_bytes DIV NULLIF(r.max_dead_letter_bytes, 0), 0)""";
+
+  private static final String FULL_PERCENT = "GREATEST(" + QUOTA_PERCENTS + ")";
+
+  private static final String FULLEST_QUOTA =
+      """
+      ELT(FIELD(%s, %s),
+        'maxStoredMessages', 'maxStoredBytes', 'maxDeadLetterMessages', 'maxDeadLetterBytes')"""
+          .formatted(FULL_PERCENT, QUOTA_PERCENTS);
 
   /** The time at which the oldest message became ready, exact to the delay of a round. */
   private static final String READY_SINCE =
@@ -230,7 +238,7 @@ public class QueueDescription
         new NewDeadLetters.Counters(SAMPLE_CODE, "c.parked_messages", DEAD),
         NOT_RECEIVED,
         AttentionCondition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
-        AttentionCondition.nearlyFull(FULL_PERCENT),
+        AttentionCondition.nearlyFull(FULL_PERCENT).withQuota(FULLEST_QUOTA),
         PAUSED);
   }
 }

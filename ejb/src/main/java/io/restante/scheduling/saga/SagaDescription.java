@@ -41,9 +41,7 @@ class SagaDescription implements OverviewPart {
         .where(
             "r.due_at <= clock.now + INTERVAL %d SECOND"
                 .formatted(2 * SendRefusal.LONGEST_WAIT.toSeconds()))
-        .check(
-            AttentionCondition.since(AttentionReason.FAILING, "r.refused_at")
-                .withCode("r.refusal"));
+        .check(AttentionCondition.failing("saga", "r.refused_at", "r.refusal", "r.target"));
     long count = overview.rows(timedOut).where(timedOut.filter()).count();
     if (count > 0) {
       overview.add(

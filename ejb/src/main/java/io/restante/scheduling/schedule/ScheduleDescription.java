@@ -3,7 +3,6 @@ package io.restante.scheduling.schedule;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.monitoring.gauge.GaugedKind;
 import io.restante.monitoring.overview.AttentionCondition;
-import io.restante.monitoring.overview.AttentionReason;
 import io.restante.monitoring.overview.OverviewBuilder;
 import io.restante.monitoring.overview.OverviewPart;
 import io.restante.schedule.ScheduleState;
@@ -43,8 +42,6 @@ class ScheduleDescription implements OverviewPart {
     overview
         .rows(refused)
         .where(refused.filter())
-        .check(
-            AttentionCondition.since(AttentionReason.FAILING, "r.refused_at")
-                .withCode("r.refusal"));
+        .check(AttentionCondition.failing("schedule", "r.refused_at", "r.refusal", "r.target"));
   }
 }

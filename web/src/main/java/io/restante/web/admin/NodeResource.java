@@ -26,8 +26,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class NodeResource {
   @Inject private ClusterHealth nodes;
 
-  /** The nodes, by name. */
-  public record NodeList(List<NodeReport> nodes) {}
+  /** The nodes, by name, and the Artemis server that the answering node uses. */
+  public record NodeList(List<NodeReport> nodes, String broker) {}
 
   @GET
   @Operation(
@@ -35,6 +35,8 @@ public class NodeResource {
       summary = "List the nodes that have run within the last day, with their readiness",
       description = "Each node reports every ten seconds.")
   public NodeList list(@Context HttpServletRequest http) {
-    return new NodeList(nodes.list(RequestFacts.of(http).caller()));
+    // On a shared server, configure.sh adds the broker together with this property.
+    String broker = System.getProperty("io.restante.own-broker") == null ? "default" : "restante";
+    return new NodeList(nodes.list(RequestFacts.of(http).caller()), broker);
   }
 }

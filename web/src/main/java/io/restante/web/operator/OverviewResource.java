@@ -38,7 +38,8 @@ public class OverviewResource {
       long inFlightMessages,
       long deadLetterMessages,
       long pendingCount,
-      long groupLag) {}
+      long groupLag,
+      long groupDeadLetters) {}
 
   @GET
   @Operation(
@@ -57,6 +58,7 @@ public class OverviewResource {
             totals.get(DomainTotal.IN_FLIGHT_MESSAGES),
             totals.get(DomainTotal.DEAD_LETTER_MESSAGES),
             totals.get(DomainTotal.PENDING_ENVELOPES),
-            totals.get(DomainTotal.GROUP_LAG)));
+            totals.get(DomainTotal.GROUP_LAG),
+            totals.get(DomainTotal.GROUP_DEAD_LETTERS)));
   }
 }

@@ -56,6 +56,7 @@ record OverviewScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(
             List.of(
                 overview.samples(domain, yesterday, TestServer.now()),
+                overview.mailboxSamples(domain, yesterday, null),
                 overview.samples(
                     new QueueAddress(domain, RestQueue.in(fixture, Map.of()).name()),
                     yesterday,

@@ -46,6 +46,12 @@ public final class OverviewRequests {
     return samples(path("/domains/{}", domain), from, to);
   }
 
+  /** Returns the history of the mailboxes of a domain, as sums. The times may be null. */
+  public JsonObject mailboxSamples(String domain, Instant from, Instant to) {
+    Request request = Request.get("/domains/{}/samples", domain).query("of", "mailboxes/*");
+    return transport.send(request.query("from", from).query("to", to)).body();
+  }
+
   /** Returns the history of a queue. The times may be null. */
   public JsonObject samples(QueueAddress queue, Instant from, Instant to) {
     return samples(path(queue), from, to);
