@@ -41,11 +41,11 @@ import { T } from "./text.js";
 /** @type {Section[]} */
 export const OF_DOMAIN = [
   { path: "overview", label: T.overview, shown: () => true },
+  { path: "mailboxes", label: T.mailboxes, shown: () => maySome("mailbox:manage", "mailboxes/") },
+  { path: "devices", label: T.devices, shown: () => maySome(SEE_DEVICE, "mailboxes/") },
   { path: "queues", label: T.queues, shown: () => maySome(SEE_QUEUE, "queues/") },
   { path: "dead-letters", label: T.deadLetters, shown: () => deadLetterKinds().length > 0 },
   { path: "topics", label: T.topics, shown: () => maySome(SEE_TOPIC, "topics/") },
-  { path: "mailboxes", label: T.mailboxes, shown: () => maySome("mailbox:manage", "mailboxes/") },
-  { path: "devices", label: T.devices, shown: () => maySome(SEE_DEVICE, "mailboxes/") },
   { path: "schedules", label: T.schedules, shown: () => maySome("schedule:manage", "schedules/") },
   { path: "sagas", label: T.sagas, shown: () => maySome("saga:manage", "sagas/") },
   { path: "forwards", label: T.forwards, shown: () => maySome("transfer:operate", "queues/") },

@@ -9,7 +9,6 @@ export const T = {
   runAt: "Run by hand",
   backfilledAt: "By a backfill, {time}",
   sampledNote: "The age and the rates are those of the last sample, which is up to a minute old.",
-  storedMessages: "All messages",
   fallsBehind: "Old messages",
   full: "Full",
   grantIsWide: "This affects all resources that match {resource}.",
@@ -475,6 +474,11 @@ export const T = {
   strangeAnswer: "The server or a proxy has answered with the status {status}.",
   noSuchPath: "Nothing was sent, because {path} is not the path of a resource.",
 
+  // components/access.js
+  noApplicationHasAccess: "No application has access.",
+  operator: "Operator",
+  showDevicesWithAccess: "Show the devices that have access",
+
   // components/action-dialog.js
   close: "Close",
   counting: "Counting…",
@@ -486,6 +490,8 @@ export const T = {
   cannotShow: "The console cannot show this part: {error}",
 
   // components/chart.js
+  lastSample: "Last sample:",
+  sampleOf: "Sample of {time}:",
   chartOf: "Chart: {title}. The table below has its figures.",
 
   // components/charts.js
@@ -614,7 +620,8 @@ export const T = {
   lastAcceptedCall: "Last accepted call",
   lastFailedCall: "Last failed call",
   pushIsFailing: "Push fails",
-  pushedTo: "Pushed to {host}",
+  pushTo: "Push to {host}",
+  pushToFails: "The push to {host} fails",
 
   // components/reason-table.js
   atLeast: "at least {count}",
@@ -625,6 +632,7 @@ export const T = {
   noSuchDeadLetters: "There are no such dead letters. A reason must match as a whole.",
 
   // components/refusal.js
+  endpointAnswers: "The target answers with the status {status}.",
   refusedSince: "{code} since {since}",
   senderLostGrant: "The sender has lost a grant.",
   targetIsFull: "The target is full.",
@@ -654,10 +662,12 @@ export const T = {
   // pages/attention.js
   checkFails: "Its check {check} fails",
   failing: "Failing",
-  failsSince: "{what} fails since {since}: {code}",
+  failsToSend: "{sender} to {target} fails.",
+  senderFails: "{sender} fails.",
+  deadLettersFull: "Dead letters full",
   inconsistent: "Inconsistent",
   inconsistentSince: "The counters do not match the rows, since {since}",
-  itsForward: "Its forward or push",
+  itsForward: "Its forward",
   itsPush: "Its push",
   itsWebhook: "Its webhook",
   mayLoseEvents: "May lose events",
@@ -876,6 +886,13 @@ export const T = {
   sentBy: "Sent by",
 
   // pages/overview.js
+  deadLettersByKind: "{queues} in queues, {groups} in groups",
+  envelopesInMailboxes: "Envelopes in mailboxes",
+  historyOfMailboxes: "History of all mailboxes",
+  historyOfQueues: "History of all queues",
+  messagesInQueues: "Messages in queues",
+  noEnvelopesInRange: "The samples of this range count no envelopes.",
+  noMessagesInRange: "The samples of this range count no messages.",
   allWell: "Nothing needs attention in this domain.",
   consumerGroupLag: "Consumer group lag",
   firstHundred: "The first 100",
@@ -927,9 +944,12 @@ export const T = {
   statesOfMessages: "States of messages",
 
   // pages/queue.js
+  queueIsFull: "The queue is full",
+  queueFullMeans: "It refuses new messages until some are finished, or you raise its limit. Dead letters also count.",
   forwardNeedsGrant:
     "A forward receives the messages of this queue. To see its target, you need the grant transfer:operate.",
-  forwardedTo: "Forwarded to {target}",
+  forwardTo: "Forward to {target}",
+  forwardToFails: "The forward to {target} fails",
   noConsumer: "No consumer receives from this queue",
   noConsumerMeans:
     "Nothing blocks the oldest message, and it has been ready for {age}. See whether the consumers run, and whether they have the grant queue:consume.",

@@ -1,5 +1,6 @@
 import { html } from "../html.js";
 import { T } from "../text.js";
+import { fullPercent, NEARLY_FULL_PERCENT } from "./fullness.js";
 /** @import { Item, View } from "../types.js" */
 
 /** @type {Record<string, string[]>} the states of each tone. All others are neutral */
@@ -8,6 +9,7 @@ const TONES = {
   info: ["READY", "LEASED", "SCHEDULED", "APPLYING", "OPEN"],
   warn: [
     "PAUSED",
+    "NEARLY_FULL",
     "DEGRADED",
     "ERASING",
     "TIMED_OUT",
@@ -23,6 +25,8 @@ const TONES = {
   bad: [
     "INCONSISTENT",
     "FAILING",
+    "FULL",
+    "DEAD_LETTERS_FULL",
     "REFUSED",
     "DEAD_LETTERED",
     "DEAD",
@@ -68,11 +72,16 @@ export function principalState({ erasingSince, disabledAt }) {
 }
 
 /**
- * Returns the state of a queue, a topic or a group.
+ * Returns the state of a queue, a topic, a group or a collection.
  *
  * @param {Item} resource
  */
 export function stateOf(resource) {
   if (resource.inconsistent) return "INCONSISTENT";
-  return resource.paused ? "PAUSED" : "RUNNING";
+  if (resource.paused) return "PAUSED";
+  const percent = resource.whenFull === "DROP_OLDEST" ? 0 : fullPercent(resource);
+  if (percent >= 100) return "FULL";
+  const { deadLetterMessages, maxDeadLetterMessages } = resource;
+  if (maxDeadLetterMessages > 0 && deadLetterMessages >= maxDeadLetterMessages) return "DEAD_LETTERS_FULL";
+  return percent >= NEARLY_FULL_PERCENT ? "NEARLY_FULL" : "RUNNING";
 }

@@ -1,6 +1,6 @@
 import uPlot from "uplot";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { durationText, numberText, shortNumberText } from "../format.js";
+import { durationText, numberText, shortNumberText, timeText } from "../format.js";
 import { fill, html } from "../html.js";
 import { T } from "../text.js";
 import { theme } from "../theme.js";
@@ -40,11 +40,12 @@ export function Chart({ title, lines, steps }) {
   }, [shownTheme, data.length]);
   useEffect(() => plot.current?.setData(data), [JSON.stringify(data)]);
   const step = steps[Math.min(pointed ?? Infinity, steps.length - 1)];
+  const sample = step === steps.at(-1) ? T.lastSample : fill(T.sampleOf, { time: timeText(new Date(step.at)) });
   return html`
     <figure>
       <figcaption>
         <strong>${title}</strong>
-        <span class="spacer"></span>
+        <span class="muted">${sample}</span>
         ${lines.map(
           ({ field, label, color, seconds }, i) => html`
             <span class="legend color-${color} dash-${i}"

@@ -31,21 +31,25 @@ const RANGES = [
 /**
  * The history of a resource.
  *
- * @param {{path: string, charts: {title: string, lines: Line[]}[]}} props
+ * @param {{path: string, charts: {title: string, lines: Line[]}[], title?: string, unused?: string}} props
+ *     `unused` replaces the charts if nothing was sent, stored or removed
  */
-export function Charts({ path, charts }) {
+export function Charts({ path, charts, title = T.history, unused }) {
   const range = RANGES.find(([seconds]) => seconds && seconds === parameter("range"))?.[0];
   const state = useData(withQuery(path, { from: range && secondsAgo(Number(range)) }), { every: SLOWLY / 2 });
   return html`
     <${Panel}
-      title=${T.history}
+      title=${title}
       tools=${html`<${Filters} fields=${[{ name: "range", label: T.last, choices: RANGES }]} />`}
     >
       <${Loaded} state=${state}>
-        ${(/** @type {Item} */ samples) =>
-          samples.at.length < 2
-            ? html`<p class="empty">${T.noSamples}</p>`
-            : html`<${Figures} samples=${samples} charts=${charts} />`}
+        ${(/** @type {Item} */ samples) => {
+          const used = charts.some(({ lines }) => lines.some(({ field }) => samples[field].some(Boolean)));
+          const instead = samples.at.length < 2 ? T.noSamples : !used && unused;
+          return instead
+            ? html`<p class="empty">${instead}</p>`
+            : html`<${Figures} samples=${samples} charts=${charts} />`;
+        }}
       <//>
     <//>
   `;

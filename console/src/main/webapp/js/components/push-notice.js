@@ -45,13 +45,13 @@ export function PushNotice({ push }) {
   return html`
     <${Notice}
       tone=${fails(push) ? "bad" : "info"}
-      title=${fill(T.pushedTo, { host: push.url ? new URL(push.url).origin : T.damagedUrl })}
+      title=${fill(fails(push) ? T.pushToFails : T.pushTo, { host: push.url ? new URL(push.url).origin : T.damagedUrl })}
       actions=${pushActions(push)}
     >
       ${push.failing && html`<${Refusal} of=${push.failing} />`}
       <${Facts}
         of=${[
-          [T.lastAcceptedCall, html`<${Time} of=${push.lastAcceptedAt} />`],
+          [T.lastAcceptedCall, push.lastAcceptedAt ? html`<${Time} of=${push.lastAcceptedAt} />` : T.noneYet],
           [T.lastFailedCall, push.lastFailure && html`${push.lastFailure.code}, <${Time} of=${push.lastFailure.at} />`],
           [T.runsAs, html`<${Who} id=${push.runsAs} />`],
         ]}

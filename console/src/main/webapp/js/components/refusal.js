@@ -1,4 +1,4 @@
-import { html, rich } from "../html.js";
+import { fill, html, rich } from "../html.js";
 import { T } from "../text.js";
 import { Time } from "./time.js";
 /** @import { Item } from "../types.js" */
@@ -9,12 +9,22 @@ import { Time } from "./time.js";
  * @param {{of: Item}} props
  */
 export function Refusal({ of }) {
-  const cause = /** @type {Record<string, string>} */ (CAUSES)[of.code];
-  return html`<span
-    >${rich(T.refusedSince, { code: of.code, since: html`<${Time} of=${of.since} />` })}${cause && `. ${cause}`}</span
-  >`;
+  const cause = causeOf(of.code);
+  const error = rich(T.refusedSince, { code: of.code, since: html`<${Time} of=${of.since} />` });
+  return html`<span>${cause && `${cause} `}${error}</span>`;
 }
 
+/**
+ * Returns the sentence that explains the error of a sender, if there is one.
+ *
+ * @param {string} code
+ * @returns {string | undefined}
+ */
+export function causeOf(code) {
+  return /^HTTP_\d+$/.test(code) ? fill(T.endpointAnswers, { status: code.replace("HTTP_", "") }) : CAUSES[code];
+}
+
+/** @type {Record<string, string>} */
 const CAUSES = {
   RESOURCE_EXHAUSTED: T.targetIsFull,
   MAILBOX_FULL: T.targetIsFull,

@@ -1,12 +1,14 @@
 /** The rows of the resources that need attention. */
 
-import { SEE_QUEUE } from "../actions/kinds.js";
+import { QUEUE_FIELDS, SEE_QUEUE } from "../actions/kinds.js";
 import { limitLabel } from "../actions/mailboxes.js";
 import { DEAD_LETTERS, MESSAGES, pauseQueue, redriveQueue } from "../actions/queues.js";
 import { checkAndRepair } from "../actions/resources.js";
 import { pageLink } from "../address.js";
 import { Badge, stateText } from "../components/badge.js";
 import { idleText } from "../components/idle.js";
+import { Link } from "../components/links.js";
+import { causeOf } from "../components/refusal.js";
 import { actionColumn } from "../components/table.js";
 import { Time } from "../components/time.js";
 import { counted } from "../format.js";
@@ -39,11 +41,7 @@ const REASONS = {
     label: T.inconsistent,
     explain: (_, since) => rich(T.inconsistentSince, { since }),
   },
-  FAILING: {
-    tone: "bad",
-    label: T.failing,
-    explain: ({ resource, code }, since) => rich(T.failsSince, { what: senderOf(resource), since, code }),
-  },
+  FAILING: { tone: "bad", label: T.failing, explain: explainFailure },
   GROUP_IDLE: { tone: "warn", label: T.standsStill, explain: ({ code }) => idleText({ why: code }) },
   PIN_EXPIRING: {
     tone: "warn",
@@ -55,12 +53,8 @@ const REASONS = {
     label: T.timedOut,
     explain: ({ count }) => fill(T.sagasWait, { count: counted(count, SAGAS) }),
   },
-  NEARLY_FULL: {
-    tone: "warn",
-    label: T.nearlyFull,
-    explain: ({ count, code }) =>
-      code ? fill(T.limitUsed, { limit: limitLabel(code), percent: count }) : fill(T.quotaUsed, { percent: count }),
-  },
+  FULL: { tone: "bad", label: T.full, explain: explainQuota },
+  NEARLY_FULL: { tone: "warn", label: T.nearlyFull, explain: explainQuota },
   PAUSED: {
     tone: "warn",
     label: T.paused,
@@ -76,6 +70,37 @@ const REASONS = {
     },
   },
 };
+
+/** The red reasons. Each can cause the later ones: a full queue stops a forward, and its source then stands still. */
+const CAUSES_FIRST = ["NODE", "INCONSISTENT", "FULL", "FAILING", "KEYS_BLOCKED", "NOT_RECEIVED", "DEAD_LETTERS"];
+
+/** These findings explain dead letters, so they rank as `FAILING`. */
+const FAILED_CONSUMERS = ["PUSH_FAILED", "BEAN_FAILED"];
+
+/** @type {Record<string, string>} */
+const SENDERS = { forward: T.itsForward, push: T.itsPush, webhook: T.itsWebhook };
+
+/**
+ * Returns the entries with causes above their symptoms. Full resources get the reason `FULL`, which the API lacks.
+ *
+ * @param {Item[]} entries
+ * @returns {Item[]}
+ */
+export function causesFirst(entries) {
+  // A size limit refuses a message before 100 % are used.
+  const refusing = entries.filter(({ code }) => causeOf(code) === T.targetIsFull).map(({ target }) => target);
+  /** @param {Item} entry */
+  const isFull = ({ reason, resource, count, code }) =>
+    reason === "NEARLY_FULL" && !code?.endsWith("PerSender") && (count >= 100 || refusing.includes(resource));
+  /** @param {Item} entry */
+  const rank = ({ reason }) => {
+    const index = CAUSES_FIRST.indexOf(FAILED_CONSUMERS.includes(reason) ? "FAILING" : reason);
+    return index < 0 ? CAUSES_FIRST.length : index;
+  };
+  return entries
+    .map((entry) => (isFull(entry) ? { ...entry, reason: "FULL" } : entry))
+    .sort((one, other) => rank(one) - rank(other));
+}
 
 /** @type {Column[]} */
 export const ATTENTION_COLUMNS = [
@@ -97,9 +122,10 @@ export const ATTENTION_COLUMNS = [
 ];
 
 /** @param {Item} entry */
-function labelOf({ reason, count, code }) {
+function labelOf({ reason, code, quota }) {
   if (reason === "NEARLY_FULL" && code?.endsWith("PerSender")) return T.shareUsed;
-  return reason === "NEARLY_FULL" && count >= 100 ? T.full : (REASONS[reason]?.label ?? stateText(reason));
+  if (reason === "FULL" && quota?.startsWith("maxDeadLetter")) return T.deadLettersFull;
+  return REASONS[reason]?.label ?? stateText(reason);
 }
 
 /**
@@ -110,11 +136,24 @@ function needsRedrive(reason, resource) {
   return ["DEAD_LETTERS", "KEYS_BLOCKED"].includes(reason) && resource.startsWith("queues/");
 }
 
-/** @param {string} resource */
-function senderOf(resource) {
-  if (resource.startsWith("queues/")) return T.itsForward;
-  if (resource.startsWith("topics/")) return T.itsPush;
-  return resource.startsWith("mailboxes/") ? T.itsWebhook : T.sending;
+/** @param {Item} entry */
+function explainQuota({ count, code, quota }) {
+  const limit = code ? limitLabel(code) : QUEUE_FIELDS.find(({ name }) => name === quota)?.label;
+  return limit ? fill(T.limitUsed, { limit, percent: count }) : fill(T.quotaUsed, { percent: count });
+}
+
+/**
+ * @param {Item} entry
+ * @param {View} since
+ */
+function explainFailure({ sender, target, code }, since) {
+  const inThisDomain = /^\w+\//.test(target);
+  const failure = rich(target ? T.failsToSend : T.senderFails, {
+    sender: SENDERS[sender] ?? T.sending,
+    target: inThisDomain ? html`<${Link} to=${target} />` : target,
+  });
+  return html`<span>${failure} ${causeOf(code)}</span>
+    <small class="below">${rich(T.refusedSince, { code, since })}</small>`;
 }
 
 /** @param {Item} entry */

@@ -15,9 +15,9 @@ import { T } from "../text.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item } from "../types.js" */
 
-/** @type {[string, string][]} the pages of WildFly's management console */
-const SERVER_PAGES = [
-  [T.deadLetters, "jms-queue;msg-server=default;name=restante.dlq.ack"],
+/** @type {(broker?: string) => [string, string][]} the pages of WildFly's management console */
+const serverPages = (broker = "default") => [
+  [T.deadLetters, `jms-queue;msg-server=${broker};name=restante.dlq.ack`],
   [
     T.timers,
     "ejb3-runtime;deployment=restante.ear;subdeployment=restante-ejb.jar;type=singleton;name=MaintenanceTimers",
@@ -100,6 +100,7 @@ const KEY_COLUMNS = [
 
 export function HealthPage() {
   const dispatch = useData("/admin/dispatch").data;
+  const cluster = useData("/admin/nodes");
   const server = consoleSettings.value.console ?? `http://${location.hostname}:9990/console`;
   return html`
     <${Page}
@@ -108,7 +109,7 @@ export function HealthPage() {
       actions=${[dispatch?.state === "RUNNING" && pauseDispatch()]}
     >
       <${Panel} title=${T.nodes}>
-        <${Loaded} state=${useData("/admin/nodes")}>
+        <${Loaded} state=${cluster}>
           ${(/** @type {Item} */ { nodes }) =>
             html`<${Table}
               label=${T.nodes}
@@ -149,7 +150,7 @@ export function HealthPage() {
       <//>
       <${Panel} title=${T.inWildFly}>
         <ul class="links">
-          ${SERVER_PAGES.map(([label, page]) => html`<li><a href=${`${server.replace(/\/$/, "")}/index.html#${page}`} target="_blank" rel="noreferrer">${label}</a></li>`)}
+          ${serverPages(cluster.data?.broker).map(([label, page]) => html`<li><a href=${`${server.replace(/\/$/, "")}/index.html#${page}`} target="_blank" rel="noreferrer">${label}</a></li>`)}
         </ul>
       <//>
     <//>

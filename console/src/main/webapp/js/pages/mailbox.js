@@ -36,7 +36,8 @@ import { Senders, useSenderPath } from "./mailbox-senders.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item } from "../types.js" */
 
-const CHARTS = [
+/** The charts of a mailbox, and of all mailboxes of a domain. */
+export const MAILBOX_CHARTS = [
   {
     title: T.envelopesPerMinute,
     lines: [
@@ -87,7 +88,7 @@ export function MailboxPage({ name }) {
               ],
             ]}
           />
-          <${Charts} path=${inDomain(`${resource}/samples`)} charts=${CHARTS} />
+          <${Charts} path=${inDomain(`${resource}/samples`)} charts=${MAILBOX_CHARTS} />
           <${Senders} resource=${resource} mailbox=${mailbox} />
           <${Pending} resource=${resource} />
           ${mailbox.quarantinedCount > 0 && may("admin", resource) && html`<${Quarantined} resource=${resource} />`}

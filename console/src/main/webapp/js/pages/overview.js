@@ -8,10 +8,11 @@ import { Panel } from "../components/panel.js";
 import { Table } from "../components/table.js";
 import { useData } from "../data.js";
 import { numberText } from "../format.js";
-import { html } from "../html.js";
+import { fill, html } from "../html.js";
 import { may, maySome } from "../session.js";
 import { T } from "../text.js";
-import { ATTENTION_COLUMNS } from "./attention.js";
+import { ATTENTION_COLUMNS, causesFirst } from "./attention.js";
+import { MAILBOX_CHARTS } from "./mailbox.js";
 /** @import { Item, View } from "../types.js" */
 
 /** The charts of a queue, and of all queues of a domain. */
@@ -43,15 +44,32 @@ export function OverviewPage() {
           <${Panel} title=${T.needsAttention} note=${[attention.length, findings.length].includes(100) && T.firstHundred}>
             <${Table}
               label=${T.needsAttention}
-              rows=${[...attention, ...findings]}
-              keyOf=${(/** @type {Item} */ entry) => entry.reason + entry.resource + entry.detail}
+              rows=${causesFirst([...attention, ...findings])}
+              keyOf=${(/** @type {Item} */ entry) => entry.reason + entry.resource + entry.sender + entry.detail}
               columns=${ATTENTION_COLUMNS}
               empty=${T.allWell}
             />
           <//>
         `}
       <//>
-      ${may(SEE_QUEUE, "queues/*") && html`<${Charts} path=${inDomain("samples")} charts=${QUEUE_CHARTS} />`}
+      ${
+        may("mailbox:manage", "mailboxes/*") &&
+        html`<${Charts}
+          title=${T.historyOfMailboxes}
+          path=${inDomain("samples", { of: "mailboxes/*" })}
+          charts=${MAILBOX_CHARTS}
+          unused=${T.noEnvelopesInRange}
+        />`
+      }
+      ${
+        may(SEE_QUEUE, "queues/*") &&
+        html`<${Charts}
+          title=${T.historyOfQueues}
+          path=${inDomain("samples")}
+          charts=${QUEUE_CHARTS}
+          unused=${T.noMessagesInRange}
+        />`
+      }
     <//>
   `;
 }
@@ -61,17 +79,29 @@ function Totals({ totals }) {
   /** @type {(field: string, list: string, sort?: string) => View} */
   const total = (field, list, sort) => html`<a href=${pageLink(list, { sort })}>${numberText(totals[field])}</a>`;
   const queues = maySome(SEE_QUEUE, "queues/");
+  const groups = maySome("group:manage", "topics/");
+  const mailboxes = maySome("mailbox:manage", "mailboxes/");
   return html`<${Facts}
     large
     of=${[
-      [T.storedMessages, queues && total("storedMessages", "queues", "storedMessages")],
+      [T.envelopesInMailboxes, mailboxes && total("pendingCount", "mailboxes", "pendingCount")],
+      [T.messagesInQueues, queues && total("storedMessages", "queues", "storedMessages")],
       [T.inFlight, queues && total("inFlightMessages", "queues", "inFlightMessages")],
-      [
-        T.deadLetters,
-        queues && total("deadLetterMessages", maySome("deadletter:read", "queues/") ? "dead-letters" : "queues"),
-      ],
-      [T.envelopes, maySome("mailbox:manage", "mailboxes/") && total("pendingCount", "mailboxes", "pendingCount")],
-      [T.consumerGroupLag, maySome("group:manage", "topics/") && total("groupLag", "topics")],
+      [T.deadLetters, (queues || groups) && deadLetterTotal(totals, queues)],
+      [T.consumerGroupLag, groups && total("groupLag", "topics")],
     ]}
   />`;
+}
+
+/**
+ * Returns the sum of queues and groups, with a link to a kind that has dead letters.
+ *
+ * @param {Item} totals
+ * @param {boolean} seesQueues
+ */
+function deadLetterTotal({ deadLetterMessages: queues, groupDeadLetters: groups = 0 }, seesQueues) {
+  const kind = seesQueues && (queues > 0 || groups === 0) ? "queues" : "topics";
+  const link = maySome("deadletter:read", `${kind}/`) ? pageLink("dead-letters", { of: kind }) : pageLink(kind);
+  const parts = fill(T.deadLettersByKind, { queues: numberText(queues), groups: numberText(groups) });
+  return html`<a href=${link}>${numberText(queues + groups)}</a>${groups > 0 && seesQueues && html`<small>${parts}</small>`}`;
 }

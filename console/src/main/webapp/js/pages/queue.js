@@ -12,7 +12,7 @@ import { State, stateOf } from "../components/badge.js";
 import { Charts } from "../components/charts.js";
 import { Consumers } from "../components/consumers.js";
 import { Facts } from "../components/facts.js";
-import { Fullness } from "../components/fullness.js";
+import { Fullness, fullPercent } from "../components/fullness.js";
 import { Inconsistent } from "../components/inconsistent.js";
 import { Loaded } from "../components/loaded.js";
 import { Notice } from "../components/notice.js";
@@ -95,10 +95,9 @@ function actionsOf(queue, push) {
 /** @param {{queue: Item, push?: Item | null}} props */
 function QueueBody({ queue, push }) {
   const resource = `queues/${queue.queue}`;
-  const percent = Math.floor(
-    100 * Math.max(queue.storedMessages / queue.maxStoredMessages, queue.storedBytes / queue.maxStoredBytes),
-  );
+  const percent = fullPercent(queue);
   return html`
+    ${percent >= 100 && html`<${Notice} tone="bad" title=${T.queueIsFull}>${T.queueFullMeans}<//>`}
     <${Standstill} queue=${queue} />
     <${may("transfer:operate", resource) ? ForwardNotice : ListedForwardNotice}
       name=${queue.queue}
@@ -169,7 +168,7 @@ function ForwardNotice({ name }) {
     html`
       <${Notice}
         tone=${forward.failing ? "bad" : "info"}
-        title=${fill(T.forwardedTo, { target: forwardTarget(forward) })}
+        title=${fill(forward.failing ? T.forwardToFails : T.forwardTo, { target: forwardTarget(forward) })}
         actions=${forwardActions(forward).slice(0, 1)}
       >
         ${forward.failing && html`<${Refusal} of=${forward.failing} />`}

@@ -56,7 +56,10 @@ export function QueuesPage() {
  */
 function QueueState({ queue }) {
   const state = stateOf(queue);
-  if (state !== "RUNNING" || (queue.oldestSeconds ?? 0) < STILL_SECONDS) return html`<${State} of=${state} />`;
+  const waits = !queue.paused && !queue.inconsistent && queue.oldestSeconds >= STILL_SECONDS;
   const still = queue.finishedPerMinute + queue.inFlightMessages === 0;
-  return html`<${Badge} tone=${still ? "bad" : "warn"}>${still ? T.standsStill : T.fallsBehind}<//>`;
+  return html`
+    ${(state !== "RUNNING" || !waits) && html`<${State} of=${state} />`}
+    ${waits && html`<${Badge} tone=${still ? "bad" : "warn"}>${still ? T.standsStill : T.fallsBehind}<//>`}
+  `;
 }

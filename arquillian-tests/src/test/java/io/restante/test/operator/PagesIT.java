@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.AriaRole;
 import io.restante.server.demo.Shop;
+import io.restante.test.harness.Management;
 import io.restante.test.harness.TestServer;
 import io.restante.test.inbox.InboxRows;
 import io.restante.test.overview.Rounds;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.Assertions;
+import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.Test;
 
 /** Every page with the shop of the demo: its content, its accessibility, and its pictures. */
@@ -49,7 +51,7 @@ class PagesIT extends BrowserCase {
       for (int step = 0; step < 2 + minute % 7 / 3; step++) {
         shop.step();
       }
-      Rounds.next();
+      Rounds.nextWithGauges();
     }
     // A further round would show the shop as idle.
     Timers.suspend(TestServer.management(), "store samples");
@@ -62,12 +64,20 @@ class PagesIT extends BrowserCase {
     look("overview", "overview", "none received since");
     assertThat(tab.row("queues/shipping")).containsText("Stands still");
     assertThat(tab.row("Keys blocked")).containsText("queues/invoices");
-    assertThat(tab.main().locator("canvas")).hasCount(2);
-    tab.main().getByText("Show the figures as a table").click();
+    assertThat(tab.main().locator("canvas")).hasCount(4);
+    assertThat(tab.main().locator(".tiles")).containsText("in queues, 1 in groups");
+    assertThat(tab.row("queues/archive").locator(".badge.bad")).hasText("Full");
+    assertThat(tab.row("Its forward")).containsText("to queues/archive fails. The target is full.");
+    assertThat(tab.main().locator(".badge"))
+        .containsText(new String[] {"Full", "Failing", "Stands still", "Dead letters"});
+    tab.main().getByText("Show the figures as a table").first().click();
     assertThat(tab.main().locator("details tbody tr").nth(MINUTES - 1)).isVisible();
     look("queues", "queues", "Forward fails");
     assertThat(tab.row("shipping")).containsText("Stands still");
     assertThat(tab.row("invoices")).containsText("Old messages");
+    assertThat(tab.row("archive")).containsText("Full");
+    look("queue-full", "queues/archive", "The queue is full");
+    assertThat(tab.head().locator(".destructive")).hasText(new String[] {"Purge", "Delete"});
     look("queue", "queues/invoices", "It is a dead letter (WRONG_ADDRESS)");
     look("queue-without-consumer", "queues/shipping", "No consumer receives from this queue");
     look(
@@ -120,6 +130,38 @@ class PagesIT extends BrowserCase {
     assertThat(tab.main().locator("tbody tr")).hasCount(1);
     assertThat(tab.row("mailboxes/courier-3")).containsText(SHOP + "-night-shift");
     look("health", "health", "New content gets this key.");
+  }
+
+  @Test
+  void devicesWithAccessAreListedOnlyOnRequest() {
+    String wanted = domain.admin().get("/principals/" + domain.sender().id()).text("name");
+    String other = domain.admin().get("/principals/" + domain.sender().id()).text("name");
+
+    open(domain.mailbox().resource()).shows("Who has access");
+    assertThat(tab.main()).not().containsText(wanted);
+    tab.main().getByText("Show the devices that have access").click();
+    tab.shows(wanted).shows(other).inspect("devices-with-access");
+    Tab.field(tab.main(), "Name starts with").fill(wanted);
+
+    assertThat(tab.main()).not().containsText(other);
+    tab.shows(wanted);
+  }
+
+  @Test
+  void healthLinksToTheBrokerOfRestante() {
+    open("health").shows("Nodes");
+    assertThat(tab.main().locator("a[href*='msg-server=default;']")).isVisible();
+
+    String[] property = {"system-property", "io.restante.own-broker"};
+    ModelNode add = Management.operation("add", property);
+    add.get("value").set("restante-artemis");
+    TestServer.management().execute(add);
+    try {
+      tab.page().reload();
+      assertThat(tab.main().locator("a[href*='msg-server=restante;']")).isVisible();
+    } finally {
+      TestServer.management().execute(Management.operation("remove", property));
+    }
   }
 
   @Test

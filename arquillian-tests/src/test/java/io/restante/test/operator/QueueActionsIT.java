@@ -69,7 +69,10 @@ class QueueActionsIT extends BrowserCase {
       queue.caller().put(queue.path() + "/push", Map.of("url", endpoint.url("/run"))).expect(201);
       endpoint.awaitCalls("/run", 2);
 
-      open("queues/reports").shows("Pushed to " + endpoint.url("")).shows("HTTP_503");
+      open("queues/reports")
+          .shows("The push to " + endpoint.url("") + " fails")
+          .shows("HTTP_503")
+          .shows("None yet");
       tab.inspect("push");
       Locator notice = tab.page().locator(".notice");
       tab.begin(notice, "Retry now").says("it sends as you").confirm("Retry now");
