@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
 /** Calls each route of queues, for {@link EveryRouteIT}. */
-record QueueScenarios(RestanteClient client, TestDomain fixture) {
-  Stream<Executable> all() {
+public record QueueScenarios(RestanteClient client, TestDomain fixture) {
+  public Stream<Executable> all() {
     return Stream.of(
         this::manage,
         this::sendAndSettle,

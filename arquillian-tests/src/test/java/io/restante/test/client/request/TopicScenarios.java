@@ -39,8 +39,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
 /** Calls each route of topics and groups, for {@link EveryRouteIT}. */
-record TopicScenarios(RestanteClient client, TestDomain fixture) {
-  Stream<Executable> all() {
+public record TopicScenarios(RestanteClient client, TestDomain fixture) {
+  public Stream<Executable> all() {
     return Stream.of(this::manage, this::readAndStream, this::manageGroup, this::consume);
   }
 
