@@ -10,7 +10,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The node {{ $labels.instance }} does not answer."
-          description: Start the server, and read its log.
+          description: Start the server, and read its log. If the job has a token, check it and the database.
           runbook: on-call.md#the-node-does-not-start
       - alert: RestanteNotDeployed
         expr: up{job="restante"} == 1 unless on (job, instance) restante_health_status

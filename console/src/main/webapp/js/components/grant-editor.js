@@ -18,6 +18,7 @@ const CAPABILITIES = [
   "saga:manage",
   "transfer:operate",
   "inbox:operate",
+  "metrics:read",
 ];
 
 /** @type {Field[]} */

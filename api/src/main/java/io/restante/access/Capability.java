@@ -72,7 +72,9 @@ public enum Capability {
   /** Gives a device a subject of the identity provider. Also needs {@link #DEVICE_ENROL}. */
   DEVICE_BIND("device:bind"),
   /** Erases the devices with these mailboxes. */
-  DEVICE_ERASE("device:erase");
+  DEVICE_ERASE("device:erase"),
+  /** Reads the metrics of a node. Its grant is for all resources of all domains. */
+  METRICS_READ("metrics:read");
 
   private final String text;
 

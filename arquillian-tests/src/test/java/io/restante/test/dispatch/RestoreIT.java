@@ -155,6 +155,8 @@ class RestoreIT {
     Dispatch.awaitOnNode(nodes.rootUri(node), "RESTORED");
     RestClient administrator = nodes.admin(node);
     Refusals.require(work.refunds().as(client).read(""), 503, "UNAVAILABLE");
+    // For a scrape, the grant decides also in this state.
+    Refusals.require(client.get("/metrics"), 403, "FORBIDDEN");
     Refusals.require(work.refunds().as(administrator).publish("early"), 503, "UNAVAILABLE");
     Refusals.require(administrator.post("/admin/dispatch/resume", null), 409, "CONFLICT");
     administrator.post("/admin/check", Map.of("domain", work.refunds().domain())).expect(200);

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Debian's Prometheus, with the scrape configuration of the manual and the alert rules. Its alerts
@@ -40,19 +39,33 @@ final class Prometheus implements AutoCloseable {
    */
   Prometheus(String program, int blocks, String interval, Path directory, int managementPort)
       throws IOException {
-    String example =
-        Pattern.compile("(?s)```yaml\n(.*?)```")
-            .matcher(Files.readString(Path.of("../docs/operations/monitoring.md")))
-            .results()
-            .limit(blocks)
-            .map(block -> block.group(1))
-            .collect(Collectors.joining());
+    this(program, String.join("", examples().subList(0, blocks)), interval, directory, managementPort);
+  }
+
+  /** Starts a program with the job of the manual for the metrics from the EAR. */
+  static Prometheus ofEar(String program, Path directory, int httpPort, String token)
+      throws IOException {
+    Files.writeString(directory.resolve("prometheus.token"), token + "\n");
+    String example = examples().get(0).replaceFirst("(?s)scrape_configs:.*", "") + examples().get(2);
+    return new Prometheus(program, example, "3s", directory, httpPort);
+  }
+
+  private static List<String> examples() throws IOException {
+    return Pattern.compile("(?s)```yaml\n(.*?)```")
+        .matcher(Files.readString(Path.of("../docs/operations/monitoring.md")))
+        .results()
+        .map(block -> block.group(1))
+        .toList();
+  }
+
+  private Prometheus(String program, String example, String interval, Path directory, int target)
+      throws IOException {
     Path configuration = directory.resolve("prometheus.yml");
     Files.writeString(
         configuration,
         example
             .replace("15s", interval)
-            .replaceFirst("targets: .*", "targets: ['127.0.0.1:" + managementPort + "']"));
+            .replaceFirst("targets: .*", "targets: ['127.0.0.1:" + target + "']"));
     Files.writeString(
         directory.resolve("alerts.yml"),
         Files.readString(RULES).replaceAll("for: \\d+[mh]", "for: 0s"));

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One answer of {@code /prometheus}. */
+/** One answer of {@code /prometheus} or {@code /restante/v1/metrics}. */
 record Scrape(String text) {
   static final String GAUGES = "read the gauges of resources";
 
@@ -49,7 +49,7 @@ record Scrape(String text) {
     return found.get(0).value();
   }
 
-  private static Series parse(String line) {
+  static Series parse(String line) {
     return new Series(
         line.substring(0, line.indexOf('{')),
         LABEL

@@ -55,6 +55,7 @@ public final class AdministrationCalls {
           new Sample("GET", "/restante/v1/admin/dispatch", ADMINISTRATOR, null),
           new Sample("POST", PAUSE.template(), ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/dispatch/resume", ADMINISTRATOR, null),
+          new Sample("GET", "/restante/v1/metrics", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/features", ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/features/{feature}/enable", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/nodes", ADMINISTRATOR, null),

@@ -242,6 +242,11 @@ public class AccessControl {
     }
   }
 
+  boolean mayReadMetrics(Caller caller) {
+    return policies.grants(caller).stream()
+        .anyMatch(grant -> grant.isUnrestricted() && grant.includes(Capability.METRICS_READ));
+  }
+
   /** Audits and returns the refusal of a caller that may know the resource. */
   RestanteException forbidden(Caller caller, AuditEntry entry, String detail) {
     return refused(entry, caller, new RestanteException(ErrorCode.FORBIDDEN, detail));

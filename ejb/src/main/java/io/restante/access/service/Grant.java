@@ -33,7 +33,12 @@ public record Grant(String domain, Capability capability, String resource) {
   }
 
   boolean coversInstance() {
-    return capability == Capability.ADMIN && ANY.equals(domain) && ANY.equals(resource);
+    return capability == Capability.ADMIN && isUnrestricted();
+  }
+
+  /** Returns true if the grant is for all resources of all domains. */
+  boolean isUnrestricted() {
+    return ANY.equals(domain) && ANY.equals(resource);
   }
 
   /** Returns true if the grant is for the domain. */

@@ -29,6 +29,7 @@ public class PrincipalService {
   static final int MAX_GRANTS = 1_000;
   private static final int CAPABILITIES_MIGRATION = 19;
   static final int DEVICES_MIGRATION = 38;
+  private static final int METRICS_MIGRATION = 40;
   private static final Set<Capability> OF_DEVICES =
       Set.of(Capability.DEVICE_ENROL, Capability.DEVICE_BIND, Capability.DEVICE_ERASE);
   private static final int MAX_LABEL = 128;
@@ -198,6 +199,9 @@ public class PrincipalService {
     if (grants.stream().map(Grant::capability).anyMatch(OF_DEVICES::contains)) {
       versions.require(DEVICES_MIGRATION, "Grants of device:enrol, device:bind and device:erase");
     }
+    grants.stream()
+        .filter(grant -> grant.capability() == Capability.METRICS_READ)
+        .forEach(this::checkMetricsGrant);
     Principal principal = store.lock(principalId);
     principal.changePolicy(expectedEpoch);
     if (grants.stream().noneMatch(Grant::coversInstance)) {
@@ -214,6 +218,15 @@ public class PrincipalService {
         .forEach(audit::record);
     changed(principalId);
     return new PrincipalPolicy(state(principal), store.grantsOf(principal));
+  }
+
+  private void checkMetricsGrant(Grant grant) {
+    if (!grant.isUnrestricted()) {
+      throw new ValidationFailedException(
+          "grants",
+          "must give metrics:read on the domain * and the resource *, because the metrics cover all domains");
+    }
+    versions.require(METRICS_MIGRATION, "Grants of metrics:read");
   }
 
   /**

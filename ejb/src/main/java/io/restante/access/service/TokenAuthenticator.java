@@ -39,11 +39,16 @@ public class TokenAuthenticator {
    *     the token cannot be checked
    */
   public Optional<Caller> authenticate(String address, Optional<String> token) {
+    return authenticateInAnyState(address, token).map(this::requireServed);
+  }
+
+  /** Does the same as {@link #authenticate}, but also serves the state RESTORED. */
+  Optional<Caller> authenticateInAnyState(String address, Optional<String> token) {
     if (limits.isExceeded(RateLimit.UNAUTHENTICATED, address)
         && token.filter(access::isProven).isEmpty()) {
       limits.require(RateLimit.UNAUTHENTICATED, address);
     }
-    Optional<Caller> caller = token.flatMap(this::reauthenticate);
+    Optional<Caller> caller = token.flatMap(access::authenticate);
     if (caller.isEmpty()) {
       token
           .map(TokenHash::of)

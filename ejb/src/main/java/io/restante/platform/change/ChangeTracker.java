@@ -41,6 +41,7 @@ public class ChangeTracker {
   private volatile long trustedUntil;
   private volatile long refreshedAt;
   private volatile long failedAt;
+  private volatile long followedAt;
 
   /** Only the thread that follows the log uses this field and the next. */
   private Position position = Position.UNKNOWN;
@@ -68,6 +69,7 @@ public class ChangeTracker {
     this.trustedUntil = now;
     this.refreshedAt = now;
     this.failedAt = now;
+    this.followedAt = now;
   }
 
   /** Returns a new cache, which is tracked for as long as the application runs. */
@@ -100,6 +102,7 @@ public class ChangeTracker {
     boolean wasWatching = wasOn && now() - trustedUntil < MAX_INTERRUPTION.toNanos();
     apply(page.isOn() && !wasWatching ? all : page.after(known).orElse(all));
     position = page.end();
+    followedAt = began;
     trustedUntil = page.isOn() ? began + MAX_DELAY.toNanos() : began;
     if (page.isOn() != wasOn) {
       notifications.set(page.isOn());
@@ -154,7 +157,17 @@ public class ChangeTracker {
    * @param time a result of {@link #now}
    */
   public boolean mayHaveChangedSince(Change change, long time) {
-    return failedAt - time > 0 || evictions.isEvictedSince(change, time);
+    return failedAt - time > 0 || hasChangedSince(change, time);
+  }
+
+  /** Returns true if this node has learned of a change since a result of {@link #now}. */
+  public boolean hasChangedSince(Change change, long time) {
+    return evictions.isEvictedSince(change, time);
+  }
+
+  /** Returns true if the reads of the log have failed or hung for two seconds. */
+  public boolean isDisconnected() {
+    return now() - followedAt >= MAX_DELAY.toNanos();
   }
 
   public long now() {

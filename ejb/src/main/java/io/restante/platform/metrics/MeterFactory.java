@@ -1,5 +1,10 @@
 package io.restante.platform.metrics;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -8,7 +13,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.platform.config.FormerNames;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +23,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Registers the meters of Restante with the server. Removes them when the application is
+ * Registers the meters of Restante with the server, and reads them for a scrape (ADR 78). Removes them when the application is
  * undeployed, because WildFly keeps them. After the next deployment they would still have the old
  * values.
  *
@@ -30,8 +34,14 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class MeterFactory {
 
-  private MeterRegistry ofApplication;
+  /** The label that WildFly 39 adds. A scrape has it on each server, so that queries fit all. */
+  private static final Tags DEPLOYMENT = Tags.of("WF_DEPLOYMENT", "restante.ear");
+
+  /** Has only the meters of Restante, and passes their values to the two other registries. */
+  private CompositeMeterRegistry registry;
+
   private PublishedRegistry published;
+  private MeterRegistry scraped;
 
   /** For the container. */
   protected MeterFactory() {}
@@ -39,12 +49,14 @@ public class MeterFactory {
   @Inject
   MeterFactory(Instance<MeterRegistry> server) {
     // Without a Micrometer subsystem, the server publishes no meters.
-    this(server.isResolvable() ? server.get() : new SimpleMeterRegistry());
+    this(server.isResolvable() ? server.get() : new CompositeMeterRegistry());
   }
 
-  public MeterFactory(MeterRegistry registry) {
-    ofApplication = registry;
-    published = PublishedRegistry.behind(registry);
+  public MeterFactory(MeterRegistry server) {
+    published = PublishedRegistry.behind(server);
+    scraped = published.prometheus().orElseGet(() -> new CumulativeRegistry(Clock.SYSTEM));
+    // A composite records once in a registry that it reaches in two ways.
+    registry = new CompositeMeterRegistry().add(published.registry()).add(scraped);
   }
 
   /** Returns a counter. Its former name has the same value. */
@@ -53,14 +65,14 @@ public class MeterFactory {
         Counter.builder(metric.name())
             .description(metric.help())
             .tags(tags(labels))
-            .register(published.registry());
+            .register(registry);
     FormerNames.of(metric.name())
         .ifPresent(
             former ->
-                FunctionCounter.builder(former, counter, Counter::count)
+                FunctionCounter.builder(former, scraped.counter(metric.name(), tags(labels)), Counter::count)
                     .description(metric.help())
                     .tags(tags(labels))
-                    .register(published.registry()));
+                    .register(registry));
     return counter;
   }
 
@@ -72,7 +84,7 @@ public class MeterFactory {
       Gauge.builder(name, value)
           .description(metric.help())
           .tags(tags(labels))
-          .register(published.registry());
+          .register(registry);
     }
   }
 
@@ -81,14 +93,14 @@ public class MeterFactory {
     return MultiGauge.builder(metric.name())
         .description(metric.help())
         .tags(tags())
-        .register(published.registry());
+        .register(registry);
   }
 
   public DistributionSummary summary(MetricDefinition metric, String... labels) {
     return DistributionSummary.builder(metric.name())
         .description(metric.help())
         .tags(tags(labels))
-        .register(published.registry());
+        .register(registry);
   }
 
   /** Returns a timer with a count, a sum and a maximum. */
@@ -102,7 +114,18 @@ public class MeterFactory {
         .description(metric.help())
         .serviceLevelObjectives(limits.toArray(Duration[]::new))
         .tags(tags(labels))
-        .register(published.registry());
+        .register(registry);
+  }
+
+  /** Returns the metrics of this node in the text format of Prometheus. Reads only memory. */
+  public String scrape() {
+    Set<Meter.Id> own = registry.getMeters().stream().map(Meter::getId).collect(Collectors.toSet());
+    PrometheusText text = new PrometheusText();
+    scraped.getMeters().stream()
+        .filter(meter -> own.contains(meter.getId()))
+        .forEach(meter -> text.add(meter, DEPLOYMENT));
+    ServerGauges.addTo(text);
+    return text.toString();
   }
 
   private Tags tags(String... labels) {
@@ -111,6 +134,8 @@ public class MeterFactory {
 
   @PreDestroy
   void removeAll() {
-    ofApplication.clear();
+    registry.clear();
+    // A composite of the server would keep this registry, and so the classes of the EAR.
+    registry.remove(published.registry()).remove(scraped);
   }
 }

@@ -1,5 +1,8 @@
 package io.restante.platform.metrics;
 
+import org.jboss.logging.Logger;
+import java.util.Optional;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -15,6 +18,9 @@ import java.lang.reflect.Field;
  * @param tags the label {@code WF_DEPLOYMENT}, by which the view finds the meters of an application
  */
 record PublishedRegistry(MeterRegistry registry, Tags tags) {
+  private static final Logger LOG = Logger.getLogger(PublishedRegistry.class);
+  private static final String PROMETHEUS =
+      "org.wildfly.extension.micrometer.prometheus.WildFlyPrometheusRegistry";
   private static final String VIEW =
       "org.wildfly.extension.micrometer.registry.ApplicationRegistry";
 
@@ -25,6 +31,15 @@ record PublishedRegistry(MeterRegistry registry, Tags tags) {
     Meter probe = injected.counter("restante_probe");
     injected.remove(probe);
     return new PublishedRegistry(parentOf(injected), Tags.of(probe.getId().getTags()));
+  }
+
+  /** Returns the registry of {@code /prometheus}, if the server has one. */
+  Optional<MeterRegistry> prometheus() {
+    return registry instanceof CompositeMeterRegistry composite
+        ? composite.getRegistries().stream()
+            .filter(each -> each.getClass().getName().equals(PROMETHEUS))
+            .findAny()
+        : Optional.empty();
   }
 
   /** Returns the view itself in a version of WildFly in which it has no registry behind it. */
@@ -39,6 +54,9 @@ record PublishedRegistry(MeterRegistry registry, Tags tags) {
         }
       }
     }
+    LOG.warn(
+        "The Micrometer subsystem of this server may not publish the metrics of Restante."
+            + " Scrape /restante/v1/metrics.");
     return view;
   }
 }

@@ -66,6 +66,16 @@ class ChangeTrackerTest {
   }
 
   @Test
+  void nodeIsDisconnectedFromTwoSecondsAfterItsLastReadUntilTheNext() {
+    rig.pass(Duration.ofSeconds(2));
+    assertThat(node.tracker.isDisconnected()).isTrue();
+
+    node.follow();
+
+    assertThat(node.tracker.isDisconnected()).isFalse();
+  }
+
+  @Test
   void outageCountsAsAChangeBeforeTheDatabaseIsBack() {
     long before = node.tracker.now();
     run(1);

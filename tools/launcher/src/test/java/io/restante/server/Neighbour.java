@@ -24,6 +24,7 @@ final class Neighbour {
   private static final String SOURCES = "src/test/resources/neighbour/";
 
   private static final String CLIENT = "jboss-client.jar";
+  private static final String MICROMETER = "micrometer-(core|commons)-.*jar";
 
   private final StockServer server;
   private final Path archive;
@@ -45,24 +46,7 @@ final class Neighbour {
               .orElseThrow();
       Files.copy(zip.getInputStream(client), server.home.resolve(CLIENT));
     }
-    String apis;
-    try (Stream<Path> files = Files.walk(server.home.resolve("modules"))) {
-      apis =
-          files
-              .map(Path::toString)
-              .filter(file -> file.matches(".*/jakarta[^/]*-api-[^/]*jar"))
-              .collect(Collectors.joining(File.pathSeparator));
-    }
-    String[] arguments = {
-      "-cp",
-      apis,
-      "-d",
-      classes.toString(),
-      SOURCES + "Pages.java",
-      SOURCES + "Greeting.java",
-      SOURCES + "RemoteClient.java"
-    };
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+    compile("Pages.java", "Greeting.java", "RemoteClient.java");
     Files.createFile(Path.of(archive + ".dodeploy"));
     server.run(
         "sh",
@@ -74,6 +58,34 @@ final class Neighbour {
         "Secret-17",
         "-g",
         "guest");
+  }
+
+  /** Gives the application its own copy of Micrometer, and its own registry. */
+  void addMicrometer() throws IOException {
+    Path libraries = Files.createDirectories(archive.resolve("WEB-INF/lib"));
+    for (Path jar : jars(MICROMETER)) {
+      Files.copy(jar, libraries.resolve(jar.getFileName()));
+    }
+    compile("Visits.java");
+  }
+
+  private void compile(String... sources) throws IOException {
+    String path =
+        jars("jakarta.*-api-.*jar|" + MICROMETER).stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
+    String[] arguments =
+        Stream.concat(
+                Stream.of("-cp", path, "-d", classes.toString()),
+                Stream.of(sources).map(SOURCES::concat))
+            .toArray(String[]::new);
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+  }
+
+  private List<Path> jars(String pattern) throws IOException {
+    try (Stream<Path> files = Files.walk(server.home.resolve("modules"))) {
+      return files.filter(file -> file.getFileName().toString().matches(pattern)).toList();
+    }
   }
 
   void undeploy() throws IOException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code configure.sh apply --shared} on a stock WildFly that has an application and its own
+ * {@code configure.sh apply --shared --no-micrometer} on a stock WildFly that has an application and its own
  * settings.
  */
 @Tag("system")
@@ -49,6 +49,7 @@ class SharedServerIT {
     server = new StockServer(directory);
     database = EmbeddedMariaDb.in(directory.resolve("mariadb")).start();
     neighbour = new Neighbour(server);
+    neighbour.addMicrometer();
     server.environment.putAll(database.serverEnvironment());
     server.environment.put("RESTANTE_KEYS_FILE", directory.resolve("keys.json").toString());
     server.environment.put("RESTANTE_KEYS_CREATE", "true");
@@ -68,7 +69,7 @@ class SharedServerIT {
     server.startWithoutErrors();
     assertApplicationWorks();
 
-    assertThat(server.configure("apply", "--shared", "--connect", server.controller()))
+    assertThat(server.configure("apply", "--shared", "--no-micrometer", "--connect", server.controller()))
         .contains("cannot be kept apart", "Undertow");
     server.kill();
     String applied = server.configuration();
@@ -94,6 +95,7 @@ class SharedServerIT {
                 "/subsystem=messaging-activemq/server=restante/jms-queue=restante.dlq.queue:count-messages"))
         .as("the dead letter")
         .contains("\"result\" => 1L");
+    assertMetricsOutliveTheDatabase();
 
     Files.delete(ear);
     await(() -> Files.exists(Path.of(ear + ".undeployed")));
@@ -111,6 +113,7 @@ class SharedServerIT {
   }
 
   private void assertApplicationWorks() {
+    assertThat(neighbour.get("meters")).isEqualTo("[visits]");
     assertThat(neighbour.get("local")).isEqualTo("hello");
     assertThat(neighbour.callRemotely())
         .containsExactly("ejb hello", "write refused", "read refused", "jms news");
@@ -145,6 +148,27 @@ class SharedServerIT {
     assertThat(send("m3", 1).statusCode()).isEqualTo(201);
     assertThat(job).as("all threads of the application are still busy").isNotDone();
     assertThat(slow).map(CompletableFuture::join).containsOnly("done");
+  }
+
+  private void assertMetricsOutliveTheDatabase() {
+    assertThat(scrape())
+        .containsPattern("restante_http_request_seconds_bucket.*le=\"30.0\".*/nack\"} 1.0")
+        .containsPattern("restante_queue_dead_letter_messages.*name=\"orders\"} 1.0")
+        .contains("jvm_memory_used_bytes{", "datasources_pool_in_use_count{")
+        .doesNotContain("visits");
+
+    database.kill();
+
+    await(() -> rest("GET", "/v1/whoami", "").statusCode() == 503);
+    await(() -> scrape().contains("{WF_DEPLOYMENT=\"restante.ear\",check=\"database\"} 2.0"));
+    database.start();
+    await(() -> rest("GET", "/v1/whoami", "").statusCode() == 200);
+  }
+
+  private String scrape() {
+    HttpResponse<String> response = rest("GET", "/v1/metrics", "");
+    assertThat(response.statusCode()).isEqualTo(200);
+    return response.body();
   }
 
   private HttpResponse<String> send(String id, int letters) {

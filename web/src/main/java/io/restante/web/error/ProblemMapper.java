@@ -117,7 +117,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
       case 406 ->
           new RestanteException(
               ErrorCode.NOT_ACCEPTABLE,
-              "The header Accept excludes all media types of this path. Send Accept: application/json. A stream needs text/event-stream, and a page of CloudEvents application/cloudevents-batch+json.");
+              "The header Accept excludes all media types of this path. Send Accept: application/json. A stream needs text/event-stream, the metrics text/plain, and a page of CloudEvents application/cloudevents-batch+json.");
       case 415 ->
           new RestanteException(
               ErrorCode.UNSUPPORTED_MEDIA_TYPE,

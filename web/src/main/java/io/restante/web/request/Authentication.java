@@ -1,5 +1,6 @@
 package io.restante.web.request;
 
+import io.restante.access.service.ScrapeAccess;
 import io.restante.access.Caller;
 import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.ratelimit.RequestRateLimiter;
@@ -19,6 +20,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class Authentication {
   @Inject private TokenAuthenticator authenticator;
+  @Inject private ScrapeAccess scrapes;
   @Inject private RequestRateLimiter limits;
 
   /**
@@ -44,6 +46,13 @@ public class Authentication {
   public Caller caller(String authorization) {
     return TokenAuthenticator.bearer(authorization)
         .flatMap(authenticator::reauthenticate)
+        .orElseThrow(Authentication::unauthenticated);
+  }
+
+  /** Returns the caller of a {@link ScrapeRoute}, which has the grant for metrics. */
+  Caller scraper(String address, String authorization) {
+    return scrapes
+        .authorize(address, TokenAuthenticator.bearer(authorization))
         .orElseThrow(Authentication::unauthenticated);
   }
 

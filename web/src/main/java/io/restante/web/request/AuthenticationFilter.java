@@ -46,12 +46,14 @@ public class AuthenticationFilter implements DynamicFeature {
   /** The filter of one route. JAX-RS needs a public class. */
   public final class OfRoute implements ContainerRequestFilter {
     private final String template;
+    private final boolean isScrape;
 
     /** Null if the route counts its requests itself. */
     private final RateLimit limit;
 
     OfRoute(Method route) {
       template = RouteNames.template(route);
+      isScrape = route.getDeclaringClass().isAnnotationPresent(ScrapeRoute.class);
       limit =
           limited(route).map(Limited::countsItself).orElse(false)
               ? null
@@ -61,9 +63,12 @@ public class AuthenticationFilter implements DynamicFeature {
     @Override
     public void filter(ContainerRequestContext request) {
       HttpServletRequest http = RequestFacts.currentRequest();
+      String address = RequestFacts.address(http);
+      String authorization = request.getHeaderString(HttpHeaders.AUTHORIZATION);
       Caller caller =
-          authentication.caller(
-              RequestFacts.address(http), request.getHeaderString(HttpHeaders.AUTHORIZATION));
+          isScrape
+              ? authentication.scraper(address, authorization)
+              : authentication.caller(address, authorization);
       if (limit != null) {
         limits.take(limit, caller.principalId());
       }

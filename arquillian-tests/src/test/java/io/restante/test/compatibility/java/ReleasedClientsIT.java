@@ -78,14 +78,14 @@ class ReleasedClientsIT {
   @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412"})
   void eachClientListsDevicesAndKeepsTheGrantsOfASignUpService(String release) throws Exception {
     TestDomain domain = TestDomain.newDomain();
-    TestPrincipal signUp = domain.principalWith("device:enrol", "device:bind", "device:erase");
+    TestPrincipal signUp = domain.principal(domain.grant("device:enrol", "*"), domain.grant("device:bind", "*"), domain.grant("device:erase", "*"), new TestDomain.Grant("*", "metrics:read", "*"));
     RestDevice.named(domain, "ann").as(signUp).enrol();
     String name = signUp.client().get("/whoami").text("name");
     List<String> arguments =
         List.of(TestServer.baseUri().toString(), TestServer.adminToken(), name);
 
     assertThat(run(new Baseline(release), GrantsProgram.class, arguments))
-        .containsExactly("device:enrol", "device:bind", "device:erase");
+        .containsExactly("device:enrol", "device:bind", "device:erase", "metrics:read");
   }
 
   private static List<String> run(Baseline release) throws Exception {
