@@ -1,209 +1,183 @@
 #!/bin/sh
-# Applies or undoes all scripts of this directory, in order.
-#
-#   configure.sh apply|undo                      Changes standalone-full.xml of the stopped server under $JBOSS_HOME, or
-#                                                the file that RESTANTE_SERVER_CONFIG names. If the server is running,
-#                                                this changes nothing.
-#   configure.sh apply|undo --connect [options]  Changes a running server. The options are those of jboss-cli.sh, such
-#                                                as --controller.
-#   configure.sh apply --shared [--connect ...]  For a server with other applications. It changes none of their
-#                                                settings, and prints what cannot be kept apart. The server stays
-#                                                shared until "undo".
-#
-# "apply" also sets up HTTPS if RESTANTE_TLS_KEYSTORE is set, and traces if RESTANTE_OTLP_ENDPOINT is set.
-# "apply" makes Restante the default for Jakarta Messaging if RESTANTE_DEFAULT_JMS is true.
-# "apply" gives java:/ConnectionFactory to Restante if RESTANTE_LOCAL_JMS is true.
-# "apply" also adds the JDBC drivers, the resource adapter and the problem document of 40-http.cli to $JBOSS_HOME, or
-# updates them. "undo" leaves them: see 05-driver-module-undo.cli and 07-adapter-module-undo.cli.
-# "apply" replaces Undertow 2.3.23, and "undo" restores it: see 06-undertow-module.cli.
+# Applies or undoes the scripts of this directory, in order. It reads and checks all before its first change. Each step
+# can be repeated, so the same command completes an interrupted run.
+# shellcheck source-path=SCRIPTDIR
 set -eu
 
-: "${JBOSS_HOME:?Set JBOSS_HOME to the directory of WildFly}"
+usage() {
+  cat <<'END'
+Usage: configure.sh COMMAND [OPTION...], with JBOSS_HOME set to the directory of WildFly
+
+  apply     checks the server, installs the modules, and changes the configuration
+  undo      restores the configuration and Undertow. The drivers and the resource adapter stay in JBOSS_HOME
+  print     writes the commands of "apply" for jboss-cli.sh, and changes nothing
+  modules   only installs or updates the modules in JBOSS_HOME, as each host of a managed domain needs
+
+  --shared            keeps the settings of other applications. The server stays shared until "undo"
+  --no-micrometer     leaves out the Micrometer subsystem, or removes the one that "apply" has added.
+                      Later runs keep this choice, until one has --micrometer
+  --profile=P         the profile in a managed domain
+  --server-group=G,H  all server groups that use this profile
+  --connect           for a running server or domain. Further options go to jboss-cli.sh, such as --controller
+
+Without --connect, the server must be stopped. The configuration is then standalone-full.xml, domain.xml, or the file
+that RESTANTE_SERVER_CONFIG names. These variables add a step to "apply":
+
+  RESTANTE_TLS_KEYSTORE=FILE   HTTPS with your certificate
+  RESTANTE_OTLP_ENDPOINT=URL   traces
+  RESTANTE_DEFAULT_JMS=true    Restante as the default for Jakarta Messaging
+  RESTANTE_LOCAL_JMS=true      java:/ConnectionFactory for Restante
+END
+}
+
+# Prints each argument as a line. The standard output stays free for the commands of "print".
+note() {
+  printf '%s\n' "$@" >&2
+}
+
+# refuse REASON [ADVICE...]
+refuse() {
+  printf 'Nothing was changed, because ' >&2
+  note "$@"
+  exit 1
+}
+
+refuse_usage() {
+  note "Nothing was changed, because $1" 'Run "configure.sh --help" for the commands and options.'
+  exit 2
+}
+
+# set_name OPTION VALUE. The names become parts of addresses, where other characters have a meaning.
+set_name() {
+  case $1:$2 in
+  *: | *:[-,]* | *:*[!A-Za-z0-9._,\ -]* | --profile:*[,\ ]*)
+    refuse_usage "$1 needs a name of letters, digits, dots, hyphens and underscores."
+    ;;
+  --profile:*)
+    [ "${profile:-$2}" = "$2" ] || refuse_usage "one run can change only one profile."
+    profile=$2
+    ;;
+  *)
+    for group in $(echo "$2" | tr , ' '); do
+      is_named "$group" || groups="${groups:+$groups }$group"
+    done
+    ;;
+  esac
+}
+
+is_named() {
+  case " $groups " in *" $1 "*) ;; *) return 1 ;; esac
+}
+
+in_domain() {
+  [ -n "$profile" ]
+}
+
+# The output of the CLI is filtered, so a prompt for a password would wait unseen.
+jboss_cli() {
+  sh "$JBOSS_HOME/bin/jboss-cli.sh" --no-color-output --error-on-interact "$@"
+}
+
+if [ $# -eq 0 ]; then
+  usage >&2
+  exit 2
+fi
+
+# Takes the arguments of this script. Those for jboss-cli.sh remain.
+action='' shared=false micrometer_option='' profile='' groups='' connect=false awaits_name=''
+for argument; do
+  shift
+  if [ -n "$awaits_name" ]; then
+    set_name "$awaits_name" "$argument"
+    awaits_name=
+    continue
+  fi
+  case $argument in
+  help | --help | -h)
+    usage
+    exit
+    ;;
+  apply | undo | print | modules)
+    [ -z "$action" ] || refuse_usage "$action and $argument are two commands."
+    action=$argument
+    ;;
+  --shared) shared=true ;;
+  --micrometer | --no-micrometer)
+    [ "${micrometer_option:-$argument}" = "$argument" ] || refuse_usage "--micrometer contradicts --no-micrometer."
+    micrometer_option=$argument
+    ;;
+  --profile | --server-group | --server-groups) awaits_name=$argument ;;
+  --profile=* | --server-group=* | --server-groups=*) set_name "${argument%%=*}" "${argument#*=}" ;;
+  --connect | -c) connect=true ;;
+  *) set -- "$@" "$argument" ;;
+  esac
+done
+[ -z "$awaits_name" ] || set_name "$awaits_name" ''
+[ -n "$action" ] || refuse_usage "the command must be apply, undo, print or modules."
+if $connect; then
+  set -- --connect "$@"
+elif [ $# -gt 0 ]; then
+  refuse_usage "${1%%=*} is unknown. The options of jboss-cli.sh need --connect."
+fi
+if [ "$action" = modules ] && [ -n "$*$micrometer_option$profile$groups" ]; then
+  refuse_usage '"modules" changes only the files in JBOSS_HOME. Its only option is --shared.'
+fi
+[ "${profile:+set}" = "${groups:+set}" ] || refuse_usage "a managed domain needs both --profile and --server-group."
+[ -f "${JBOSS_HOME-}/bin/jboss-cli.sh" ] || refuse_usage "JBOSS_HOME is not set to the directory of WildFly."
+
+unset CDPATH
+JBOSS_HOME=$(cd "$JBOSS_HOME" && pwd)
 export JBOSS_HOME
 cd "$(dirname "$0")"
-cli="$JBOSS_HOME/bin/jboss-cli.sh"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'note "configure.sh $action was interrupted. Repeat the command to complete it."; exit 1' HUP INT TERM
 
-# Leaves out an optional script, unless it is wanted. The arguments are the script, its variable and the value.
-keep_if() {
-  case ${3:-false} in
-  true | on) ;;
-  false | off) scripts=$(echo "$scripts" | grep -v "$1") ;;
-  *)
-    echo "Nothing was changed, because $2 must be true or false." >&2
-    exit 2
-    ;;
-  esac
-}
+. ./configure-read.sh
+. ./configure-check.sh
+. ./configure-plan.sh
+. ./configure-modules.sh
+. ./configure-run.sh
 
-case "${1-}" in
-apply)
-  # The brokers of format 1 could be connected. Now they must not be, so "apply" runs that undo script.
-  scripts=$(ls [1-9]*.cli | grep -v -- -undo | sed 's/75-cluster/&-undo/')
-  if [ -z "${RESTANTE_TLS_KEYSTORE-}" ]; then
-    scripts=$(echo "$scripts" | grep -v tls)
-  fi
-  if [ -z "${RESTANTE_OTLP_ENDPOINT-}" ]; then
-    scripts=$(echo "$scripts" | grep -v traces)
-  fi
-  keep_if default-jms RESTANTE_DEFAULT_JMS "${RESTANTE_DEFAULT_JMS-}"
-  keep_if local-jms RESTANTE_LOCAL_JMS "${RESTANTE_LOCAL_JMS-}"
-  ;;
-undo) scripts=$(ls -r [1-9]*-undo.cli) ;;
-*)
-  sed -n '2,18s/^# \{0,1\}//p' "$0" >&2
-  exit 2
-  ;;
-esac
-action=$1
-shift
-shared=false
-for argument in "$@"; do
-  shift
-  if [ "$argument" = --shared ]; then
-    shared=true
-  else
-    set -- "$@" "$argument"
-  fi
-done
-
-# Prints the process ids of the servers that use the base directory. It looks at the arguments of processes, because a
-# crashed server leaves files behind, and any server can use the ports. The prefix /proc/ID/root tells apart the paths
-# of containers and those of this machine.
-servers_on() {
-  for process in $(grep -ls 'org[.]jboss[.]as[.]standalone' /proc/[0-9]*/cmdline); do
-    process=${process%/cmdline}
-    directory=$(tr '\0' '\n' 2>/dev/null <"$process/cmdline" | sed -n 's/^-Djboss[.]server[.]base[.]dir=//p' | tail -n 1)
-    root=$process/root
-    [ -d "$root/" ] || root=
-    if [ -n "$directory" ] && [ "$root$directory" -ef "$1" ]; then
-      echo "${process#/proc/}"
-    fi
-  done
-}
-
-# A running server has its configuration in memory. With the next change, it would overwrite the file.
-if [ $# -eq 0 ]; then
-  base=$JBOSS_HOME/standalone
-  for option in ${JAVA_OPTS-}; do
-    case $option in -Djboss.server.base.dir=*) base=${option#*=} ;; esac
-  done
-  running=$(servers_on "$base")
-  if [ -n "$running" ]; then
-    echo "Nothing was changed, because WildFly runs on $base (process $running) and would overwrite the changes." >&2
-    echo "Run \"configure.sh $action --connect\", or stop WildFly and repeat the command." >&2
-    echo "If its management port is not 9990, add for example --controller=localhost:10090." >&2
-    exit 1
-  fi
+[ "$action" = undo ] || check_distribution
+if [ "$action" = modules ]; then
+  install_modules
+  echo "configure.sh modules: done. Running servers load the modules at their next start."
+  exit
 fi
 
-# The configuration says in which mode the scripts were applied. The other mode would overwrite settings.
-sources=/subsystem=datasources
-if [ $# -eq 0 ]; then
-  directory=$base/configuration
-  for option in ${JAVA_OPTS-}; do
-    case $option in -Djboss.server.config.dir=*) directory=${option#*=} ;; esac
-  done
-  present=$(cd "$directory" && cat "${RESTANTE_SERVER_CONFIG:-standalone-full.xml}")
-elif ! present=$(sh "$cli" "$@" --commands="ls /system-property,ls $sources/data-source,ls $sources/jdbc-driver"); then
-  echo "Nothing was changed. $present" >&2
-  exit 1
-fi
-case $shared:$present in
-*io.restante.own-broker*) shared=true ;;
-true:*RestanteDS*)
-  echo 'Nothing was changed, because the scripts were applied without --shared. Run "configure.sh undo" first.' >&2
-  echo 'Before that, copy the settings of the config source "restante", which the undo removes.' >&2
-  exit 1
-  ;;
-*[Rr]estante*) ;;
-*)
-  # A second undo must not give a shared server the defaults of WildFly.
-  [ "$action" = apply ] || shared=true
-  ;;
-esac
-if $shared; then
-  scripts=$(echo "$scripts" | grep -v -e '^[4568]' -e '^75' -e '^90' -e '^70.*undo')
-  if [ "$action" = apply ]; then
-    scripts="08-shared.cli $scripts"
-  else
-    scripts="$scripts 08-shared-undo.cli"
-  fi
+read_configuration "$@"
+check_target
+choose_mode
+[ "$action" = undo ] || check_resources
+choose_micrometer
+choose_scripts
+
+if [ "$action" = print ]; then
+  print_commands
+  exit
 fi
 
-# Prints the commands of a script for this server.
-commands_of() {
-  case $shared:$1 in
-  true:10-* | true:70-*)
-    sed -e '/^# BEGIN not on a shared/,/^# END not on a shared/d' -e 's,/server=default/,/server=restante/,' "$1"
-    ;;
-  *) cat "$1" ;;
-  esac
-}
-
-# Adds a module by its command in a script, or updates its jars. The arguments are the script, the module and the jars.
-install_module() {
-  module=$JBOSS_HOME/modules/$(echo "$2" | tr . /)/main
-  if [ ! -e "$module/module.xml" ]; then
-    grep -e "--name=$2 " "$1" >"$all"
-    sh "$cli" --file="$all"
-  fi
-  shift 2
-  for jar in "$@"; do
-    if ! cmp -s "$jar" "$module/$jar"; then
-      # A running server keeps the old file until it is restarted.
-      cp "$jar" "$module/$jar.new"
-      mv "$module/$jar.new" "$module/$jar"
-    fi
-  done
-}
-
-all=$(mktemp)
-trap 'rm -f "$all"' EXIT
+check_changeable
+echo "configure.sh $action: $target"
 if [ "$action" = apply ]; then
-  $shared || install_module 05-driver-module.cli org.mariadb.jdbc mariadb-java-client.jar
-  install_module 05-driver-module.cli io.restante.driver restante-driver.jar mariadb-java-client.jar
-  install_module 05-driver-module.cli io.restante.sorter restante-driver.jar
-  install_module 07-adapter-module.cli io.restante.jms restante-adapter.jar qpid-jms-client.jar adapter/META-INF/ra.xml
-  cmp -s adapter-module.xml "$module/module.xml" || cp adapter-module.xml "$module/module.xml"
-  mkdir -p "$JBOSS_HOME/welcome-content"
-  cp restante-unavailable.problem "$JBOSS_HOME/welcome-content/"
+  install_modules
+else
+  restore_undertow
 fi
-
-# A replacement of Undertow that the administrator has made stays as it is. So does the only one of the server zip.
-stock_module=$JBOSS_HOME/modules/system/layers/base/io/undertow/core/main
-stock_undertow=$stock_module/undertow-core-2.3.23.Final.jar
-undertow=$JBOSS_HOME/modules/io/undertow/core/main/module.xml
-[ ! -e "$undertow.undone" ] || [ -e "$undertow" ] || mv "$undertow.undone" "$undertow"
-if [ "$action" = apply ] && [ -e "$stock_undertow" ]; then
-  if [ ! -e "$undertow" ] || cmp -s undertow-module.xml "$undertow"; then
-    install_module 06-undertow-module.cli io.undertow.core undertow-core.jar
-  fi
-elif [ -e "$stock_module/module.xml" ] && cmp -s undertow-module.xml "$undertow"; then
-  if [ $# -eq 0 ]; then
-    sh "$cli" --file=06-undertow-module-undo.cli
-  else
-    # A running server opens the jar again at each reload. Without module.xml, its next start ignores the jar.
-    mv "$undertow" "$undertow.undone"
-  fi
-fi
-
-: >"$all"
-if [ $# -eq 0 ]; then
-  echo "embed-server --server-config=${RESTANTE_SERVER_CONFIG:-standalone-full.xml}" >"$all"
-fi
-for script in $scripts; do
-  if [ "$script" = 10-driver-undo.cli ] && [ $# -gt 0 ]; then
-    echo reload
-  fi
-  commands_of "$script"
-done >>"$all"
-# After a reload, the CLI would wait only six seconds for the server and its applications.
-sh "$cli" --timeout=300000 "$@" --file="$all"
+run_scripts "$@"
 if $shared && [ "$action" = apply ]; then
   cat shared.txt
+elif in_domain && [ "$action" = apply ]; then
+  echo "The transaction node identifier is HOST:SERVER. If this has more than 23 bytes, set jboss.tx.node.id."
 fi
-if [ $# -eq 0 ]; then
-  echo "configure.sh $action: done. You can start WildFly."
-else
-  echo "configure.sh $action: done. Restart WildFly now."
+
+next="You can start WildFly."
+if in_domain && [ "$action" = apply ]; then
+  next='Run "configure.sh modules" on each other host. Then start or restart the servers.'
+elif in_domain; then
+  next="You can start the servers."
+elif $connect; then
+  next="Restart WildFly now."
 fi
+echo "configure.sh $action: done. $next"

@@ -157,7 +157,7 @@ class CliScriptsIT {
                       CliScripts.ADAPTER_MODULE),
                   CliScripts.CONFIGURATION,
                   CliScripts.OPTIONAL,
-                  List.of("08-shared", "75-cluster"))
+                  List.of("08-no-micrometer", "08-shared", "75-cluster"))
               .flatMap(List::stream)
               .flatMap(name -> Stream.of(name + ".cli", name + "-undo.cli"))
               .toList();

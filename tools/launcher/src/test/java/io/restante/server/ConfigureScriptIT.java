@@ -1,0 +1,185 @@
+package io.restante.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The checks and the choices of {@code configure.sh}, on a stock WildFly that is stopped. */
+@Tag("system")
+class ConfigureScriptIT {
+
+  private static final String MICROMETER = "urn:wildfly:micrometer";
+  private static final String EMBED = "embed-server --server-config=" + WildFlyHome.CONFIG;
+
+  @TempDir Path directory;
+
+  private StockServer server;
+  private String original;
+
+  @BeforeEach
+  void unpack() {
+    server = new StockServer(directory);
+    original = server.configuration();
+  }
+
+  @Test
+  void wrongCommandLineChangesNothing() throws IOException {
+    assertRefused("apply --sharde", "--sharde is unknown");
+    assertRefused("aply", "must be apply, undo, print or modules");
+    assertRefused("apply --profile full", "both --profile and --server-group");
+    assertRefused("apply --profile --shared", "--profile needs a name");
+    assertRefused("apply --micrometer --no-micrometer", "contradicts");
+    assertRefused("modules --no-micrometer", "only option is --shared");
+    server.environment.put("RESTANTE_DEFAULT_JMS", "perhaps");
+    assertRefused("apply", "must be true or false");
+  }
+
+  @Test
+  void unsupportedServerIsRefusedWithTheCause() throws IOException {
+    write(original.replaceFirst("(?s)<subsystem[^>]*messaging.*?</subsystem>", "<!-- $0 -->"));
+    assertRefused("apply --shared", "lacks subsystem=messaging-activemq");
+    write(original.replaceFirst("<https-listener[^>]*>", ""));
+    assertRefused("apply", "https-listener=https");
+    write(original);
+
+    Path modules = server.home.resolve("modules/system/layers/base");
+    Path product = modules.resolve("org/jboss/as/product/main");
+    Directories.delete(product);
+    Files.createDirectories(product);
+    Path jar = Files.createFile(product.resolve("wildfly-feature-pack-product-conf-34.0.1.jar"));
+    assertRefused("apply", "WildFly 34.0.1 is too old");
+    Files.move(jar, product.resolve("wildfly-feature-pack-product-conf-41.0.0.jar"));
+    assertThat(server.configure("print")).contains("Warning: this is WildFly 41.0.0");
+
+    Directories.delete(modules.resolve("io/prometheus"));
+    assertRefused("apply --micrometer", "no registry for Prometheus");
+    Directories.delete(modules.resolve("io/micrometer"));
+    assertRefused("apply", "lacks the module io.micrometer");
+  }
+
+  @Test
+  void allGroupsOfAProfileMustBeNamed() throws IOException {
+    String domain =
+        """
+        <domain>
+          <profiles><profile name="full">%s</profile></profiles>
+          <server-groups>
+            <server-group name="a" profile="full"><socket-binding-group ref="own"/></server-group>
+            <server-group profile='full'
+                name = 'b'><socket-binding-group ref="own" /></server-group>
+          </server-groups>
+        </domain>
+        """
+            .formatted(original.split("</?profile>", -1)[1]);
+    Path file = Files.writeString(directory.resolve("domain.xml"), domain.replace("\n", "\r\n"));
+    server.environment.put("RESTANTE_SERVER_CONFIG", file.toString());
+
+    assertRefused("apply", "--profile=full --server-group=b");
+    assertRefused("apply --profile=full --server-group=c", "no server group c");
+    assertRefused("apply --profile=full --server-group=a", "group b also uses the profile");
+    assertThat(server.configure("print", "--profile", "full", "--server-group=a,b"))
+        .contains(
+            "/profile=full/subsystem=datasources/data-source=RestanteDS:add",
+            "/server-group=a/system-property=io.restante.threads:add",
+            "/server-group=b/system-property=io.restante.threads:add",
+            "/socket-binding-group=own/")
+        .doesNotContain(" /subsystem=", "\n/subsystem=", "subsystem=micrometer");
+  }
+
+  @Test
+  void printedCommandsLeaveNothingForApplyAndTheChoiceOfMicrometerLasts() throws IOException {
+    Map<Path, String> before = files();
+    String commands = printed("--shared");
+    assertThat(files()).isEqualTo(before);
+    server.configure("modules", "--shared");
+    execute(commands);
+    assertThat(server.configuration()).contains(MICROMETER);
+    assertThat(server.configure("apply"))
+        .containsSubsequence("WELD-001409", "unchanged  the module", "unchanged  20-datasource")
+        .doesNotContain("  done  ");
+
+    server.configure("apply", "--no-micrometer");
+    assertThat(server.configuration()).doesNotContain(MICROMETER, "extension.micrometer");
+    assertThat(printed("--shared")).doesNotContain("subsystem=micrometer");
+    assertThat(printed("--micrometer")).contains("subsystem=micrometer:add");
+    server.configure("undo");
+    assertThat(server.configuration()).isEqualTo(original);
+  }
+
+  @Test
+  void interruptedAndFailedRunsAreCompleted() throws IOException {
+    String commands = printed("--micrometer");
+    execute(commands.substring(0, commands.indexOf("if (outcome != success) of /subsystem=microm")));
+    assertThat(server.configuration()).contains("extension.micrometer").doesNotContain(MICROMETER);
+    Path driver = Files.createDirectories(server.home.resolve("modules/io/restante/driver/main"));
+    Files.writeString(driver.resolve("restante-driver.jar"), "half of a jar");
+
+    server.environment.put("RESTANTE_TLS_KEYSTORE", directory.resolve("missing.p12").toString());
+    assertThatThrownBy(() -> server.configure("apply"))
+        .hasMessageContainingAll("ended with code 1", "failed at 90-tls", "missing.p12");
+    server.environment.remove("RESTANTE_TLS_KEYSTORE");
+
+    assertThat(server.configure("apply")).doesNotContain("success").contains("apply: done.");
+    assertThat(driver.resolve("module.xml")).exists();
+    assertThat(driver.resolve("restante-driver.jar")).binaryContent().startsWith('P', 'K');
+    Path complete = WildFlyHome.of(Distribution.current()).configuration();
+    assertThat(complete.resolve(WildFlyHome.CONFIG)).hasContent(server.configuration());
+  }
+
+  @Test
+  void ownMicrometerSubsystemStays() throws IOException {
+    execute("/extension=org.wildfly.extension.micrometer:add\n/subsystem=micrometer:add");
+    String own = server.configuration();
+
+    assertThat(server.configure("apply")).contains("the server's own");
+    assertThat(server.configuration()).doesNotContain("/prometheus");
+    assertThat(printed("--no-micrometer")).doesNotContain("subsystem=micrometer");
+    server.configure("undo");
+    assertThat(server.configuration()).isEqualTo(own);
+  }
+
+  private void assertRefused(String arguments, String cause) throws IOException {
+    Map<Path, String> before = files();
+    assertThatThrownBy(() -> server.configure(arguments.split(" ", -1)))
+        .hasMessageContainingAll("Nothing was changed", cause);
+    assertThat(files()).isEqualTo(before);
+  }
+
+  /** Returns the output of {@code print}, without the notes that precede it on standard error. */
+  private String printed(String option) {
+    String output = server.configure("print", option);
+    return output.substring(output.indexOf("# The commands"));
+  }
+
+  private void execute(String commands) throws IOException {
+    Path file = Files.write(directory.resolve("own.cli"), List.of(EMBED, commands));
+    server.run("sh", server.home + "/bin/jboss-cli.sh", "--file=" + file);
+  }
+
+  private void write(String configuration) throws IOException {
+    Files.writeString(
+        server.home.resolve("standalone/configuration").resolve(WildFlyHome.CONFIG), configuration);
+  }
+
+  /** Returns the size and the time of each file of the server. */
+  private Map<Path, String> files() throws IOException {
+    Map<Path, String> files = new TreeMap<>();
+    try (Stream<Path> paths = Files.walk(server.home)) {
+      for (Path path : paths.toList()) {
+        files.put(path, Files.size(path) + " " + Files.getLastModifiedTime(path));
+      }
+    }
+    return files;
+  }
+}
