@@ -42,6 +42,7 @@ class ManagedDomainIT {
 
   @AutoClose private static Machine machine;
   private static Page page;
+  private static Process host;
   private static Server one;
   private static Server two;
   private static String original;
@@ -89,7 +90,7 @@ class ManagedDomainIT {
     moveVariablesTo(directory.resolve("environment"));
 
     machine.run(page.blockWith("configure.sh modules"));
-    machine.start(page.blockWith("bin/domain.sh"), "domain.log");
+    host = machine.start(page.blockWith("bin/domain.sh"), "domain.log");
     patiently()
         .atMost(Machine.LIMIT)
         .until(() -> machine.read("domain.log").contains("WFLYSRV0025"));
@@ -163,7 +164,7 @@ class ManagedDomainIT {
 
   @Test
   @Order(5)
-  void scriptsRefuseWhileTheServersRun() {
+  void undoIsRefusedWhileTheServersRun() {
     String before = configuration();
 
     assertThat(machine.run("! " + page.blockWith("configure.sh undo")))
@@ -173,6 +174,23 @@ class ManagedDomainIT {
 
   @Test
   @Order(6)
+  void scriptsAndEarAreUpgradedWhileTheServersRun() {
+    String before = configuration();
+
+    machine.run(page.blockWith("configure.sh apply"));
+    machine.cli(page.blockWith("rolling-to-servers"));
+
+    assertThat(configuration()).isEqualTo(before);
+    for (Server server : List.of(one, two)) {
+      server.node().awaitReady();
+      assertThat(server.log().lines())
+          .filteredOn(line -> line.contains(" started on primary:" + server.name()))
+          .hasSize(2);
+    }
+  }
+
+  @Test
+  @Order(7)
   void otherServerFinishesTheCommitsOfAKilledBean() {
     BeanOnOwnDatasource bean = new BeanOnOwnDatasource(machine, one.node());
     bean.deploy("full", GROUP);
@@ -184,17 +202,6 @@ class ManagedDomainIT {
       machine.cli(STOP);
       bean.undeploy("full", GROUP);
     }
-  }
-
-  @Test
-  @Order(7)
-  void upgradeToTheSameBuildChangesNothing() {
-    String before = configuration();
-
-    machine.run(page.blockWith("configure.sh apply"));
-    machine.cli(page.block("Upgrade", 0));
-
-    assertThat(configuration()).isEqualTo(before);
   }
 
   @Test
@@ -225,6 +232,22 @@ class ManagedDomainIT {
     assertUndoRestores();
   }
 
+  @Test
+  @Order(10)
+  void scriptsConfigureARunningServerAndRestoreAStoppedDomain() {
+    String undo = page.blockWith("configure.sh undo").replace(" --connect", "");
+    machine.cli("/host=primary/server-config=server-two:start(blocking=true)");
+
+    machine.run(page.blockWith("configure.sh apply"));
+    assertThat(configuration()).contains("RestanteDS");
+    assertThat(machine.run("! " + undo)).contains("would overwrite the changes");
+    machine.cli("shutdown --host=primary");
+    patiently().until(() -> !host.isAlive());
+    machine.run(undo);
+
+    assertThat(configuration()).isEqualTo(original);
+  }
+
   private static void assertUndoRestores() {
     machine.cli(page.block("Undo", 0));
     machine.run(page.blockWith("configure.sh undo"));
@@ -237,10 +260,10 @@ class ManagedDomainIT {
 
   /** The servers do not start with the host, because the page would only stop them again. */
   private static void useFreePorts() throws IOException {
-    Path host = machine.home().resolve("domain/configuration/host.xml");
+    Path file = machine.home().resolve("domain/configuration/host.xml");
     Files.writeString(
-        host,
-        Files.readString(host)
+        file,
+        Files.readString(file)
             .replace(":9990}", ":" + machine.managementPort() + "}")
             .replaceFirst("(?s)(?<=<servers>).*(?=</servers>)", one.xml() + two.xml()));
     page.replace("localhost:8080", one.node().root().getAuthority());
