@@ -15,6 +15,7 @@ import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.RestClient;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -120,6 +121,16 @@ class OldestWildFlyIT {
 
   @Test
   @Order(Order.DEFAULT + 1)
+  void clientsGet503WithoutTheEar() {
+    Path deployments = machine.home().resolve("standalone/deployments");
+    machine.run("rm wildfly/standalone/deployments/restante.ear");
+    patiently().until(() -> Files.exists(deployments.resolve("restante.ear.undeployed")));
+
+    assertThat(node.admin().get("/whoami").expect(503).code()).isEqualTo("UNAVAILABLE");
+  }
+
+  @Test
+  @Order(Order.DEFAULT + 2)
   void undoRestoresTheConfiguration() {
     stop();
 
@@ -131,14 +142,14 @@ class OldestWildFlyIT {
 
   /** Without {@code --shared}, other scripts run. */
   @Test
-  @Order(Order.DEFAULT + 2)
+  @Order(Order.DEFAULT + 3)
   void alsoRunsOnAServerOfItsOwn() {
     machine.run("restante-cli/configure.sh apply");
     machine.run(page.blockWith("cp restante.ear"));
     start();
 
     servesAMailboxAQueueAmqpAndMetrics();
-
+    clientsGet503WithoutTheEar();
     undoRestoresTheConfiguration();
   }
 
