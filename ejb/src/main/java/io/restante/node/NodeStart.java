@@ -1,6 +1,5 @@
 package io.restante.node;
 
-import io.restante.platform.server.InternalsCheck;
 import io.restante.access.service.AdministratorBootstrap;
 import io.restante.engine.encryption.EncryptionKeys;
 import io.restante.engine.notification.NotificationThreads;
@@ -10,6 +9,7 @@ import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.migration.SchemaMigration;
 import io.restante.platform.job.MaintenanceTimers;
+import io.restante.platform.server.InternalsCheck;
 import io.restante.scheduling.due.DueTimer;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;

@@ -1,10 +1,10 @@
 package io.restante.adapter;
 
-import io.restante.platform.time.Deadline;
-import io.restante.platform.config.WarningOnce;
 import io.restante.platform.config.ProcessState;
-import java.time.Duration;
+import io.restante.platform.config.WarningOnce;
+import io.restante.platform.time.Deadline;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;

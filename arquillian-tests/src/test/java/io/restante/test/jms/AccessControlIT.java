@@ -27,13 +27,18 @@ class AccessControlIT {
 
   @BeforeAll
   static void start() {
-    own = OwnServer.builder().environment("RESTANTE_DB_POOL_MAX", "24").script("93-default-jms").start();
+    own =
+        OwnServer.builder()
+            .environment("RESTANTE_DB_POOL_MAX", "24")
+            .script("93-default-jms")
+            .start();
     ModelNode rbac = onAuthorization("write-attribute");
     rbac.get("name").set("provider");
     rbac.get("value").set("rbac");
     try (Management management = own.management(0)) {
       // Restante can be ready before the server takes operations.
-      patiently().untilAsserted(() -> management.execute(include("SuperUser", own.node(0).consoleUser())));
+      patiently()
+          .untilAsserted(() -> management.execute(include("SuperUser", own.node(0).consoleUser())));
       management.execute(rbac);
       log = ServerLog.fromNow(own);
       management.execute(operation("reload"));
@@ -61,7 +66,9 @@ class AccessControlIT {
       for (int i = 0; i < 9; i++) {
         application.send("hold-" + i);
       }
-      patiently().during(Duration.ofSeconds(1)).until(() -> application.control("/waiting").size() == 8);
+      patiently()
+          .during(Duration.ofSeconds(1))
+          .until(() -> application.control("/waiting").size() == 8);
 
       management.execute(onRole("add", "Monitor"));
       management.execute(include("Monitor", "anonymous"));
@@ -80,10 +87,12 @@ class AccessControlIT {
           .asString()
           .contains("WARN", "role Monitor to the user anonymous");
       management.execute(onRole("remove", "Monitor"));
-      patiently().until(() -> {
-        application.control("/waiting").forEach(application::open);
-        return application.listed().path("slotsInUse").asInt() == 0;
-      });
+      patiently()
+          .until(
+              () -> {
+                application.control("/waiting").forEach(application::open);
+                return application.listed().path("slotsInUse").asInt() == 0;
+              });
     }
   }
 

@@ -4,29 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.restante.test.harness.TestServer;
 import io.restante.test.fixture.EarlierBuild;
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
+import io.restante.test.harness.TestServer;
+import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.start.Timers;
-import io.restante.test.queue.RestQueue;
-import io.restante.test.fixture.TestPrincipal;
-import io.restante.test.fixture.TestDomain;
-import java.util.regex.Pattern;
-import java.util.HashMap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metrics that the EAR serves. {@code SharedServerIT} has a server without the subsystem. */
 class MetricsRouteIT {

@@ -39,14 +39,20 @@ final class Prometheus implements AutoCloseable {
    */
   Prometheus(String program, int blocks, String interval, Path directory, int managementPort)
       throws IOException {
-    this(program, String.join("", examples().subList(0, blocks)), interval, directory, managementPort);
+    this(
+        program,
+        String.join("", examples().subList(0, blocks)),
+        interval,
+        directory,
+        managementPort);
   }
 
   /** Starts a program with the job of the manual for the metrics from the EAR. */
   static Prometheus ofEar(String program, Path directory, int httpPort, String token)
       throws IOException {
     Files.writeString(directory.resolve("prometheus.token"), token + "\n");
-    String example = examples().get(0).replaceFirst("(?s)scrape_configs:.*", "") + examples().get(2);
+    String example =
+        examples().get(0).replaceFirst("(?s)scrape_configs:.*", "") + examples().get(2);
     return new Prometheus(program, example, "3s", directory, httpPort);
   }
 

@@ -37,14 +37,17 @@ class LinkageIT {
       archives.addAll(unpack(archive, "/WEB-INF/lib/.*\\.jar"));
     }
 
-    assertThat(Linkage.missing(archives, Stream.concat(jars("restante-adapter"), server.stream()).toList()))
+    assertThat(
+            Linkage.missing(
+                archives, Stream.concat(jars("restante-adapter"), server.stream()).toList()))
         .isEmpty();
   }
 
   @Test
   void oldestWildFlyHasAllThatTheModulesUse() throws IOException {
     List<Path> modules =
-        jars("restante-adapter", "qpid-jms-client", "restante-driver", "mariadb-java-client").toList();
+        jars("restante-adapter", "qpid-jms-client", "restante-driver", "mariadb-java-client")
+            .toList();
 
     assertThat(Linkage.missing(modules, server)).isEmpty();
   }
@@ -52,7 +55,8 @@ class LinkageIT {
   @Test
   void missingLibraryIsFound() throws IOException {
     assertThat(Linkage.missing(jars("restante-driver").toList(), server))
-        .anyMatch(line -> line.contains("PrimaryDriver uses org/mariadb/jdbc/Configuration.parse("));
+        .anyMatch(
+            line -> line.contains("PrimaryDriver uses org/mariadb/jdbc/Configuration.parse("));
   }
 
   private static Stream<Path> jars(String... names) {
@@ -64,7 +68,8 @@ class LinkageIT {
     try (FileSystem zip = FileSystems.newFileSystem(archive);
         Stream<Path> entries = Files.walk(zip.getPath("/"))) {
       for (Path entry : entries.filter(each -> each.toString().matches(pattern)).toList()) {
-        files.add(Files.write(Files.createTempFile(directory, "", ".jar"), Files.readAllBytes(entry)));
+        files.add(
+            Files.write(Files.createTempFile(directory, "", ".jar"), Files.readAllBytes(entry)));
       }
     }
     return files;

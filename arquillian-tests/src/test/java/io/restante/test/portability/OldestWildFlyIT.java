@@ -29,14 +29,19 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installs Restante on the oldest supported WildFly by the page "shared server", and removes it. */
+/**
+ * Installs Restante on the oldest supported WildFly by the page "shared server", and removes it.
+ */
 @OnOwnServer
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OldestWildFlyIT {
-  private static final String CONFIGURATION = "wildfly/standalone/configuration/standalone-full.xml";
+  private static final String CONFIGURATION =
+      "wildfly/standalone/configuration/standalone-full.xml";
 
-  @TempDir(cleanup = CleanupMode.ON_SUCCESS) private static Path directory;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private static Path directory;
+
   @AutoClose private static Machine machine;
   private static Node node;
   private static Page page;
@@ -52,7 +57,8 @@ class OldestWildFlyIT {
     page = new Page("shared-server.md");
     page.replace("http://localhost:8080", node.root().toString());
     page.replace(
-        "--server-config", "-Djboss.socket.binding.port-offset=" + machine.offset() + " --server-config");
+        "--server-config",
+        "-Djboss.socket.binding.port-offset=" + machine.offset() + " --server-config");
 
     machine.run(page.blockWith("unzip"));
     machine.run(page.blockWith("configure.sh print"));
@@ -84,7 +90,10 @@ class OldestWildFlyIT {
   void servesEachRouteOfQueuesAndTopics() {
     TestDomain domain = TestDomain.newDomain(node.admin());
     try (RestanteClient client =
-        RestanteClient.builder().endpoint(node.root() + "/restante/v1").token(node::token).build()) {
+        RestanteClient.builder()
+            .endpoint(node.root() + "/restante/v1")
+            .token(node::token)
+            .build()) {
       assertAll(
           Stream.concat(
               new QueueScenarios(client, domain).all(), new TopicScenarios(client, domain).all()));
@@ -98,7 +107,8 @@ class OldestWildFlyIT {
     JsonNode document = RestClient.at(node.root()).get("/openapi?format=JSON").expect(200).json();
 
     for (String part : List.of("/paths", "/components/schemas")) {
-      assertThat(expected.at(part).fieldNames()).toIterable()
+      assertThat(expected.at(part).fieldNames())
+          .toIterable()
           .isNotEmpty()
           .allMatch(name -> expected.at(part).get(name).equals(document.at(part).get(name)));
     }
@@ -162,7 +172,9 @@ class OldestWildFlyIT {
     server = machine.start(page.blockWith("standalone.sh"), "server.log");
     patiently()
         .atMost(Machine.LIMIT)
-        .until(() -> !server.isAlive() || machine.read("server.log").matches("(?s).*WFLYSRV002[56].*"));
+        .until(
+            () ->
+                !server.isAlive() || machine.read("server.log").matches("(?s).*WFLYSRV002[56].*"));
     assertThat(machine.read("server.log")).contains("WFLYSRV0025");
     node.awaitReady();
   }

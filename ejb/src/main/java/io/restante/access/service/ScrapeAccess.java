@@ -1,12 +1,12 @@
 package io.restante.access.service;
 
-import jakarta.annotation.PostConstruct;
-import io.restante.access.audit.AuditEntry;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.access.Caller;
+import io.restante.access.audit.AuditEntry;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeTracker;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -40,12 +40,12 @@ public class ScrapeAccess {
   @PostConstruct
   void createCache() {
     passed =
-      Caffeine.newBuilder()
-          .ticker(tracker::now)
-          .maximumSize(MAX_TOKENS)
-          .expireAfterWrite(MAX_OUTAGE)
-          .expireAfterAccess(MAX_INTERVAL)
-          .build();
+        Caffeine.newBuilder()
+            .ticker(tracker::now)
+            .maximumSize(MAX_TOKENS)
+            .expireAfterWrite(MAX_OUTAGE)
+            .expireAfterAccess(MAX_INTERVAL)
+            .build();
   }
 
   /**

@@ -57,7 +57,7 @@ class MailboxSummaries {
       new RollingScan<>(after -> reader.sliceEnd("mailbox", after), this::read);
 
   private volatile List<Slice> slices = List.of();
-  
+
   /** Null before the first refresh. */
   private volatile Long refreshedAt;
 

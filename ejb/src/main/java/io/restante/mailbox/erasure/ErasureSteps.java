@@ -45,7 +45,9 @@ public class ErasureSteps {
   /** Runs a batch of {@link AnswerEraser#eraseAfter}. */
   public Optional<byte[]> eraseAnswers(List<PendingErasure> erasures, byte[] after) {
     Set<AnswerOwner> owners =
-        store.lock(erasures).stream().flatMap(PendingErasure::answerOwners).collect(Collectors.toSet());
+        store.lock(erasures).stream()
+            .flatMap(PendingErasure::answerOwners)
+            .collect(Collectors.toSet());
     return owners.isEmpty() ? Optional.empty() : answers.eraseAfter(after, owners);
   }
 

@@ -235,7 +235,14 @@ public final class OverviewBuilder {
         boolean holds = row.flag();
         Attention entry =
             new Attention(
-                condition.reason(), resource, row.numberOrNull(), row.instant(), row.text(), row.text(), row.text(), row.text());
+                condition.reason(),
+                resource,
+                row.numberOrNull(),
+                row.instant(),
+                row.text(),
+                row.text(),
+                row.text(),
+                row.text());
         if (holds) {
           found.add(new ResourceAttention(resourceId, entry));
         }

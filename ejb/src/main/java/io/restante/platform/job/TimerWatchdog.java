@@ -1,8 +1,8 @@
 package io.restante.platform.job;
 
-import io.restante.platform.server.ServerMember;
 import io.restante.platform.config.ProcessState;
 import io.restante.platform.database.FailureLog;
+import io.restante.platform.server.ServerMember;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;

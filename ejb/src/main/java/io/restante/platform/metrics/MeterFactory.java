@@ -1,18 +1,16 @@
 package io.restante.platform.metrics;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.restante.platform.config.FormerNames;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,12 +18,14 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * Registers the meters of Restante with the server, and reads them for a scrape (ADR 78). Removes them when the application is
- * undeployed, because WildFly keeps them. After the next deployment they would still have the old
- * values.
+ * Registers the meters of Restante with the server, and reads them for a scrape (ADR 78). Removes
+ * them when the application is undeployed, because WildFly keeps them. After the next deployment
+ * they would still have the old values.
  *
  * <p>Register each meter at the start, with all values of its labels. Prometheus sees no increase
  * in a counter that appears with its first count. A later call with the same name and labels
@@ -69,7 +69,8 @@ public class MeterFactory {
     FormerNames.of(metric.name())
         .ifPresent(
             former ->
-                FunctionCounter.builder(former, scraped.counter(metric.name(), tags(labels)), Counter::count)
+                FunctionCounter.builder(
+                        former, scraped.counter(metric.name(), tags(labels)), Counter::count)
                     .description(metric.help())
                     .tags(tags(labels))
                     .register(registry));
@@ -81,10 +82,7 @@ public class MeterFactory {
    */
   public void gauge(MetricDefinition metric, Supplier<Number> value, String... labels) {
     for (String name : FormerNames.all(metric.name())) {
-      Gauge.builder(name, value)
-          .description(metric.help())
-          .tags(tags(labels))
-          .register(registry);
+      Gauge.builder(name, value).description(metric.help()).tags(tags(labels)).register(registry);
     }
   }
 

@@ -1,12 +1,12 @@
 package io.restante.platform.metrics;
 
-import org.jboss.logging.Logger;
-import java.util.Optional;
-import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.lang.reflect.Field;
+import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /**
  * The registry whose meters the server publishes.

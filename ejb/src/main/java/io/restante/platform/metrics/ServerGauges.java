@@ -42,7 +42,9 @@ final class ServerGauges {
       if (server.isRegistered(pool)
           && server.getAttribute(pool, "InUseCount") instanceof Number inUse) {
         text.addGauge(
-            CONNECTIONS, Tags.of("app", "wildfly", "type", "data-source", "name", dataSource), inUse.doubleValue());
+            CONNECTIONS,
+            Tags.of("app", "wildfly", "type", "data-source", "name", dataSource),
+            inUse.doubleValue());
       }
     } catch (JMException | RuntimeException hidden) {
       LOG.debugf(hidden, "The server does not show the pool of %s.", dataSource);

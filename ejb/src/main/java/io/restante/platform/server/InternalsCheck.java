@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jboss.logging.Logger;
 
 /**
- * Warns of each feature whose internals the server lacks. The node starts all the same, because
- * the callers of a missing member refuse their work, or take a slower path that is safe.
+ * Warns of each feature whose internals the server lacks. The node starts all the same, because the
+ * callers of a missing member refuse their work, or take a slower path that is safe.
  */
 public final class InternalsCheck {
   private static final Logger LOG = Logger.getLogger(InternalsCheck.class);

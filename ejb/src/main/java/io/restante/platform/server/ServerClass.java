@@ -9,9 +9,15 @@ public enum ServerClass {
   TIMER("org.jboss.as.ejb3", "org.jboss.as.ejb3.timerservice.TimerImpl"),
   TRANSACTION("org.wildfly.transaction.client", "org.wildfly.transaction.client.LocalTransaction"),
   NARAYANA("org.jboss.jts", "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple"),
-  REGISTRY("org.jboss.as.transactions", "org.jboss.as.txn.service.internal.tsr.TransactionSynchronizationRegistryWrapper"),
-  SYNCHRONIZATIONS("org.jboss.as.transactions", "org.jboss.as.txn.service.internal.tsr.JCAOrderedLastSynchronizationList"),
-  DATASOURCE("org.jboss.as.connector", "org.jboss.as.connector.subsystems.datasources.AbstractDataSourceService"),
+  REGISTRY(
+      "org.jboss.as.transactions",
+      "org.jboss.as.txn.service.internal.tsr.TransactionSynchronizationRegistryWrapper"),
+  SYNCHRONIZATIONS(
+      "org.jboss.as.transactions",
+      "org.jboss.as.txn.service.internal.tsr.JCAOrderedLastSynchronizationList"),
+  DATASOURCE(
+      "org.jboss.as.connector",
+      "org.jboss.as.connector.subsystems.datasources.AbstractDataSourceService"),
   DEPLOYMENT(Jca.CORE, Jca.PACKAGE + "deployers.common.CommonDeployment"),
   MANAGER(Jca.CORE, Jca.PACKAGE + "core.connectionmanager.AbstractConnectionManager"),
   POOL(Jca.CORE, Jca.PACKAGE + "core.connectionmanager.pool.AbstractPool"),
@@ -46,10 +52,15 @@ public enum ServerClass {
 
   /** Loads the class from its module, by the public API of JBoss Modules. */
   Class<?> load() throws ReflectiveOperationException {
-    Class<?> modules = Class.forName("org.jboss.modules.Module", false, ServerClass.class.getClassLoader().getClass().getClassLoader());
+    Class<?> modules =
+        Class.forName(
+            "org.jboss.modules.Module",
+            false,
+            ServerClass.class.getClassLoader().getClass().getClassLoader());
     Object boot = modules.getMethod("getBootModuleLoader").invoke(null);
     Object found = boot.getClass().getMethod("loadModule", String.class).invoke(boot, module);
-    return Class.forName(className, false, (ClassLoader) modules.getMethod("getClassLoader").invoke(found));
+    return Class.forName(
+        className, false, (ClassLoader) modules.getMethod("getClassLoader").invoke(found));
   }
 
   String simpleName() {

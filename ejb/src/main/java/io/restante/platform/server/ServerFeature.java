@@ -3,10 +3,12 @@ package io.restante.platform.server;
 /** The features of Restante that need internals of the server. */
 enum ServerFeature {
   TRANSACTIONS("Applications on this server cannot use Restante in their transactions."),
-  DATASOURCES("Only RestanteDS can commit together with messages, and MDBs do not pause in an outage of their database."),
+  DATASOURCES(
+      "Only RestanteDS can commit together with messages, and MDBs do not pause in an outage of their database."),
   FAST_COMMITS("Commits on the datasources of applications need an additional query."),
   TIMER_WATCHDOG("Urgent tasks wait while the EJB timers are late."),
-  PROCESS_STATE("Long polls, streams and AMQP miss a suspension, and applications do not wait for the start of Restante.");
+  PROCESS_STATE(
+      "Long polls, streams and AMQP miss a suspension, and applications do not wait for the start of Restante.");
 
   private final String loss;
 
@@ -15,6 +17,7 @@ enum ServerFeature {
   }
 
   String warning(String missing) {
-    return "This server lacks the internals %s. %s Use a tested version of WildFly.".formatted(missing, loss);
+    return "This server lacks the internals %s. %s Use a tested version of WildFly."
+        .formatted(missing, loss);
   }
 }

@@ -128,6 +128,7 @@ public enum ServerMember {
       return Stream.of(type.getDeclaredFields()).filter(each -> each.getName().equals(identifier));
     }
     return Stream.of(type.getDeclaredMethods())
-        .filter(each -> each.getName().equals(identifier) && each.getParameterCount() == parameters);
+        .filter(
+            each -> each.getName().equals(identifier) && each.getParameterCount() == parameters);
   }
 }

@@ -120,7 +120,8 @@ class ErasureRunnerTest {
 
     @Override
     public Optional<byte[]> eraseAnswers(List<PendingErasure> erasures, byte[] after) {
-      calls.add("answers " + erasures.stream().map(PendingErasure::name).toList() + " " + after.length);
+      calls.add(
+          "answers " + erasures.stream().map(PendingErasure::name).toList() + " " + after.length);
       int done = after.length + 1;
       return ends(done == scanBatches) ? Optional.empty() : Optional.of(new byte[done]);
     }

@@ -7,7 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class InternalsCheckTest {
-  private static final List<ServerMember> MEMBERS = List.of(ServerMember.TIMER_IS_ACTIVE, ServerMember.REGISTRY_KEY);
+  private static final List<ServerMember> MEMBERS =
+      List.of(ServerMember.TIMER_IS_ACTIVE, ServerMember.REGISTRY_KEY);
 
   static class Expected {
     final Object key = "key";

@@ -120,7 +120,8 @@ class ConfigureScriptIT {
   @Test
   void interruptedAndFailedRunsAreCompleted() throws IOException {
     String commands = printed("--micrometer");
-    execute(commands.substring(0, commands.indexOf("if (outcome != success) of /subsystem=microm")));
+    execute(
+        commands.substring(0, commands.indexOf("if (outcome != success) of /subsystem=microm")));
     assertThat(server.configuration()).contains("extension.micrometer").doesNotContain(MICROMETER);
     Path driver = Files.createDirectories(server.home.resolve("modules/io/restante/driver/main"));
     Files.writeString(driver.resolve("restante-driver.jar"), "half of a jar");

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code configure.sh apply --shared --no-micrometer} on a stock WildFly that has an application and its own
- * settings.
+ * {@code configure.sh apply --shared --no-micrometer} on a stock WildFly that has an application
+ * and its own settings.
  */
 @Tag("system")
 class SharedServerIT {
@@ -69,7 +69,9 @@ class SharedServerIT {
     server.startWithoutErrors();
     assertApplicationWorks();
 
-    assertThat(server.configure("apply", "--shared", "--no-micrometer", "--connect", server.controller()))
+    assertThat(
+            server.configure(
+                "apply", "--shared", "--no-micrometer", "--connect", server.controller()))
         .contains("cannot be kept apart", "Undertow");
     server.kill();
     String applied = server.configuration();

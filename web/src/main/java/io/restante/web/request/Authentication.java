@@ -1,9 +1,9 @@
 package io.restante.web.request;
 
-import io.restante.access.service.ScrapeAccess;
 import io.restante.access.Caller;
 import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.ratelimit.RequestRateLimiter;
+import io.restante.access.service.ScrapeAccess;
 import io.restante.access.service.TokenAuthenticator;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;

@@ -1,8 +1,8 @@
 package io.restante.jms;
 
-import io.restante.jms.server.RecognizedClass;
 import io.restante.jms.connection.Demarcation;
 import io.restante.jms.connection.ServerConnectionFactory;
+import io.restante.jms.server.RecognizedClass;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;

@@ -1,11 +1,10 @@
 package io.restante.jms;
 
-import org.jboss.logging.Logger;
-import io.restante.jms.server.RecognizedClass;
 import io.restante.jms.bean.Activation;
 import io.restante.jms.bean.DeliveryWorkers;
 import io.restante.jms.bean.MdbReceiver;
 import io.restante.jms.connection.SharedConnection;
+import io.restante.jms.server.RecognizedClass;
 import io.restante.jms.server.ServerState;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
@@ -22,11 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAResource;
+import org.jboss.logging.Logger;
 
 /** The resource adapter. It has one {@link MdbReceiver} for each active message-driven bean. */
 public final class RestanteAdapter implements ResourceAdapter {
   private static final Logger LOG = Logger.getLogger(RestanteAdapter.class);
-
 
   /** How long a deactivation waits for the deliveries that run. */
   private static final Duration DEACTIVATION_TIMEOUT = Duration.ofSeconds(60);

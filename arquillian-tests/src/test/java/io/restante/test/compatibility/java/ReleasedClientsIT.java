@@ -78,7 +78,12 @@ class ReleasedClientsIT {
   @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412"})
   void eachClientListsDevicesAndKeepsTheGrantsOfASignUpService(String release) throws Exception {
     TestDomain domain = TestDomain.newDomain();
-    TestPrincipal signUp = domain.principal(domain.grant("device:enrol", "*"), domain.grant("device:bind", "*"), domain.grant("device:erase", "*"), new TestDomain.Grant("*", "metrics:read", "*"));
+    TestPrincipal signUp =
+        domain.principal(
+            domain.grant("device:enrol", "*"),
+            domain.grant("device:bind", "*"),
+            domain.grant("device:erase", "*"),
+            new TestDomain.Grant("*", "metrics:read", "*"));
     RestDevice.named(domain, "ann").as(signUp).enrol();
     String name = signUp.client().get("/whoami").text("name");
     List<String> arguments =

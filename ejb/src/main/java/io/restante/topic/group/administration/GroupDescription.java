@@ -120,7 +120,12 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
                 GroupDiagnosisSql.NAME)
             .granted(List.of(Capability.TOPIC_READ), "r.name")
             .granted(readers(), GroupDiagnosisSql.NAME)
-            .sum(Map.of(DomainTotal.GROUP_LAG, GroupDiagnosisSql.LAG, DomainTotal.GROUP_DEAD_LETTERS, DEAD)),
+            .sum(
+                Map.of(
+                    DomainTotal.GROUP_LAG,
+                    GroupDiagnosisSql.LAG,
+                    DomainTotal.GROUP_DEAD_LETTERS,
+                    DEAD)),
         new NewDeadLetters.Counters(SAMPLE_CODE, "p.parked_events", DEAD),
         AttentionCondition.since(AttentionReason.INCONSISTENT, "p.inconsistent_since"),
         IDLE,

@@ -77,7 +77,11 @@ final class ServerInternals {
    */
   boolean hasLastSynchronizationOf(Class<?> owner) {
     try {
-      List<?> all = (List<?>) read(registry.getResource(read(registry, ServerMember.REGISTRY_KEY)), ServerMember.PRE_JCA_SYNCS);
+      List<?> all =
+          (List<?>)
+              read(
+                  registry.getResource(read(registry, ServerMember.REGISTRY_KEY)),
+                  ServerMember.PRE_JCA_SYNCS);
       return all.get(all.size() - 1).getClass().getNestHost() == owner;
     } catch (RuntimeException unknown) {
       return false;
@@ -87,7 +91,10 @@ final class ServerInternals {
   /** Returns the JNDI name of a resource, or else the name of its class. */
   String nameOf(Object resource) {
     return isOfPool(resource)
-        ? String.valueOf(call(resource, isXa(resource) ? ServerMember.XA_JNDI_NAME : ServerMember.LOCAL_JNDI_NAME))
+        ? String.valueOf(
+            call(
+                resource,
+                isXa(resource) ? ServerMember.XA_JNDI_NAME : ServerMember.LOCAL_JNDI_NAME))
         : resource.getClass().getName();
   }
 
@@ -102,10 +109,10 @@ final class ServerInternals {
   /** Returns the field through which an enlisted XA resource of a pool calls its connection. */
   XaDelegate delegateOf(Object resource) {
     try {
- return new XaDelegate(resource, ServerMember.XA_DELEGATE.fieldOf(resource.getClass()));
-} catch (NoSuchFieldException failure) {
- throw new Missing(ServerMember.XA_DELEGATE.label(), failure);
-}
+      return new XaDelegate(resource, ServerMember.XA_DELEGATE.fieldOf(resource.getClass()));
+    } catch (NoSuchFieldException failure) {
+      throw new Missing(ServerMember.XA_DELEGATE.label(), failure);
+    }
   }
 
   record XaDelegate(Object resource, Field field) {
@@ -141,7 +148,8 @@ final class ServerInternals {
     Set<Object> seen = new HashSet<>();
     List<PooledDatasource> found = new ArrayList<>();
     for (Object service : (List<?>) call(services, ServerMember.SERVICE_NAMES)) {
-      if (DATASOURCES.stream().anyMatch(call(service, ServerMember.CANONICAL_NAME).toString()::startsWith)) {
+      if (DATASOURCES.stream()
+          .anyMatch(call(service, ServerMember.CANONICAL_NAME).toString()::startsWith)) {
         Object controller = call(services, ServerMember.SERVICE_CONTROLLER, service);
         if (controller != null
             && isUp(controller)
@@ -166,7 +174,12 @@ final class ServerInternals {
       this.controller = controller;
       Object service = call(controller, ServerMember.SERVICE);
       handles = (DataSource) call(service, ServerMember.SERVICE_VALUE);
-      connections = ((Object[]) call(call(service, ServerMember.DEPLOYMENT_METADATA), ServerMember.CONNECTION_MANAGERS))[0];
+      connections =
+          ((Object[])
+                  call(
+                      call(service, ServerMember.DEPLOYMENT_METADATA),
+                      ServerMember.CONNECTION_MANAGERS))
+              [0];
       factory = (ManagedConnectionFactory) call(connections, ServerMember.MANAGER_FACTORY);
       name = String.valueOf(call(connections, ServerMember.MANAGER_JNDI_NAME));
     }
@@ -180,7 +193,11 @@ final class ServerInternals {
     boolean isEnlistedAs(Object resource) {
       return listener()
           .filter(listener -> resource.equals(call(listener, ServerMember.LISTENER_RESOURCE)))
-          .map(listener -> call(call(listener, ServerMember.LISTENER_CONNECTION), ServerMember.CONNECTION_LOGIN))
+          .map(
+              listener ->
+                  call(
+                      call(listener, ServerMember.LISTENER_CONNECTION),
+                      ServerMember.CONNECTION_LOGIN))
           .filter(
               login ->
                   login.equals(call(factory, ServerMember.FACTORY_LOGIN, login, subject(), null)))
@@ -197,7 +214,10 @@ final class ServerInternals {
               listener -> {
                 Object state = call(listener, ServerMember.LISTENER_STATE);
                 if (state.equals(read(state, ServerMember.STATE_NORMAL))) {
-                  call(listener, ServerMember.SET_LISTENER_STATE, read(state, ServerMember.STATE_DESTROY));
+                  call(
+                      listener,
+                      ServerMember.SET_LISTENER_STATE,
+                      read(state, ServerMember.STATE_DESTROY));
                 }
               });
     }
@@ -232,7 +252,8 @@ final class ServerInternals {
     @Override
     public boolean isUp() {
       return ServerInternals.this.isUp(controller)
-          && handles.equals(call(call(controller, ServerMember.SERVICE), ServerMember.SERVICE_VALUE));
+          && handles.equals(
+              call(call(controller, ServerMember.SERVICE), ServerMember.SERVICE_VALUE));
     }
 
     private Subject subject() {
@@ -243,7 +264,8 @@ final class ServerInternals {
   /** Other services have similar names. The container refuses to show some of them. */
   private boolean isDatasource(Object controller) {
     try {
-      return ServerMember.DEPLOYMENT_METADATA.isIn(call(controller, ServerMember.SERVICE).getClass());
+      return ServerMember.DEPLOYMENT_METADATA.isIn(
+          call(controller, ServerMember.SERVICE).getClass());
     } catch (Missing refused) {
       return false;
     }

@@ -1,9 +1,9 @@
 package io.restante.jms.bean;
 
-import io.restante.jms.server.RecognizedClass;
 import io.restante.jms.connection.JmsMessageDecoder;
 import io.restante.jms.connection.MessageDestinationProxy;
 import io.restante.jms.server.JtaTransactions;
+import io.restante.jms.server.RecognizedClass;
 import io.restante.jms.spi.Delivery;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;

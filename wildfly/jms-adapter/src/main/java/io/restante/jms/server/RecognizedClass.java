@@ -44,7 +44,10 @@ public enum RecognizedClass {
   public static List<String> warnings() {
     return Stream.of(values())
         .filter(each -> !each.exists())
-        .map(each -> "This server lacks the internals %s. %s Use a tested version of WildFly.".formatted(each.simpleName, each.loss))
+        .map(
+            each ->
+                "This server lacks the internals %s. %s Use a tested version of WildFly."
+                    .formatted(each.simpleName, each.loss))
         .toList();
   }
 
@@ -60,10 +63,17 @@ public enum RecognizedClass {
 
   private boolean exists() {
     try {
-      Class<?> modules = Class.forName("org.jboss.modules.Module", false, RecognizedClass.class.getClassLoader().getClass().getClassLoader());
+      Class<?> modules =
+          Class.forName(
+              "org.jboss.modules.Module",
+              false,
+              RecognizedClass.class.getClassLoader().getClass().getClassLoader());
       Object boot = modules.getMethod("getBootModuleLoader").invoke(null);
       Object found = boot.getClass().getMethod("loadModule", String.class).invoke(boot, module);
-      Class.forName(packageName + "." + simpleName, false, (ClassLoader) modules.getMethod("getClassLoader").invoke(found));
+      Class.forName(
+          packageName + "." + simpleName,
+          false,
+          (ClassLoader) modules.getMethod("getClassLoader").invoke(found));
       return true;
     } catch (ReflectiveOperationException | LinkageError | RuntimeException missing) {
       return false;

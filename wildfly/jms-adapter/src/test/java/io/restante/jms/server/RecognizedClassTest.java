@@ -9,6 +9,7 @@ class RecognizedClassTest {
   void missingClassIsNamedWithItsEffect() {
     assertThat(RecognizedClass.warnings())
         .hasSameSizeAs(RecognizedClass.values())
-        .anySatisfy(text -> assertThat(text).contains("EJBComponentUnavailableException", "one attempt"));
+        .anySatisfy(
+            text -> assertThat(text).contains("EJBComponentUnavailableException", "one attempt"));
   }
 }
