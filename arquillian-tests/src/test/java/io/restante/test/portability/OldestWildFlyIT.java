@@ -13,11 +13,14 @@ import io.restante.test.failover.Page;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.RestClient;
+import io.restante.test.jms.Application;
+import io.restante.test.queue.RestQueue;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +55,8 @@ class OldestWildFlyIT {
   static void install() throws IOException {
     machine = new Machine(directory, Machine.OLDEST_WILDFLY);
     machine.environment().put("RESTANTE_NODE", "node1");
+    machine.environment().put("JBOSS_JAVA_SIZING", "-Xms512m -Xmx1g -XX:MetaspaceSize=256m");
+    machine.environment().put("RESTANTE_PUSH_ALLOWED_HOSTS", "127.0.0.1");
     node = machine.node(machine.offset());
     original = machine.read(CONFIGURATION);
     page = new Page("shared-server.md");
@@ -100,11 +105,23 @@ class OldestWildFlyIT {
     }
   }
 
+  /** A shared server keeps the limit of its listener, which is 10 MiB. */
+  @Test
+  void acceptsALargeMessage() {
+    RestQueue queue =
+        RestQueue.in(TestDomain.newDomain(node.admin()), Map.of("payloadLimitBytes", 12 << 20));
+
+    queue.enqueue("large", Application.body("x".repeat(11 << 20))).expect(201);
+
+    assertThat(queue.drain()).containsExactly("large");
+  }
+
   @Test
   void openApiDocumentEqualsThatOfTheCurrentWildFly() throws IOException {
     JsonNode expected = new ObjectMapper().readTree(new File("src/test/resources/openapi.json"));
 
-    JsonNode document = RestClient.at(node.root()).get("/openapi?format=JSON").expect(200).json();
+    JsonNode document =
+        RestClient.at(node.root()).get("/restante/openapi?format=JSON").expect(200).json();
 
     for (String part : List.of("/paths", "/components/schemas")) {
       assertThat(expected.at(part).fieldNames())

@@ -1,6 +1,6 @@
 package io.restante.platform.server;
 
-/** The classes of the server that have a {@link ServerMember}. The EAR does not see them. */
+/** The classes of the server that Restante uses by name. The EAR does not see them. */
 public enum ServerClass {
   CURRENT_CONTAINER("org.jboss.as.server", "org.jboss.as.server.CurrentServiceContainer"),
   CONTAINER("org.jboss.msc", "org.jboss.msc.service.ServiceContainerImpl"),
@@ -15,6 +15,10 @@ public enum ServerClass {
   SYNCHRONIZATIONS(
       "org.jboss.as.transactions",
       "org.jboss.as.txn.service.internal.tsr.JCAOrderedLastSynchronizationList"),
+  /** WildFly 39 has this class, and 35 does not. */
+  MERGED_OPENAPI(
+      "org.wildfly.microprofile.openapi-smallrye.host",
+      "org.wildfly.microprofile.openapi.host.CompositeOpenAPIModelProvider"),
   DATASOURCE(
       "org.jboss.as.connector",
       "org.jboss.as.connector.subsystems.datasources.AbstractDataSourceService"),
@@ -48,6 +52,15 @@ public enum ServerClass {
   ServerClass(String module, String className) {
     this.module = module;
     this.className = className;
+  }
+
+  public boolean exists() {
+    try {
+      load();
+      return true;
+    } catch (ReflectiveOperationException missing) {
+      return false;
+    }
   }
 
   /** Loads the class from its module, by the public API of JBoss Modules. */

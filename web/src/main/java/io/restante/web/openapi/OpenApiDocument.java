@@ -1,14 +1,18 @@
 package io.restante.web.openapi;
 
+import io.restante.platform.server.ServerClass;
 import io.restante.web.error.OpenApiRefusals;
 import java.util.Map;
 import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
+import org.eclipse.microprofile.openapi.models.Paths;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 
 /** The filter that completes the OpenAPI document. MicroProfile OpenAPI allows only one. */
 public class OpenApiDocument implements OASFilter {
+  private static final String CONTEXT_ROOT = "/restante";
 
   /** The names of types in other modules, which cannot have annotations of OpenAPI. */
   private static final Map<String, String> NAMES =
@@ -58,5 +62,15 @@ public class OpenApiDocument implements OASFilter {
                 item.getOperations()
                     .values()
                     .forEach(operation -> Operations.complete(path, operation)));
+    // A server that merges the documents of its applications adds the root after this filter.
+    if (!ServerClass.MERGED_OPENAPI.exists()) {
+      document.setPaths(withContextRoot(document.getPaths()));
+    }
+  }
+
+  private static Paths withContextRoot(Paths paths) {
+    Paths absolute = OASFactory.createPaths();
+    paths.getPathItems().forEach((path, item) -> absolute.addPathItem(CONTEXT_ROOT + path, item));
+    return absolute;
   }
 }
