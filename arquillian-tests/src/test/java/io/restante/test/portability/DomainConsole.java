@@ -27,7 +27,7 @@ final class DomainConsole {
       page.locator("#deployment-browse-by").getByText("Server Groups").click();
       page.locator("#deployment-sg").getByText(group).click();
       page.locator("#server-group-deployment-add-actions").click();
-      page.getByText("Upload New Deployment").click();
+      page.locator("#server-group-deployment-upload").click();
       page.locator("#upload-file-input")
           .setInputFiles(machine.home().resolveSibling("restante.ear"));
       Locator next = page.locator("#hal-wizard .modal-footer .btn-primary");
