@@ -32,11 +32,14 @@ final class Operations {
           "cancelMessage", "MessageVersion",
           "parkMessage", "MessageVersion");
 
+  /** The parameter that a route got after its release. It must not move the released ones. */
+  private static final Map<String, String> ADDED = Map.of("getDomainSamples", "of");
+
   private Operations() {}
 
   static void complete(String path, Operation operation) {
     if (operation.getParameters() != null) {
-      operation.setParameters(inOrderOf(path, operation.getParameters()));
+      operation.setParameters(inOrderOf(path, operation));
       operation.getParameters().forEach(parameter -> type(parameter, operation.getOperationId()));
     }
     String request = REQUESTS.get(operation.getOperationId());
@@ -50,14 +53,15 @@ final class Operations {
   }
 
   /** Generated methods take the parameters in this order: those of the path, then the others. */
-  private static List<Parameter> inOrderOf(String path, List<Parameter> parameters) {
-    return parameters.stream()
+  private static List<Parameter> inOrderOf(String path, Operation operation) {
+    String added = ADDED.get(operation.getOperationId());
+    return operation.getParameters().stream()
         .sorted(
             Comparator.comparingInt(
                 parameter ->
                     parameter.getIn() == Parameter.In.PATH
                         ? path.indexOf('{' + parameter.getName() + '}')
-                        : path.length()))
+                        : path.length() + (parameter.getName().equals(added) ? 1 : 0)))
         .toList();
   }
 
