@@ -475,7 +475,7 @@ export const T = {
   noSuchPath: "Nothing was sent, because {path} is not the path of a resource.",
 
   // components/access.js
-  noApplicationHasAccess: "No application has access.",
+  noApplications: "No application has a grant on this resource.",
   operator: "Operator",
   showDevicesWithAccess: "Show the devices that have access",
 
@@ -632,7 +632,6 @@ export const T = {
   noSuchDeadLetters: "There are no such dead letters. A reason must match as a whole.",
 
   // components/refusal.js
-  endpointAnswers: "The target answers with the status {status}.",
   refusedSince: "{code} since {since}",
   senderLostGrant: "The sender has lost a grant.",
   targetIsFull: "The target is full.",
@@ -786,6 +785,7 @@ export const T = {
   countersChecked: "Counters checked",
   databaseConnections: "Database connections",
   encryptionKeys: "Encryption keys",
+  failedAcknowledgements: "Failed acknowledgements",
   inWildFly: "In WildFly's management console",
   keyIsPrimary: "New content gets this key.",
   keyIsUnused: "No row has this key. It may be retired.",
@@ -907,6 +907,7 @@ export const T = {
   matches: "Matches",
   matchesIn: "{count} of the {list}",
   noGrants: "The principal has no grants, so it can do nothing.",
+  notCounted: "Not counted",
   noTokens: "The principal has no tokens.",
   policyEpoch: "Version of the grants",
   today: "Today",

@@ -26,7 +26,7 @@ export function ResourceAccess({ resource }) {
     html`
       <${Panel} title=${T.whoHasAccess}>
         <div class="access">
-          <${Principals} resource=${resource} kind="APPLICATION" label=${T.application} empty=${T.noApplicationHasAccess} />
+          <${Principals} resource=${resource} kind="APPLICATION" label=${T.application} empty=${T.noApplications} />
           <${Principals} resource=${resource} kind="OPERATOR" label=${T.operator} />
           <${Disclosure} label=${T.showDevicesWithAccess}>
             <${Filters} fields=${[{ name: "device", label: T.nameStartsWith }]} />

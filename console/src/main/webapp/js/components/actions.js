@@ -16,7 +16,7 @@ export function Actions({ of, small }) {
       action &&
       html`
         <button
-          class="${small ? "small" : ""} ${action.primary && !small ? "primary" : ""} ${action.danger ? "destructive" : ""}"
+          class="${small ? "small" : ""} ${action.danger ? "destructive" : action.primary && !small ? "primary" : ""}"
           title=${action.title}
           onClick=${() => openAction.set(action)}
         >

@@ -9,6 +9,9 @@ import { theme } from "../theme.js";
 
 const HEIGHT = 170;
 
+/** The distances of ticks. The default also has 2.5, which no number of messages is. */
+const WHOLE_STEPS = Array.from({ length: 16 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
+
 /** Each line of a chart has its own pattern, so that color is not the only sign. The legend has the same ones. */
 const DASHES = [undefined, [7, 4], [2, 3], [9, 3, 2, 3]];
 
@@ -84,7 +87,7 @@ function optionsOf(lines, element, onPoint) {
       grid: { show: false },
       values: (_, times) => times.map((time) => tickText(time, times)),
     },
-    { ...axis, size: 44, values: (_, values) => values.map(shortNumberText) },
+    { ...axis, size: 44, incrs: WHOLE_STEPS, values: (_, values) => values.map(shortNumberText) },
   ];
   if (lines.some((line) => line.seconds)) {
     const incrs = [

@@ -19,11 +19,12 @@ export function fullPercent(resource) {
 /**
  * How much of a quota is used.
  *
- * @param {{percent: number}} props
+ * @param {{percent: number, whenFull?: string}} props a full topic that drops its oldest events refuses nothing
  */
-export function Fullness({ percent }) {
+export function Fullness({ percent, whenFull }) {
+  const tone = percent >= 100 && whenFull !== "DROP_OLDEST" ? "bad" : "warn";
   return html`
-    <span class="fullness ${percent >= NEARLY_FULL_PERCENT ? "warn" : ""}">
+    <span class="fullness ${percent >= NEARLY_FULL_PERCENT ? tone : ""}">
       <span aria-hidden="true"><span style=${{ width: `${Math.min(100, percent)}%` }}></span></span>
       ${`${numberText(percent)} %`}
     </span>

@@ -42,10 +42,11 @@ export function usePushBadge(prefix) {
 
 /** @param {{push: Item}} props */
 export function PushNotice({ push }) {
+  const host = push.url ? new URL(push.url).origin : T.damagedUrl;
   return html`
     <${Notice}
       tone=${fails(push) ? "bad" : "info"}
-      title=${fill(fails(push) ? T.pushToFails : T.pushTo, { host: push.url ? new URL(push.url).origin : T.damagedUrl })}
+      title=${fill(fails(push) ? T.pushToFails : T.pushTo, { host })}
       actions=${pushActions(push)}
     >
       ${push.failing && html`<${Refusal} of=${push.failing} />`}

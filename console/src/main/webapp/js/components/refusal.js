@@ -1,4 +1,4 @@
-import { fill, html, rich } from "../html.js";
+import { html, rich } from "../html.js";
 import { T } from "../text.js";
 import { Time } from "./time.js";
 /** @import { Item } from "../types.js" */
@@ -21,7 +21,7 @@ export function Refusal({ of }) {
  * @returns {string | undefined}
  */
 export function causeOf(code) {
-  return /^HTTP_\d+$/.test(code) ? fill(T.endpointAnswers, { status: code.replace("HTTP_", "") }) : CAUSES[code];
+  return CAUSES[code];
 }
 
 /** @type {Record<string, string>} */

@@ -42,6 +42,7 @@ function settingText(name, value) {
   if (typeof value === "string") return /^[A-Z_]{4,}$/.test(value) ? stateText(value) : value;
   if (typeof value !== "number") return undefined;
   if (value === 0 && UNLIMITED_IF_0.includes(name)) return T.noLimit;
+  if (value === 0 && name === "maxMoves") return numberText(1);
   if (name.includes("Bytes")) return sizeText(value);
   if (name.endsWith("Millis")) return value < 1_000 ? `${value} ms` : durationText(value / 1_000);
   if (name.endsWith("Seconds")) return durationText(value);

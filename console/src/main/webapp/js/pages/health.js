@@ -17,7 +17,7 @@ import { T } from "../text.js";
 
 /** @type {(broker?: string) => [string, string][]} the pages of WildFly's management console */
 const serverPages = (broker = "default") => [
-  [T.deadLetters, `jms-queue;msg-server=${broker};name=restante.dlq.ack`],
+  [T.failedAcknowledgements, `jms-queue;msg-server=${broker};name=restante.dlq.ack`],
   [
     T.timers,
     "ejb3-runtime;deployment=restante.ear;subdeployment=restante-ejb.jar;type=singleton;name=MaintenanceTimers",

@@ -103,5 +103,8 @@ function deadLetterTotal({ deadLetterMessages: queues, groupDeadLetters: groups 
   const kind = seesQueues && (queues > 0 || groups === 0) ? "queues" : "topics";
   const link = maySome("deadletter:read", `${kind}/`) ? pageLink("dead-letters", { of: kind }) : pageLink(kind);
   const parts = fill(T.deadLettersByKind, { queues: numberText(queues), groups: numberText(groups) });
-  return html`<a href=${link}>${numberText(queues + groups)}</a>${groups > 0 && seesQueues && html`<small>${parts}</small>`}`;
+  return html`
+    <a href=${link}>${numberText(queues + groups)}</a>
+    ${groups > 0 && seesQueues && html`<small>${parts}</small>`}
+  `;
 }

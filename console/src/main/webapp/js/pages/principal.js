@@ -110,7 +110,7 @@ function Matches({ grant: { domain, resource } }) {
     ? html`<a href=${pageLink(list, { prefix }, domain)}
         >${fill(T.matchesIn, { count: numberText(page.total), list })}</a
       >`
-    : NONE;
+    : html`<span class="muted">${T.notCounted}</span>`;
 }
 
 /** @param {{principal: Item, path: string}} props */

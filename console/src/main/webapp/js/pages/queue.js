@@ -8,7 +8,7 @@ import { sendMessage } from "../actions/sending.js";
 import { inDomain } from "../address.js";
 import { ResourceAccess } from "../components/access.js";
 import { ResourceAudit } from "../components/audit-table.js";
-import { State, stateOf } from "../components/badge.js";
+import { Badge, State, stateOf } from "../components/badge.js";
 import { Charts } from "../components/charts.js";
 import { Consumers } from "../components/consumers.js";
 import { Facts } from "../components/facts.js";
@@ -60,7 +60,7 @@ export function QueuePage({ name }) {
     <${Page}
       title=${name}
       above=${[[T.queues, "queues"]]}
-      badges=${queue && html`<${State} of=${stateOf(queue)} />`}
+      badges=${queue && badgeOf(queue)}
       actions=${queue && [first.data?.messages.some(isCopy) && returns, ...actionsOf(queue, push)]}
     >
       ${may(["deadletter:read", "deadletter:redrive"], `queues/${name}`) && state.problem?.code !== "NOT_FOUND" && html`<${Redrives} resource=${resource} />`}
@@ -73,6 +73,21 @@ export function QueuePage({ name }) {
       }
     <//>
   `;
+}
+
+/**
+ * Returns the state of a queue. It is not green while its forward or push fails, or its messages wait for long.
+ *
+ * @param {Item} queue
+ */
+function badgeOf(queue) {
+  const state = stateOf(queue);
+  if (state !== "RUNNING") return html`<${State} of=${state} />`;
+  if (queue.failingSenders) {
+    return html`<${Badge} tone="bad">${failingOf(queue, "forward") ? T.forwardFails : T.pushIsFailing}<//>`;
+  }
+  const waits = queue.oldestSeconds >= STILL_SECONDS;
+  return waits ? html`<${Badge} tone="warn">${T.fallsBehind}<//>` : html`<${State} of=${state} />`;
 }
 
 /**

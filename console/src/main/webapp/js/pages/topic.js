@@ -64,7 +64,7 @@ export function TopicPage({ name }) {
               [T.size, sizeText(topic.storedBytes)],
               [T.firstPosition, topic.storedEvents > 0 ? numberText(topic.firstPosition) : NONE],
               [T.lastPosition, numberText(topic.lastPosition)],
-              [T.quotaUsedText, html`<${Fullness} percent=${topic.fullPercent} />`],
+              [T.quotaUsedText, html`<${Fullness} percent=${topic.fullPercent} whenFull=${topic.whenFull} />`],
             ]}
           />
           ${may("topic:read", resource) && maySome("group:manage", `${resource}/groups/`) && html`<${Groups} resource=${resource} />`}

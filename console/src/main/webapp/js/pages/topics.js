@@ -11,11 +11,11 @@ import { T } from "../text.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item } from "../types.js" */
 
-/** The column of the quota that is used most. */
-export const FULL_COLUMN = numberColumn(T.quotaUsedText, "fullPercent", {
-  sorts: true,
-  format: (percent) => html`<${Fullness} percent=${percent} />`,
-});
+/** @type {Column} the column of the quota that is used most */
+export const FULL_COLUMN = {
+  ...numberColumn(T.quotaUsedText, "fullPercent", { sorts: true }),
+  cell: ({ fullPercent, whenFull }) => html`<${Fullness} percent=${fullPercent} whenFull=${whenFull} />`,
+};
 
 /** @type {Column[]} */
 const COLUMNS = [

@@ -8,6 +8,7 @@ import com.microsoft.playwright.options.AriaRole;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.RestMailbox;
+import io.restante.test.overview.Rounds;
 import io.restante.test.request.Rows;
 import io.restante.test.retention.Changes;
 import java.nio.charset.StandardCharsets;
@@ -25,10 +26,13 @@ class FullMailboxIT extends BrowserCase {
     mailbox.put(Map.of("maxPendingCount", 602)).expect(201);
     TestPrincipal friend = senderNamed("friend");
     TestPrincipal newsletter = senderNamed("newsletter");
+    Rounds.begin();
     mailbox.as(friend).submitAll(List.of("hello", "photo"));
     Changes.submit(mailbox.as(newsletter), "news", 600, Map.of());
 
     mailbox.pull("limit=1").expect(200);
+    // The manual shows this page, so its charts must have the envelopes.
+    Rounds.next();
 
     open("mailboxes/bob")
         .shows(" ago")

@@ -80,6 +80,7 @@ class PagesIT extends BrowserCase {
     assertThat(tab.head().locator(".destructive")).hasText(new String[] {"Purge", "Delete"});
     look("queue", "queues/invoices", "It is a dead letter (WRONG_ADDRESS)");
     look("queue-without-consumer", "queues/shipping", "No consumer receives from this queue");
+    assertThat(tab.head().locator(".badge")).hasText("Old messages");
     look(
         "queue-dead-letters",
         "queues/orders.eu?show=dead",
