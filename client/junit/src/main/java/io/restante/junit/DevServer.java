@@ -28,7 +28,7 @@ final class DevServer {
       exec 3<&0
       sh "$1" dev --data-dir "$2" --port "$3" &
       server=$!
-      { read -r _ <&3; kill "$server"; } &
+      { read -r _ <&3; kill "$server" 2>/dev/null; } &
       wait "$server"
       [ $? -eq 143 ] && rm -rf -- "$2"
       """;
