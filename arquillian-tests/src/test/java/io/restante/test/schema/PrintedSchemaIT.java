@@ -12,6 +12,7 @@ import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Together;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -60,8 +61,8 @@ class PrintedSchemaIT {
   }
 
   @BeforeEach
-  void empty() throws SQLException {
-    own.administerDatabase("CREATE OR REPLACE DATABASE restante CHARACTER SET utf8mb4");
+  void empty() throws IOException {
+    own.database().restoreFrom(Files.createTempFile(directory, "empty", ".sql"));
   }
 
   @Test
@@ -125,6 +126,20 @@ class PrintedSchemaIT {
     assertThatThrownBy(migrationsOf("node")::check).hasMessageContaining("schema --from 033");
 
     dba.applies("schema --from 033");
+
+    assertIsMigrated();
+  }
+
+  @Test
+  void migrationRunsAgainAfterADeadlock() throws Exception {
+    restore(Baseline.PREVIOUS);
+    own.administerDatabase(
+        """
+        CREATE TRIGGER one_deadlock BEFORE INSERT ON flyway_schema_history FOR EACH ROW
+        IF @restante_deadlocks = 0 THEN SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213; END IF
+        """);
+
+    dba.applies("schema --from 34");
 
     assertIsMigrated();
   }

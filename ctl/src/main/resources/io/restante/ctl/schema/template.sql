@@ -21,14 +21,6 @@ SET @restante_complete = FALSE, @restante_error = NULL, @restante_deadlocks = 0;
 
 DELIMITER $$
 BEGIN NOT ATOMIC
--- On Galera, ALTER TABLE aborts open transactions, and their clients do not always notice it. So each ALTER TABLE
--- first waits for a lock on all tables. Without Galera, this cursor has no row.
-DECLARE galera_pause CURSOR FOR
-  SELECT CONCAT('LOCK TABLES ', GROUP_CONCAT('`', REPLACE(TABLE_NAME, '`', '``'), '` WRITE')) AS lock_tables
-  FROM information_schema.TABLES
-  WHERE @restante_galera AND TABLE_SCHEMA = DATABASE() AND TABLE_TYPE = 'BASE TABLE'
-    AND TABLE_NAME NOT IN ('flyway_schema_history', 'restante_decision')
-  HAVING COUNT(*) > 0;
 -- The end of the script releases the locks, and then reports the error.
 DECLARE EXIT HANDLER FOR SQLEXCEPTION GET DIAGNOSTICS CONDITION 1 @restante_error = MESSAGE_TEXT;
 
@@ -80,8 +72,16 @@ END IF;
 -- A migration that a node could not complete runs again.
 DELETE FROM flyway_schema_history WHERE NOT success AND version <= '{last}' AND script REGEXP '^V[0-9]{3}__';
 
--- After a deadlock with a node, the current migration runs again.
+-- After a deadlock with a node, the current migration runs again. The end of this block closes the cursor.
 REPEAT BEGIN
+-- On Galera, ALTER TABLE aborts open transactions, and their clients do not always notice it. So each ALTER TABLE
+-- first waits for a lock on all tables. Without Galera, this cursor has no row.
+DECLARE galera_pause CURSOR FOR
+  SELECT CONCAT('LOCK TABLES ', GROUP_CONCAT('`', REPLACE(TABLE_NAME, '`', '``'), '` WRITE')) AS lock_tables
+  FROM information_schema.TABLES
+  WHERE @restante_galera AND TABLE_SCHEMA = DATABASE() AND TABLE_TYPE = 'BASE TABLE'
+    AND TABLE_NAME NOT IN ('flyway_schema_history', 'restante_decision')
+  HAVING COUNT(*) > 0;
 DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN
   GET DIAGNOSTICS CONDITION 1 @restante_code = MYSQL_ERRNO, @restante_cause = MESSAGE_TEXT;
   ROLLBACK;
