@@ -35,10 +35,14 @@ class AccessControlIT {
     ModelNode rbac = onAuthorization("write-attribute");
     rbac.get("name").set("provider");
     rbac.get("value").set("rbac");
+    // The default number of MDB instances follows the processors, and could be below the slots.
+    ModelNode instances = operation("undefine-attribute", "subsystem", "ejb3");
+    instances.get("name").set("default-mdb-instance-pool");
     try (Management management = own.management(0)) {
       // Restante can be ready before the server takes operations.
       patiently()
           .untilAsserted(() -> management.execute(include("SuperUser", own.node(0).consoleUser())));
+      management.execute(instances);
       management.execute(rbac);
       log = ServerLog.fromNow(own);
       management.execute(operation("reload"));

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 @OnJmsServer
 class RestartsIT {
   private static final String[] EAR = {"deployment", "restante.ear"};
+  private static final int MAX_EARLIER_EARS = 4;
 
   private final OwnServer own = JmsServer.running();
   private final Application application = Application.on(own);
@@ -105,25 +107,31 @@ class RestartsIT {
   }
 
   /**
-   * A thread in a pool of WildFly keeps a finished task on its stack, and so the EAR of that task.
-   * The number of EARs can therefore rise while the pools grow. With a leak, it would never stop.
+   * A leak would keep all ten EARs. A few stay without one: an idle thread of WildFly keeps its
+   * last task on its stack, and the JDK caches a method handle of the last record that was linked.
    */
   @Test
   void redeploymentsPileUpNoThreadsAndNoClassLoaders() throws IOException {
     List<Long> ears = new ArrayList<>();
     application.bean().deploy();
+    long before = loadersOf("restante-ejb.jar");
 
-    for (int i = 0; i < 10 || grewInTheLastFive(ears); i++) {
-      assertThat(ears).as("class loaders after each deployment").hasSizeLessThan(20);
+    for (int i = 0; i < 10; i++) {
       application.manage("redeploy", "deployment", application.name() + ".war");
       application.awaitState(application.send("application" + i), "ACKED");
-      application.manage("redeploy", EAR);
+      if (i % 2 == 0) {
+        application.manage("redeploy", EAR);
+      } else {
+        replaceEar();
+      }
       own.node(0).awaitReady();
       application.awaitState(application.send("ear" + i), "ACKED");
       ears.add(loadersOf("restante-ejb.jar"));
     }
 
-    assertThat(ears).doesNotContain(0L);
+    assertThat(ears)
+        .as("class loaders after each deployment")
+        .allMatch(count -> count > 0 && count <= before + MAX_EARLIER_EARS);
     patiently()
         .pollInterval(Duration.ofSeconds(2))
         .untilAsserted(
@@ -135,9 +143,16 @@ class RestartsIT {
             });
   }
 
-  private static boolean grewInTheLastFive(List<Long> counts) {
-    int last = counts.size() - 1;
-    return counts.get(last) > counts.get(last - 5);
+  /** Runs the operation of {@code deploy --force} and of the deployment scanner. */
+  private void replaceEar() {
+    ModelNode deployed = application.manage("read-resource", EAR);
+    ModelNode replace = Management.operation("full-replace-deployment");
+    for (String attribute : List.of("name", "content", "enabled", "persistent", "owner")) {
+      replace.get(attribute).set(deployed.get(attribute));
+    }
+    try (Management management = own.management(0)) {
+      management.execute(replace);
+    }
   }
 
   private long loadersOf(String archive) throws IOException {
