@@ -167,15 +167,23 @@ class OldestWildFlyIT {
     assertThat(page.unusedCommands()).isEmpty();
   }
 
-  /** Without {@code --shared}, other scripts run. */
+  /** Without {@code --shared}, other scripts run. This server has its own Micrometer subsystem. */
   @Test
   @Order(Order.DEFAULT + 3)
   void alsoRunsOnAServerOfItsOwn() {
+    // Without an endpoint, the subsystem sends nothing, and its registry counts nothing.
+    machine.run(
+        """
+        wildfly/bin/jboss-cli.sh --commands='embed-server --server-config=standalone-full.xml,\
+        /extension=org.wildfly.extension.micrometer:add,/subsystem=micrometer:add'
+        """);
+    original = machine.read(CONFIGURATION);
     machine.run("restante-cli/configure.sh apply");
     machine.run(page.blockWith("cp restante.ear"));
     start();
 
     servesAMailboxAQueueAmqpAndMetrics();
+    assertThat(node.admin().get("/metrics").text()).containsPattern("_seconds_bucket.*} [1-9]");
     clientsGet503WithoutTheEar();
     undoRestoresTheConfiguration();
   }
