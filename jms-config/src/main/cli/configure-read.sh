@@ -49,18 +49,21 @@ java_property() {
   echo "$value"
 }
 
+# After a prompt for a login, the CLI prints to the terminal and not to its standard output. So each command names the
+# file for its answer.
 ask_server() {
+  answers=$(echo "$work/answers" | sed 's/ /\\ /g')
+  query='/host=*/server-config=*:query'
   cat >"$work/questions.cli" <<END
 if (outcome == success && result == default) of /core-service=server-environment:read-attribute(name=stability)
-  echo default-stability
+  echo default-stability >> $answers
 end-if
 if (result == DOMAIN) of :read-attribute(name=launch-type)
-$(for group in $groups; do echo "  /host=*/server-config=*:query(select=[status],where={group=$group})"; done)
+$(for group in $groups; do echo "  $query(select=[status],where={group=$group}) >> $answers"; done)
 end-if
-:read-config-as-xml
+:read-config-as-xml() >> $answers
 END
-  jboss_cli "$@" --file="$work/questions.cli" >"$work/answers" ||
-    refuse "jboss-cli.sh could not read the configuration." "$(cat "$work/answers")"
+  jboss_cli "$@" --file="$work/questions.cli" >&2 || refuse "jboss-cli.sh could not read the configuration."
 }
 
 has_default_stability() {

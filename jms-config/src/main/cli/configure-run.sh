@@ -23,7 +23,7 @@ run_scripts() {
 
 # Replaces the successful responses of the CLI by a line for each step. All other output passes.
 report_steps() {
-  step="the start of jboss-cli.sh" changed=false
+  step='' changed=false
   while IFS= read -r line; do
     case $line in
     COMPLETE) return ;;
@@ -31,11 +31,11 @@ report_steps() {
     END) report "$step: $(subject_of "$step")" $changed ;;
     '{"outcome"'*'"success"}' | 'The batch executed successfully'*) changed=true ;;
     '{') read_response ;;
-    '' | process-state:* | 'The location / has'*) ;;
+    '' | process-state:* | '"The location / has'*) ;;
     *) printf '%s\n' "$line" ;;
     esac
   done
-  note "configure.sh $action: failed at $step. The steps before it are done." \
+  note "configure.sh $action: failed${step:+ at $step. The steps before it are done}." \
     "Remove the cause, and repeat the command to complete it."
   return 1
 }

@@ -73,9 +73,8 @@ in_domain() {
   [ -n "$profile" ]
 }
 
-# The output of the CLI is filtered, so a prompt for a password would wait unseen.
 jboss_cli() {
-  sh "$JBOSS_HOME/bin/jboss-cli.sh" --no-color-output --error-on-interact "$@"
+  sh "$JBOSS_HOME/bin/jboss-cli.sh" --no-color-output --no-output-paging "$@"
 }
 
 if [ $# -eq 0 ]; then

@@ -104,10 +104,11 @@ class ConfigureScriptIT {
     assertThat(files()).isEqualTo(before);
     server.configure("modules", "--shared");
     execute(commands);
-    assertThat(server.configuration()).contains(MICROMETER);
+    String executed = server.configuration();
     assertThat(server.configure("apply"))
-        .containsSubsequence("WELD-001409", "unchanged  the module", "unchanged  20-datasource")
-        .doesNotContain("  done  ");
+        .containsSubsequence("WELD-001409", "unchanged  the module", "unchanged  10-driver")
+        .doesNotContain("success", "The location");
+    assertThat(server.configuration()).contains(MICROMETER).isEqualTo(executed);
 
     server.configure("apply", "--no-micrometer");
     assertThat(server.configuration()).doesNotContain(MICROMETER, "extension.micrometer");
