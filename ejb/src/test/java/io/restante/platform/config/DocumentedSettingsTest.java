@@ -19,9 +19,9 @@ class DocumentedSettingsTest {
   private static final Path SCRIPTS = ROOT.resolve("jms-config/src/main/cli");
   private static final Path DOCUMENT = ROOT.resolve("docs/operations/configuration.md");
 
-  /** Headers of messages and an attribute of spans, whose names look like those of settings. */
+  /** Headers of messages, an attribute of spans and the EAR, whose names look like settings. */
   private static final Set<String> OTHER_NAMES =
-      Set.of("restante.schedule", "restante.saga", "restante.refusal.code");
+      Set.of("restante.schedule", "restante.saga", "restante.refusal.code", "restante.ear");
 
   @Test
   void everySettingIsDocumentedAndEveryDocumentedSettingIsRead() throws IOException {
