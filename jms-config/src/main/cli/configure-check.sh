@@ -24,6 +24,7 @@ check_target() {
   if in_domain; then
     has /domain || refuse "--profile and --server-group are only for a managed domain, and this server is standalone."
     check_groups
+    check_trace_properties
   elif has /domain; then
     refuse "this is a managed domain. Add --profile and --server-group. It has:" "$(list_groups)"
   else
@@ -50,6 +51,17 @@ check_groups() {
   if [ "$action" != undo ] && grep -q "/includes=$profile\$" "$work/outline"; then
     refuse "another profile includes the profile $profile." "Give Restante's groups a copy of the profile: $clone"
   fi
+}
+
+# 91-traces adds its properties together with the subsystem. A later group would export its log lines without them.
+check_trace_properties() {
+  has_subsystem opentelemetry && has_property otel.logs.exporter && has_property wildfly.multiple.metrics.warn ||
+    return 0
+  for group in $groups; do
+    has "/domain/server-groups/server-group=$group/system-properties/property=otel.logs.exporter" ||
+      refuse "the profile sends traces, but the server group $group lacks their system properties." \
+        "Copy the four properties of 91-traces.cli from another group."
+  done
 }
 
 check_resources() {

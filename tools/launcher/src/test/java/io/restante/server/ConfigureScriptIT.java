@@ -95,6 +95,19 @@ class ConfigureScriptIT {
             "/server-group=b/system-property=io.restante.threads:add",
             "/socket-binding-group=own/")
         .doesNotContain(" /subsystem=", "\n/subsystem=", "subsystem=micrometer");
+
+    String properties =
+        """
+        <system-properties>
+          <property name="otel.logs.exporter"/><property name="wildfly.multiple.metrics.warn"/>
+        </system-properties>
+        """;
+    Files.writeString(
+        file,
+        domain
+            .replace("</profile>", "<subsystem xmlns='urn:wildfly:opentelemetry:1.1'/></profile>")
+            .replaceFirst("</server-group>", properties + "$0"));
+    assertRefused("apply --profile=full --server-group=a,b", "group b lacks their system");
   }
 
   @Test
