@@ -24,7 +24,10 @@ final class SchemaScript {
   private static final Pattern ALTER = Pattern.compile("(?ms)^ALTER TABLE .*?;$");
   private static final String ALTER_IN_A_PAUSE =
       """
-      FOR pause IN galera_pause DO EXECUTE IMMEDIATE pause.lock_tables; END FOR;
+      FOR pause IN galera_pause DO attempt: LOOP BEGIN
+        DECLARE EXIT HANDLER FOR 1213 IF SYSDATE() < pause.deadline THEN ROLLBACK; ELSE RESIGNAL; END IF;
+        EXECUTE IMMEDIATE pause.lock_tables; LEAVE attempt;
+      END; END LOOP; END FOR;
       $0
       EXECUTE IMMEDIATE 'UNLOCK TABLES';\
       """;

@@ -75,9 +75,11 @@ DELETE FROM flyway_schema_history WHERE NOT success AND version <= '{last}' AND 
 -- After a deadlock with a node, the current migration runs again. The end of this block closes the cursor.
 REPEAT BEGIN
 -- On Galera, ALTER TABLE aborts open transactions, and their clients do not always notice it. So each ALTER TABLE
--- first waits for a lock on all tables. Without Galera, this cursor has no row.
+-- first waits for a lock on all tables. After a deadlock (error 1213), it tries again until the deadline.
+-- Without Galera, this cursor has no row.
 DECLARE galera_pause CURSOR FOR
-  SELECT CONCAT('LOCK TABLES ', GROUP_CONCAT('`', REPLACE(TABLE_NAME, '`', '``'), '` WRITE')) AS lock_tables
+  SELECT CONCAT('LOCK TABLES ', GROUP_CONCAT('`', REPLACE(TABLE_NAME, '`', '``'), '` WRITE')) AS lock_tables,
+    SYSDATE() + INTERVAL 1 MINUTE AS deadline
   FROM information_schema.TABLES
   WHERE @restante_galera AND TABLE_SCHEMA = DATABASE() AND TABLE_TYPE = 'BASE TABLE'
     AND TABLE_NAME NOT IN ('flyway_schema_history', 'restante_decision')
@@ -86,7 +88,7 @@ DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN
   GET DIAGNOSTICS CONDITION 1 @restante_code = MYSQL_ERRNO, @restante_cause = MESSAGE_TEXT;
   ROLLBACK;
   EXECUTE IMMEDIATE 'UNLOCK TABLES';
-  IF @restante_code = 1213 AND @restante_deadlocks < 100 THEN
+  IF @restante_code = 1213 AND @restante_deadlocks < 5 THEN
     SET @restante_deadlocks = @restante_deadlocks + 1;
   ELSE
     SET @restante_error = CONCAT('Migration ', LPAD(@restante_version + 1, 3, '0'), ' has failed: ',
