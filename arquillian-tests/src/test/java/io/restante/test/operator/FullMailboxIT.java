@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.overview.Rounds;
 import io.restante.test.request.Rows;
 import io.restante.test.retention.Changes;
+import io.restante.test.start.Timers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +29,17 @@ class FullMailboxIT extends BrowserCase {
     mailbox.put(Map.of("maxPendingCount", 602)).expect(201);
     TestPrincipal friend = senderNamed("friend");
     TestPrincipal newsletter = senderNamed("newsletter");
+    // The manual shows this page, so it needs charts that end now, and a node that is ready.
+    TestServer.advanceClock(Duration.ofMinutes(-2));
     Rounds.begin();
     mailbox.as(friend).submitAll(List.of("hello", "photo"));
     Changes.submit(mailbox.as(newsletter), "news", 600, Map.of());
 
     mailbox.pull("limit=1").expect(200);
-    // The manual shows this page, so its charts must have the envelopes.
     Rounds.next();
+    TestServer.resetClock();
+    Timers.trigger("report that this node runs");
+    Timers.trigger("report the readiness of this node");
 
     open("mailboxes/bob")
         .shows(" ago")
