@@ -116,7 +116,8 @@ done
 if $connect; then
   set -- --connect "$@"
 elif [ $# -gt 0 ]; then
-  refuse_usage "${1%%=*} is unknown. The options of jboss-cli.sh need --connect."
+  refuse_usage "${1%%=*} is unknown. The options are --shared, --[no-]micrometer, --profile, --server-group and
+--connect. Those of jboss-cli.sh need --connect."
 fi
 if [ "$action" = modules ] && [ -n "$*$micrometer_option$profile$groups" ]; then
   refuse_usage '"modules" changes only the files in JBOSS_HOME. Its only option is --shared.'

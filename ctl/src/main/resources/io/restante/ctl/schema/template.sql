@@ -13,6 +13,9 @@ SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED;
 -- While a statement waits for a dump or a long transaction, all requests for its table wait behind it.
 SET SESSION lock_wait_timeout = 60, innodb_lock_wait_timeout = 5;
 
+-- Fails if no database is selected. For an error in the large statement below, the client would print all of it.
+SHOW TABLES WHERE FALSE;
+
 SET @restante_lock = CONCAT('restante migration ', MD5(DATABASE()));
 SET @restante_galera = EXISTS (
   SELECT 1 FROM information_schema.GLOBAL_VARIABLES WHERE VARIABLE_NAME = 'WSREP_ON' AND VARIABLE_VALUE = 'ON');

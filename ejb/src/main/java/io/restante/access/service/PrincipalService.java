@@ -224,7 +224,7 @@ public class PrincipalService {
     if (!grant.isUnrestricted()) {
       throw new ValidationFailedException(
           "grants",
-          "must give metrics:read on the domain * and the resource *, because the metrics cover all domains");
+          "must give metrics:read on the domain * (restantectl: --all-domains) and the resource *, because the metrics cover all domains");
     }
     versions.require(METRICS_MIGRATION, "Grants of metrics:read");
   }
