@@ -31,6 +31,21 @@ public final class ProbeRace {
   private ProbeRace() {}
 
   /**
+   * Holds a prepared transaction until the probe of another node has aborted it. In {@link #run},
+   * only a fast machine probes before a commit.
+   */
+  public static void requireLossOfAHeldCommit(
+      Host host, String datasource, Callable<Connection> database) {
+    RestQueue replies = Ledger.queue(host, Map.of());
+    Ledger.Held held = new Ledger(host, Map.of()).hold(Ledger.step(datasource, replies, "held"));
+    // Only a queue without prepared commits and without messages can be deleted.
+    patiently().until(() -> replies.delete(false).status() == 204);
+
+    assertThat(held.proceed()).contains("Exception");
+    assertThat(ShopDatabase.column(database, "SELECT id FROM entry WHERE text = 'held'")).isEmpty();
+  }
+
+  /**
    * Requires that exactly the transactions with a row have a reply. Returns how many a probe has
    * aborted.
    */

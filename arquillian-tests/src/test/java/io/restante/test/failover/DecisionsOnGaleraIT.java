@@ -1,7 +1,5 @@
 package io.restante.test.failover;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.restante.test.decision.Host;
 import io.restante.test.decision.Ledger;
 import io.restante.test.decision.ProbeRace;
@@ -9,8 +7,10 @@ import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,9 +54,9 @@ class DecisionsOnGaleraIT {
                               "secret"))
               .toList();
 
-      assertThat(ProbeRace.run(hosts, "Galera", first.dataSource("shop")::getConnection))
-          .as("transactions that have lost against their probe")
-          .isPositive();
+      Callable<Connection> shop = first.dataSource("shop")::getConnection;
+      ProbeRace.requireLossOfAHeldCommit(hosts.get(0), "Galera", shop);
+      ProbeRace.run(hosts, "Galera", shop);
     }
   }
 }
