@@ -28,7 +28,7 @@ public final class SchemaCommand implements Action {
   @Override
   public ExitCode run(Session session) {
     try {
-      List<Migration> all = Migration.all();
+      List<MigrationFile> all = MigrationFile.all();
       String sql = SchemaScript.of(all, applied(all.size()));
       session.result(JsonObject.of("sql", sql), sql.lines().toList());
       return ExitCode.OK;

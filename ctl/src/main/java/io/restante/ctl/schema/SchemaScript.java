@@ -45,7 +45,7 @@ final class SchemaScript {
   private SchemaScript() {}
 
   /** Returns the script with the migrations after the number {@code from}. */
-  static String of(List<Migration> all, int from) throws IOException {
+  static String of(List<MigrationFile> all, int from) throws IOException {
     try (InputStream template = SchemaScript.class.getResourceAsStream("template.sql")) {
       return new String(template.readAllBytes(), UTF_8)
           .replace("{from}", Integer.toString(from))
@@ -59,7 +59,7 @@ final class SchemaScript {
     }
   }
 
-  private static String step(Migration migration) {
+  private static String step(MigrationFile migration) {
     String sql = String.join("\n", migration.lines());
     sql = ALTER.matcher(sql).replaceAll(ALTER_IN_A_PAUSE);
     sql = SEQUENCE.matcher(sql).replaceAll(SEQUENCE_WITHOUT_CACHE_ON_GALERA);

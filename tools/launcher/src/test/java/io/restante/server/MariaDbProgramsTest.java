@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the search, with scripts that print a version. InstalledMariaDbIT has real programs. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Its programs are shell scripts")
 class MariaDbProgramsTest {
 
   @TempDir Path directory;

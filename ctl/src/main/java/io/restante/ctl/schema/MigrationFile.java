@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /** A migration file of this build, with the values that Flyway stores in its history. */
-record Migration(String file, List<String> lines) {
+record MigrationFile(String file, List<String> lines) {
   private static final String FIRST = "/db/migration/V001__create_access.sql";
 
   /** Returns all migrations in their order. Their numbers begin at 1, and have no gaps. */
-  static List<Migration> all() throws IOException {
-    URL first = Migration.class.getResource(FIRST);
+  static List<MigrationFile> all() throws IOException {
+    URL first = MigrationFile.class.getResource(FIRST);
     if (first.openConnection() instanceof JarURLConnection entry) {
       try (FileSystem jar = FileSystems.newFileSystem(pathOf(entry.getJarFileURL()))) {
         return in(jar.getPath(FIRST).getParent());
@@ -34,11 +34,11 @@ record Migration(String file, List<String> lines) {
     return Path.of(URI.create(file.toString()));
   }
 
-  private static List<Migration> in(Path directory) throws IOException {
-    List<Migration> all = new ArrayList<>();
+  private static List<MigrationFile> in(Path directory) throws IOException {
+    List<MigrationFile> all = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.sorted().toList()) {
-        all.add(new Migration(file.getFileName().toString(), Files.readAllLines(file)));
+        all.add(new MigrationFile(file.getFileName().toString(), Files.readAllLines(file)));
       }
     }
     return all;
