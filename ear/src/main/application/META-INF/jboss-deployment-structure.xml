@@ -39,6 +39,19 @@
       <module name="io.undertow.core"/>
       <module name="io.undertow.servlet"/>
       <module name="org.jboss.xnio"/>
+      <!-- The queues of the server's Artemis, for findings and the move of their messages. -->
+      <module name="org.apache.activemq.artemis" optional="true">
+        <imports>
+          <include path="org/apache/activemq/**"/>
+          <exclude path="**"/>
+        </imports>
+      </module>
+      <module name="org.apache.activemq.artemis.client" optional="true">
+        <imports>
+          <include path="org/apache/activemq/**"/>
+          <exclude path="**"/>
+        </imports>
+      </module>
       <!-- The resource adapter, which a server with earlier scripts lacks. Its Qpid is not that of the EAR. -->
       <module name="io.restante.jms" optional="true">
         <imports>
