@@ -2,6 +2,7 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
+import io.restante.artemis.ArtemisFindings;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.node.LeaseHolders;
 import io.restante.node.consumer.LocalConsumers;
@@ -47,6 +48,7 @@ public class AdapterNode {
   @Inject private Ticker ticker;
   @Inject private DeliveryTraces traces;
   @Inject private CommitFindings findings;
+  @Inject private ArtemisFindings artemis;
   @Resource private ManagedThreadFactory threads;
 
   private volatile RunningEngine running;
@@ -78,7 +80,8 @@ public class AdapterNode {
                   feeds::idleWait,
                   ticker,
                   traces),
-              threads);
+              threads,
+              artemis);
       consumers.register(
           LocalConsumers.Kind.BEAN, () -> running.beans().stream().map(this::attached));
     }

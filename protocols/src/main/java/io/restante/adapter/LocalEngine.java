@@ -1,6 +1,7 @@
 package io.restante.adapter;
 
 import io.restante.access.Caller;
+import io.restante.artemis.ArtemisFindings;
 import io.restante.engine.body.ByteSemaphore;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.engine.resource.TemporaryResource;
@@ -8,7 +9,6 @@ import io.restante.engine.selector.PublisherIdentity;
 import io.restante.engine.selector.Selector;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
-import io.restante.identifier.Identifiers;
 import io.restante.jms.spi.BeanState;
 import io.restante.jms.spi.Engine;
 import io.restante.jms.spi.OwnResource;
@@ -60,18 +60,16 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   /** The size of the pool of {@code RestanteDS}, or 0 until the server shows it. */
   private volatile int connections;
 
-  /** The queues of Artemis that had messages at the last check. */
-  private volatile Set<String> filled = Set.of();
-
   private LocalEngine(EngineServices services, ThreadFactory factory) {
     this.services = services;
     this.threads = new EngineThreads(factory);
   }
 
-  static AdapterNode.RunningEngine start(EngineServices services, ThreadFactory factory) {
+  static AdapterNode.RunningEngine start(
+      EngineServices services, ThreadFactory factory, ArtemisFindings artemis) {
     LocalEngine engine = new LocalEngine(services, factory);
     engine.repeat(TemporaryResource.RENEWAL_INTERVAL, engine::extendTemporary);
-    engine.repeat(ARTEMIS_CHECK_INTERVAL, engine::warnOfArtemis);
+    engine.repeat(ARTEMIS_CHECK_INTERVAL, () -> artemis.check(queuesOfBeans()));
     engine.repeat(RETRY_INTERVAL, engine::endEarlierLeases);
     Registry.register(engine);
     return engine;
@@ -341,23 +339,11 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
     Registry.temporaryResources().forEach(resource -> services.temporary().extend(held(resource)));
   }
 
-  /** A sender that still names a factory of Artemis fills a queue that no bean reads. */
-  private void warnOfArtemis() {
-    Set<String> before = filled;
-    filled =
-        Registry.beans().stream()
-            .map(BeanState::place)
-            .filter(place -> place != null && place.kind() == Place.Kind.QUEUE)
-            .map(Place::name)
-            .distinct()
-            .filter(queue -> WildFlyModel.messagesInArtemis(queue) > 0)
-            .collect(Collectors.toSet());
-    for (String queue : filled) {
-      if (!before.contains(queue)) {
-        LOG.warnf(
-            "The queue %s of Artemis has messages, but its bean receives from Restante. Let all senders use java:/restante/ConnectionFactory, and drain it: see the guide \"Move from Artemis\".",
-            Identifiers.quote(queue));
-      }
-    }
+  private static Set<String> queuesOfBeans() {
+    return Registry.beans().stream()
+        .map(BeanState::place)
+        .filter(place -> place != null && place.kind() == Place.Kind.QUEUE)
+        .map(Place::name)
+        .collect(Collectors.toSet());
   }
 }

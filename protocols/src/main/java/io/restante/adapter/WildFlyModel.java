@@ -10,9 +10,7 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.jboss.logging.Logger;
 
-/**
- * Reads the size of the pool and the depth of Artemis queues from the management model of WildFly.
- */
+/** Reads the size of the pool from the management model of WildFly. */
 final class WildFlyModel {
 
   private static final Logger LOG = Logger.getLogger("io.restante.adapter.ServerModel");
@@ -37,17 +35,9 @@ final class WildFlyModel {
     if (size == 0 && hasBooted && !ProcessState.isSuspended()) {
       nextRead = Deadline.in(RETRY_DELAY);
       WarningOnce.log(
-          "Restante cannot read the management model. So all MDBs share 8 slots instead of half of the pool RestanteDS, and messages that wait in Artemis cause no warning. With role-based access control, give the role Monitor to the user anonymous. Otherwise, add /subsystem=jmx/expose-model=resolved.");
+          "Restante cannot read the management model. So all MDBs share 8 slots instead of half of the pool RestanteDS. With role-based access control, give the role Monitor to the user anonymous. Otherwise, add /subsystem=jmx/expose-model=resolved.");
     }
     return size;
-  }
-
-  /** Returns the number of messages in a queue of Artemis, or 0 if there is no such queue. */
-  static long messagesInArtemis(String queue) {
-    String name = "jms.queue." + queue;
-    String value = name.matches("[^,=:\"*?\\\\\\n]*") ? name : ObjectName.quote(name);
-    return number(
-        "subsystem=messaging-activemq,server=default,runtime-queue=" + value, "messageCount");
   }
 
   private static long number(String resource, String attribute) {

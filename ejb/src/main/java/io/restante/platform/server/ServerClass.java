@@ -19,6 +19,9 @@ public enum ServerClass {
   MERGED_OPENAPI(
       "org.wildfly.microprofile.openapi-smallrye.host",
       "org.wildfly.microprofile.openapi.host.CompositeOpenAPIModelProvider"),
+  BROKER_SERVICE(Messaging.MODULE, Messaging.PACKAGE + "ActiveMQServerService"),
+  BROKER(Messaging.MODULE, Messaging.PACKAGE + "ActiveMQBrokerImpl"),
+  QUEUE_SERVICE(Messaging.MODULE, Messaging.PACKAGE + "jms.JMSQueueService"),
   DATASOURCE(
       "org.jboss.as.connector",
       "org.jboss.as.connector.subsystems.datasources.AbstractDataSourceService"),
@@ -44,6 +47,11 @@ public enum ServerClass {
     private static final String JDBC = "org.jboss.ironjacamar.jdbcadapters";
 
     private Jca() {}
+  }
+
+  private static final class Messaging {
+    static final String MODULE = "org.wildfly.extension.messaging-activemq";
+    static final String PACKAGE = "org.wildfly.extension.messaging.activemq.";
   }
 
   private final String module;

@@ -7,6 +7,7 @@ enum ServerFeature {
       "Only RestanteDS can commit together with messages, and MDBs do not pause in an outage of their database."),
   FAST_COMMITS("Commits on the datasources of applications need an additional query."),
   TIMER_WATCHDOG("Urgent tasks wait while the EJB timers are late."),
+  ARTEMIS("Messages that wait in Artemis cause no finding, and cannot be moved."),
   PROCESS_STATE(
       "Long polls, streams and AMQP miss a suspension, and applications do not wait for the start of Restante.");
 

@@ -1,5 +1,6 @@
 package io.restante.platform.server;
 
+import static io.restante.platform.server.ServerFeature.ARTEMIS;
 import static io.restante.platform.server.ServerFeature.DATASOURCES;
 import static io.restante.platform.server.ServerFeature.FAST_COMMITS;
 import static io.restante.platform.server.ServerFeature.TIMER_WATCHDOG;
@@ -21,6 +22,11 @@ import java.util.stream.Stream;
 public enum ServerMember {
   UNDERLYING_CONNECTION(TRANSACTIONS, ServerClass.HANDLE, "getUnderlyingConnection", 0),
   TIMER_IS_ACTIVE(TIMER_WATCHDOG, ServerClass.TIMER, "isActive", 0),
+  BROKER_VALUE(ARTEMIS, ServerClass.BROKER_SERVICE, "getValue", 0),
+  BROKER_DELEGATE(ARTEMIS, ServerClass.BROKER, "getDelegate", 0),
+  QUEUE_NAME(ARTEMIS, ServerClass.QUEUE_SERVICE, "queueName"),
+  QUEUE_SELECTOR(ARTEMIS, ServerClass.QUEUE_SERVICE, "selectorString"),
+
   REGISTRY_KEY(FAST_COMMITS, ServerClass.REGISTRY, "key"),
   PRE_JCA_SYNCS(FAST_COMMITS, ServerClass.SYNCHRONIZATIONS, "preJcaSyncs"),
   DEFERRED_THROWABLES(FAST_COMMITS, ServerClass.NARAYANA, "getDeferredThrowables", 0),

@@ -1,0 +1,55 @@
+package io.restante.artemis;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.activemq.artemis.core.postoffice.Binding;
+import org.apache.activemq.artemis.core.postoffice.BindingType;
+import org.apache.activemq.artemis.core.server.ActiveMQServer;
+import org.apache.activemq.artemis.core.server.Queue;
+
+/** Finds the Artemis brokers in this process, and the queues that applications have in them. */
+final class Brokers {
+
+  /** The addresses of {@code 70-messaging.cli}. */
+  private static final String OWN_PREFIX = "jms.queue.restante.";
+
+  private Brokers() {}
+
+  /** Returns the active brokers by their names in WildFly. A reload replaces them. */
+  static SortedMap<String, ActiveMQServer> running() {
+    SortedMap<String, ActiveMQServer> brokers = new TreeMap<>();
+    for (Object service : MessagingServices.brokers()) {
+      ActiveMQServer broker = (ActiveMQServer) service;
+      if (broker.isActive()) {
+        brokers.put(broker.getConfiguration().getName(), broker);
+      }
+    }
+    return brokers;
+  }
+
+  /** Returns the queues of applications, in no order. Reads only counters in memory. */
+  static Stream<BrokerQueue> queues() {
+    return running().entrySet().stream()
+        .flatMap(
+            broker ->
+                queuesOf(broker.getValue()).map(queue -> BrokerQueue.of(broker.getKey(), queue)));
+  }
+
+  /** Returns false for temporary queues, and for those of Restante and of Artemis itself. */
+  static boolean isOfApplications(Queue queue) {
+    return !queue.isTemporary()
+        && !queue.isInternalQueue()
+        && !queue.getAddress().toString().startsWith(OWN_PREFIX);
+  }
+
+  private static Stream<Queue> queuesOf(ActiveMQServer broker) {
+    return broker
+        .getPostOffice()
+        .getAllBindings()
+        .filter(binding -> binding.getType() == BindingType.LOCAL_QUEUE)
+        .map(Binding::getBindable)
+        .map(Queue.class::cast)
+        .filter(Brokers::isOfApplications);
+  }
+}
