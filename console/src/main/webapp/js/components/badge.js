@@ -44,7 +44,12 @@ const TONES = {
 };
 
 /** @type {Record<string, string>} the states whose names in the API are not the words of the page */
-const WORDS = { ACKED: T.acknowledged, REFUSED: T.failing, DEAD_LETTER: T.deadLetterReference };
+const WORDS = {
+  ACKED: T.acknowledged,
+  REFUSED: T.failing,
+  DEAD_LETTER: T.deadLetterReference,
+  WAITING_IN_ARTEMIS: T.waitingInArtemis,
+};
 
 /** @param {{tone?: string, children?: View}} props */
 export function Badge({ tone = "", children }) {
