@@ -18,20 +18,16 @@ import java.util.stream.Stream;
 final class AddressSettings {
   private static final int MOST = 10_000;
 
-  /**
-   * Artemis prefers names, then patterns whose {@code *} comes late, then long patterns with {@code
-   * #}.
-   */
   private static final Comparator<Setting> MOST_SPECIFIC =
-      Comparator.comparing((Setting setting) -> setting.match().contains("#"))
-          .thenComparing(setting -> setting.match().contains("#") ? -setting.match().length() : 0)
-          .thenComparing(setting -> setting.match().replaceAll("[^.*]+", "0").replace('*', '1'));
+      Comparator.comparing(Setting::pattern, AddressMatch.MOST_SPECIFIC);
 
+  private final Report report;
   private final Expressions values;
   private final List<Setting> all = new ArrayList<>();
   private final Set<String> used = new HashSet<>();
 
-  record Setting(String match, List<String> words, Element element) {}
+  record Setting(AddressMatch pattern, Element element) {
+ String match() { return pattern.text(); } }
 
   /** A value, and the setting that has it. */
   record Value(String name, String text, Setting setting) {
@@ -79,19 +75,27 @@ final class AddressSettings {
     Optional<Value> get(String name);
   }
 
-  AddressSettings(Expressions values) {
+  AddressSettings(Expressions values, Report report) {
+ this.report = report;
     this.values = values;
   }
 
   static boolean hasWildcard(String address) {
-    return wordsOf(address).stream().anyMatch(word -> word.equals("#") || word.equals("*"));
+    return AddressMatch.wordsOf(address).stream().anyMatch(word -> word.equals("#") || word.equals("*"));
   }
 
   void add(String match, Element element) {
     if (all.size() == MOST) {
       throw Failure.invalid(element.where() + ": There are more than 10,000 address settings.");
     }
-    all.add(new Setting(match, wordsOf(match), element));
+    AddressMatch pattern = AddressMatch.of(match);
+    if (match.matches("(?s)[^#]*#.+")) {
+      report.problem(element.where(), "the address setting " + match, "It is left out, because Artemis allows # only at the end. Use * for each word.");
+    } else if (!pattern.isExact() && match.chars().anyMatch(c -> "\\[(){?+^|".indexOf(c) >= 0)) {
+      report.problem(element.where(), "the address setting " + match, "It is left out, because Artemis reads it as a regular expression. Write a setting for each destination.");
+    } else {
+      all.add(new Setting(pattern, element));
+    }
   }
 
   List<Setting> all() {
@@ -104,52 +108,32 @@ final class AddressSettings {
   }
 
   OfAddress of(String address) {
-    List<String> words = wordsOf(address);
+    List<String> words = AddressMatch.wordsOf(address);
     List<Setting> matching =
         all.stream()
-            .filter(setting -> matches(setting.words(), words))
+            .filter(setting -> setting.pattern().matches(words))
             .sorted(MOST_SPECIFIC)
             .toList();
     matching.forEach(setting -> used.add(setting.match()));
-    return name ->
-        matching.stream()
-            .flatMap(
-                setting ->
-                    values
-                        .of(setting.element(), name)
-                        .map(text -> new Value(name, text, setting))
-                        .stream())
-            .findFirst();
+    return name -> first(name, matching);
   }
 
-  /**
-   * {@code *} is one word, and {@code #} any number of words. A regular expression could take
-   * exponential time.
-   */
-  private static boolean matches(List<String> pattern, List<String> words) {
-    int at = 0;
-    int lastAny = -1;
-    int taken = 0;
-    int word = 0;
-    while (word < words.size()) {
-      String wanted = at < pattern.size() ? pattern.get(at) : null;
-      if ("#".equals(wanted)) {
-        lastAny = at++;
-        taken = word;
-      } else if ("*".equals(wanted) || words.get(word).equals(wanted)) {
-        at++;
-        word++;
-      } else if (lastAny >= 0) {
-        at = lastAny + 1;
-        word = ++taken;
-      } else {
-        return false;
+  private Optional<Value> first(String name, List<Setting> matching) {
+    Value first = null;
+    for (Setting setting : matching) {
+      if (first != null && MOST_SPECIFIC.compare(first.setting(), setting) != 0) {
+        break;
+      }
+      Optional<String> text = values.of(setting.element(), name);
+      if (first == null) {
+        first = text.map(found -> new Value(name, found, setting)).orElse(null);
+      } else if (text.isPresent() && !text.get().equals(first.text())) {
+        report.problem(
+            setting.element().where(),
+            "%s of %s and %s".formatted(name, first.setting().match(), setting.match()),
+            "Both settings are equally specific, so Artemis may take either value. The definitions have the first. Give the destination its own setting.");
       }
     }
-    return pattern.subList(at, pattern.size()).stream().allMatch("#"::equals);
-  }
-
-  private static List<String> wordsOf(String address) {
-    return List.of(address.split("[.]", -1));
+    return Optional.ofNullable(first);
   }
 }

@@ -35,6 +35,7 @@ final class Destinations {
 
   private final Map<String, String> topics = new TreeMap<>();
   private final Map<String, String> byJndiName = new HashMap<>();
+  private final Map<String, String> aliases = new HashMap<>();
   private final List<Consumer> consumers = new ArrayList<>();
 
   /**
@@ -86,6 +87,10 @@ final class Destinations {
     consumers.add(consumer);
   }
 
+  void alias(String jndiName, String target) {
+    aliases.put(relative(jndiName), relative(target));
+  }
+
   void reportWildcard(String name, String where) {
     report.problem(
         where,
@@ -99,12 +104,6 @@ final class Destinations {
 
   /** Returns the document of definitions, after all files are read. */
   Map<String, Object> definitions() {
-    // An application that is not among the archives may define the destination of a setting.
-    for (AddressSettings.Setting setting : settings.all()) {
-      Stream.of(QUEUE, TOPIC)
-          .filter(prefix -> setting.match().startsWith(prefix) && setting.match().matches("[^*#]*"))
-          .forEach(prefix -> add(prefix, setting.match(), List.of(), setting.element().where()));
-    }
     Map<String, Set<String>> groups = new HashMap<>();
     consumers.forEach(
         consumer ->
@@ -115,6 +114,7 @@ final class Destinations {
                         groups
                             .computeIfAbsent(topic, same -> new TreeSet<>())
                             .add(consumer.group())));
+    addFromSettings();
     Map<String, Object> domain =
         new TreeMap<>(Map.of("queues", queueDefinitions(), "topics", topicDefinitions(groups)));
     settings.unused().stream()
@@ -124,11 +124,24 @@ final class Destinations {
                 report.note(
                     setting.element().where(),
                     "the address setting " + setting.match(),
-                    "It matches no destination of these files. An address begins with jms.queue. or jms.topic., and a wildcard is a whole word. If an application defines one, add its archive."));
+                    "It matches no destination of these files. A queue has the address jms.queue.NAME, and a topic jms.topic.NAME. A # stands only for whole words. If an application defines the destination, add its archive."));
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("version", 1L);
     document.put("domains", Map.of(Identifiers.MAIN_DOMAIN, domain));
     return document;
+  }
+
+  /** An application that is not among the archives may define the destination of a setting. */
+  private void addFromSettings() {
+    Set<String> defined =
+        Stream.concat(queues.keySet().stream(), topics.keySet().stream()).map(Destinations::withoutPrefix).collect(Collectors.toSet());
+    for (AddressSettings.Setting setting : settings.all()) {
+      if (setting.pattern().isExact() && !defined.contains(withoutPrefix(setting.match()))) {
+        Stream.of(QUEUE, TOPIC)
+            .filter(setting.match()::startsWith)
+            .forEach(prefix -> add(prefix, setting.match(), List.of(), setting.element().where()));
+      }
+    }
   }
 
   private Map<String, Object> queueDefinitions() {
@@ -175,7 +188,8 @@ final class Destinations {
   }
 
   private Optional<String> sourceOf(Consumer bean) {
-    String bound = byJndiName.get(relative(bean.destination()));
+    String jndiName = relative(bean.destination());
+    String bound = byJndiName.get(aliases.getOrDefault(jndiName, jndiName));
     if (bound != null) {
       return Optional.of(bound);
     }

@@ -2,6 +2,7 @@ package io.restante.ctl.artemis;
 
 import io.restante.identifier.Identifiers;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,11 @@ final class Expressions {
           "It is left out. Give its property with -D NAME=VALUE, and run the check again.");
     }
     return value;
+  }
+
+  /** Returns the items of an attribute that has spaces between them. */
+  List<String> list(Element element, String name) {
+    return of(element, name).filter(all -> !all.isEmpty()).map(all -> List.of(all.split("\\s+", -1))).orElse(List.of());
   }
 
   /** Returns a value, or nothing without a report. */

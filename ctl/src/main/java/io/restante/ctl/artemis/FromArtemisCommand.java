@@ -24,13 +24,13 @@ import picocli.CommandLine.Parameters;
         "Check a WildFly configuration and archives before a move, and write definitions.",
     footer = {
       "  restantectl from-artemis standalone-full.xml shop.war --output restante.yaml",
-      "  restantectl from-artemis standalone-full.xml -D shop.attempts=5 --json"
+      "  restantectl from-artemis domain.xml --profile full -D shop.attempts=5 --json"
     })
 public final class FromArtemisCommand implements Action {
   @Parameters(
       index = "0",
       paramLabel = "CONFIGURATION",
-      description = "A standalone*.xml of WildFly or EAP.")
+      description = "A standalone*.xml or domain.xml of WildFly or EAP.")
   String configuration;
 
   @Parameters(
@@ -44,6 +44,9 @@ public final class FromArtemisCommand implements Action {
       paramLabel = "FILE",
       description = "Write the definitions to a new file.")
   String output;
+
+  @Option(names = "--profile", paramLabel = "NAME", description = "The profile of a domain.xml.")
+  String profile;
 
   @Option(names = "--overwrite", description = "Replace the file.")
   boolean overwrite;
@@ -69,9 +72,9 @@ public final class FromArtemisCommand implements Action {
     }
     Report report = new Report();
     Element server =
-        ServerConfiguration.require(terminal.read(configuration, Element.LARGEST_FILE));
+        new ConfigurationFile(profile, properties.keySet(), report).read(terminal.read(configuration, Element.LARGEST_FILE));
     Expressions values = new Expressions(server, properties, terminal.environment(), report);
-    Destinations destinations = new Destinations(new AddressSettings(values), report);
+    Destinations destinations = new Destinations(new AddressSettings(values, report), report);
     ServerConfiguration reader = new ServerConfiguration(values, destinations, report);
     reader.read(server);
     archives.forEach(archive -> new Application(reader).read(archive, terminal.path(archive)));

@@ -37,7 +37,9 @@ class FromArtemisTest {
     "jms.queue.shop.orders, jms.queue.shop.*",
     "jms.queue.shop.*, jms.queue.*.orders",
     "jms.*.*.*, jms.queue.shop.#",
-    "jms.queue.shop.orders.#, jms.#.orders",
+    "jms.queue.shop.orders.#, jms.*.shop.#",
+    "jms.queue.shop.ord*, jms.queue.shop.*",
+    "jms.queue.shop.o*, jms.queue.shop.ord*",
     "jms.#, #"
   })
   void mostSpecificSettingWinsAndInheritsTheRest(String specific, String general)
@@ -83,6 +85,26 @@ class FromArtemisTest {
       value = {
         "<pooled-connection-factory name='activemq-ra' connectors='far'/>|1|over the network",
         "<address-setting name='jms.queue.sh*'/>|0|matches no destination",
+        "<address-setting name='jms.#.orders'/>|1|only at the end",
+        "<address-setting name='jms.queue.[a-s]*.#'/>|1|regular expression",
+        "<address-setting name='*.queue.#' expiry-delay='1'/><address-setting name='jms.*.*.#' expiry-delay='2'/>|1|equally specific",
+        "<address-setting name='#' max-delivery-attempts='1'/>|0|prefetched messages",
+        "<address-setting name='#' auto-delete-queues='TRUE'/>|0|keeps an unused destination",
+        "<address-setting name='#' ring-size='secret'/>|1|unknown attribute ring-size of address-setting",
+        "<security-setting name='#'><group/></security-setting>|1|unknown element group",
+        "<security override-in-vm-security='false'/>|1|no password or role",
+        "<jms-queue name='a' selector='' durable='false'/>|0|durable=false",
+        "<jms-topic name='news'/><address-setting name='jms.queue.news'/>|0|1 queue and 1 topic",
+        "<pooled-connection-factory name='activemq-ra' transaction='${tx:none}'/>|1|transaction=none",
+        "<pooled-connection-factory name='activemq-ra' user='secret' consumer-max-rate='-1'/>|0|NOTE user",
+        "<pooled-connection-factory name='activemq-ra'><inbound-config jndi-params='secret'/></pooled-connection-factory>|1|jndi-params",
+        "<pooled-connection-factory name='activemq-ra' entries='/JmsXA'/>|1|Write it as java:/JmsXA",
+        "<pooled-connection-factory name='mine' entries='java:/JmsXA'/>|1|only from the factory activemq-ra",
+        "<pooled-connection-factory name='far' connectors='far' entries='java:/Far' transaction='none'/>|0|second resource",
+        "<connection-factory name='far' discovery-group='far' entries='java:/Far'/>|0|Leave it",
+        "<cluster-connection discovery-group='own'/><connection-factory discovery-group='own' entries='java:/Own'/>|1|stays with Artemis",
+        "</server><server name='restante'>|0|1 queue",
+        "</server><server name='second'>|1|PROBLEM server second",
         "<divert name='copy'/>|1|PROBLEM divert copy",
         "<bridge name='far'/>|1|forward",
         "<jms-topic name='news.#'/>|1|wildcard news.#",
@@ -132,6 +154,61 @@ class FromArtemisTest {
         .containsOnly(hasRoute);
   }
 
+  @ParameterizedTest
+  @CsvSource({"shop.ord*, true", "*p.*d*s, true", "shop#, true", "sh*.orders.#, true", "shop.orders*, false", "shop.ord#, false", "sh*, false", "shop.order**, false", "shop.orde*ders, false"})
+  void wildcardMatchesAsInArtemis(String match, boolean applies) throws IOException {
+    assertThat(queue(setting("jms.queue." + match, "last-value-queue='true'")).has("lastValue")).isEqualTo(applies);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8.0, 4.0, 1", "20.0, 15.0, 1", "community:20.0, 16.0, 0"})
+  void olderSchemaNamesTheServersThatRestanteNeeds(String root, String messaging, int exitCode) throws IOException {
+    String file = configuration(QUEUE).replace("community:20.0", root).replace("17.0", messaging);
+
+    assertThat(check(file.getBytes(UTF_8))).isEqualTo(exitCode);
+    assertThat(printed.toString(UTF_8)).containsOnlyOnce("needs WildFly 35").contains("1 queue");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+    "resource-adapters|<resource-adapter id='wmq.jmsra.rar'/>|0|NOTE the resource adapter wmq.jmsra.rar",
+    "resource-adapters|<resource-adapter id='wmq'><connection-definition jndi-name='java:/JmsXA'/></resource-adapter>|1|the name java:/JmsXA",
+    "ee|<default-bindings jms-connection-factory='java:/Mine'/>|1|the default factory java:/Mine",
+    "naming|<lookup name='java:/Mine' lookup='ConnectionFactory'/>|1|RESTANTE_LOCAL_JMS"})
+  void factoryInAnotherSubsystemIsNamed(String name, String part, int exitCode, String text) throws IOException {
+    String subsystem = "<profile><subsystem xmlns='urn:jboss:domain:%s:6.0'>%s</subsystem>".formatted(name, part);
+
+    assertThat(check(configuration("").replace("<profile>", subsystem).getBytes(UTF_8))).isEqualTo(exitCode);
+    assertThat(printed.toString(UTF_8)).contains(text);
+  }
+
+  @Test
+  void profileOfADomainHasItsIncludesAndThePropertiesOfItsGroup() throws IOException {
+    byte[] domain =
+        """
+        <domain xmlns="urn:jboss:domain:20.0">
+        <system-properties><property name="queue" value="ofDomain"/></system-properties>
+        <profiles><profile name="shop" includes="base"/>
+        <profile name="old"><subsystem xmlns="urn:jboss:domain:messaging:3.0"/></profile>
+        <profile name="base"><subsystem xmlns="urn:jboss:domain:messaging-activemq:17.0">
+        <server name="default"><jms-queue name="${queue}"/></server></subsystem></profile></profiles>
+        <server-groups><server-group name="a" profile="shop">
+        <system-properties><property name="queue" value="ofGroup"/></system-properties></server-group>
+        <server-group name="b" profile="shop"/></server-groups></domain>
+        """.getBytes(UTF_8);
+
+    assertThat(check(domain, "--profile=shop", "--json")).isZero();
+    assertThat(printed.toString(UTF_8)).contains("ofGroup", "the properties of server-group b");
+    assertThat(check(domain, "--profile=base", "--json")).isZero();
+    assertThat(printed.toString(UTF_8)).contains("ofDomain");
+    assertThat(check(domain, "--profile=shop", "--json", "-Dqueue=ofHost")).isZero();
+    assertThat(printed.toString(UTF_8)).contains("ofHost");
+    assertThat(check(domain)).isEqualTo(2);
+    assertThat(printed.toString(UTF_8)).contains("--profile", "shop, old, base");
+    assertThat(check(domain, "--profile=missing")).isEqualTo(2);
+    assertThat(check(configuration("").getBytes(UTF_8), "--profile=shop")).isEqualTo(2);
+  }
+
   @Test
   void timeToLiveDeletesMessagesOnlyIfArtemisHasNoExpiryAddress() throws IOException {
     assertThat(
@@ -149,6 +226,9 @@ class FromArtemisTest {
         Map.of(
             "",
             "well-formed",
+            "<configuration xmlns='urn:activemq'/>", "move its clients to AMQP",
+            "<host xmlns='urn:jboss:domain:20.0'/>", "Give the domain.xml",
+            configuration("").replace("messaging-activemq:17.0", "messaging:3.0"), "HornetQ. Restante needs WildFly 35",
             "<domain/>",
             "no standalone",
             "<a>".repeat(101),
@@ -257,13 +337,13 @@ class FromArtemisTest {
     return "<address-setting name='%s' %s/>".formatted(match, values);
   }
 
-  /** The namespaces are those of WildFly 26. */
+  /** The namespaces are those of WildFly 39. */
   private static String configuration(String messaging) {
     return """
         <?xml version="1.0" encoding="UTF-8"?>
-        <server xmlns="urn:jboss:domain:19.0"><system-properties><property name="in.file" value="7"/>
+        <server xmlns="urn:jboss:domain:community:20.0"><system-properties><property name="in.file" value="7"/>
         <property name="circle" value="${circle}"/></system-properties><profile>
-        <subsystem xmlns="urn:jboss:domain:messaging-activemq:13.1"><server name="default">%s</server></subsystem>
+        <subsystem xmlns="urn:jboss:domain:messaging-activemq:17.0"><server name="default">%s</server></subsystem>
         <subsystem xmlns="urn:jboss:domain:datasources:7.0"><datasources><datasource jndi-name="java:/ShopDS">
         <connection-url>jdbc:postgresql://db2/shop?password=secret</connection-url>
         </datasource></datasources></subsystem></profile></server>
