@@ -78,6 +78,18 @@ class FilesInAndOutIT {
   }
 
   @Test
+  void correctedDeadLetterIsSentWithTheAdvisedPrefix() {
+    ctl.ok("send orders --text lmap");
+    RestQueue.named(domain, "orders").parkAll();
+    Ctl lines = ctl.reading(ctl.ok("dead-letters save orders").replace("lmap", "lamp"));
+
+    assertThat(lines.run("send orders --lines").expect(4).err()).contains("--id-prefix again-");
+    lines.ok("send orders --lines --id-prefix again-");
+
+    assertThat(ctl.ok("receive orders")).contains("lamp");
+  }
+
+  @Test
   void deadLetterOfAGroupIsSavedWithItsEvent() {
     ctl.ok("send topics/news --type price --key lamp", "{\n\"price\": 12.50}");
     String group = "/domains/" + domain.domain() + "/topics/news/groups/shop";

@@ -41,6 +41,9 @@ final class LineItems {
           .sorted()
           .toList();
 
+  private static final String WRAP_PAYLOADS =
+      " If the lines are plain payloads, wrap each as {\"payload\":…}: jq -c '{payload: .}' FILE, or jq -Rc for lines of text.";
+
   private final Address target;
   private final Terminal terminal;
   private final Set<String> leftOut = new HashSet<>();
@@ -64,7 +67,7 @@ final class LineItems {
             .with(target.kind() == Kind.TOPIC ? "eventId" : "messageId", id.apply(idOf(line)));
     for (String name : line.names()) {
       if (!KNOWN.contains(name) && !HISTORY.contains(name)) {
-        throw Failure.invalid("There is no field " + name + ". " + Texts.suggestion(name, KNOWN));
+        throw Failure.invalid("There is no field " + name + ". " + Texts.suggestion(name, KNOWN) + WRAP_PAYLOADS);
       }
       if (!line.has(name) || OF_ALL.contains(name) || HISTORY.contains(name)) {
         continue;
@@ -88,7 +91,7 @@ final class LineItems {
       throw Failure.invalid(
           "Each line must be one JSON object"
               + Json.fault(text).map(": "::concat).orElse("")
-              + ".");
+              + "." + WRAP_PAYLOADS);
     }
   }
 
@@ -100,7 +103,7 @@ final class LineItems {
   private JsonObject content(JsonObject line) {
     boolean hasPayload = line.names().contains("payload");
     if (hasPayload == line.has("body")) {
-      throw Failure.invalid("A line needs either the field payload or, for an envelope, body.");
+      throw Failure.invalid("A line needs either the field payload or, for an envelope, body." + WRAP_PAYLOADS);
     }
     String type = line.text("contentType");
     if (target.kind() == Kind.MAILBOX) {

@@ -123,7 +123,7 @@ public final class LineSender {
       if (problem != null) {
         throw new Failure(
             ExitCode.REFUSED,
-            place + problem.text("code") + ": " + withoutPosition(problem.text("detail")));
+            place + problem.text("code") + ": " + withoutPosition(problem.text("detail")) + advice(problem));
       }
       duplicates += result.flag("duplicate") ? 1 : 0;
       sent += result.flag("duplicate") ? 0 : 1;
@@ -131,6 +131,15 @@ public final class LineSender {
     batch.clear();
     characters = 0;
     session.terminal().progress(summary());
+  }
+
+  /** A saved dead letter still has its id in the source, usually from another sender. */
+  private String advice(JsonObject problem) {
+    if (!List.of("CONFLICT", "MESSAGE_ID_CONFLICT").contains(problem.text("code"))) {
+      return "";
+    }
+    return " To send all lines as new messages, %s. To retry saved dead letters in place, see: restantectl dead-letters redrive --help"
+        .formatted(prefix.isEmpty() ? "add \"--id-prefix again-\"" : "choose another --id-prefix");
   }
 
   /** The server names a position in the request, which is none in the file. */
