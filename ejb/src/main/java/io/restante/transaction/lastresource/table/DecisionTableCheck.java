@@ -158,7 +158,7 @@ final class DecisionTableCheck {
           null,
           false,
           refusal.getMessage()
-              + " The datasource needs SELECT, INSERT, UPDATE and DELETE on it. If it is missing, \"restantectl decision-table\" prints its SQL.");
+              + " The datasource needs SELECT, INSERT, UPDATE and DELETE on it. If it is missing, \"restantectl decision-table\" prints its SQL, or restante.jms.create-decision-table=true lets Restante create it. A database in memory, such as that of ExampleDS, needs this setting.");
     }
     throw new CompletionException(cause);
   }
