@@ -118,6 +118,10 @@ class CommandLineTest {
         "schema --from 0.5.0 | 034 for release 5",
         "schema --from -1 | the last migration",
         "schema --from 999 | has the migrations up to",
+        "artemis move | either the names of queues or --all",
+        "artemis move orders --all | either the names of queues or --all",
+        "artemis move --all --to orders | exactly one queue",
+        "artemis move billing --to topics/prices | queues/NAME",
         "audit --since soon | 10m",
         "token | Usage: restantectl token"
       })
@@ -126,6 +130,16 @@ class CommandLineTest {
 
     assertThat(err.toString(UTF_8)).contains(advice).doesNotContain("secret", "Exception");
     assertThat(out.size()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"item\":\"secret\"}", "[1]", "17", "a secret"})
+  void lineWithAPlainPayloadGetsTheCommandThatWrapsIt(String line) throws IOException {
+    Files.writeString(directory.resolve("orders"), line);
+
+    assertThat(run("send q --lines --file orders")).isEqualTo(2);
+
+    assertThat(err.toString(UTF_8)).contains("orders:1:", "jq -c '{payload: .}'").doesNotContain("secret");
   }
 
   @Test

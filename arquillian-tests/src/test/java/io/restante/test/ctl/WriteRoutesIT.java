@@ -285,6 +285,7 @@ class WriteRoutesIT {
             "resume installation",
             "restored --yes",
             "feature enable queue-intake --yes",
+            "artemis move ExpiryQueue",
             "outbox retry 17",
             "commit finish 17 --yes",
             "commit abort 17 --yes",

@@ -1,6 +1,7 @@
 package io.restante.ctl.command;
 
 import io.restante.ctl.artemis.FromArtemisCommand;
+import io.restante.ctl.operation.ArtemisCommand;
 import io.restante.ctl.operation.AuditCommand;
 import io.restante.ctl.operation.CommitCommand;
 import io.restante.ctl.operation.DeadLettersCommand;
@@ -79,6 +80,7 @@ public final class Commands {
           FeatureCommand.class,
           CommitCommand.class,
           FromArtemisCommand.class,
+          ArtemisCommand.class,
           SchemaCommand.class,
           DecisionTableCommand.class,
           PreflightCommand.class,

@@ -1,0 +1,50 @@
+package io.restante.ctl.operation;
+
+import io.restante.client.http.Request;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Session;
+import io.restante.ctl.terminal.ExitCode;
+import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Table;
+import picocli.CommandLine.Command;
+
+@Command(
+    name = "artemis",
+    description = "List the messages that wait in the Artemis of a node, or move them to Restante.",
+    subcommands = {ArtemisCommand.ListQueues.class, ArtemisMoveCommand.class},
+    footer = {"  restantectl artemis list", "  restantectl artemis move --all --dry-run"})
+public final class ArtemisCommand {
+  /** Returns the name of the node, and the queues of its brokers. */
+  static JsonObject queues(Session session) {
+    return session
+        .api()
+        .find(Request.get("/admin/artemis/queues"))
+        .orElseThrow(
+            () ->
+                new Failure(
+                    ExitCode.REFUSED,
+                    "This node cannot list the queues of Artemis. Check the URL, or upgrade the node."));
+  }
+
+  static String nodeOf(JsonObject queues) {
+    return "This is the Artemis of the node %s. Each node has its own."
+        .formatted(queues.text("node"));
+  }
+
+  @Command(
+      name = "list",
+      description = "List the queues and subscriptions of Artemis by their core names.",
+      footer = "  restantectl artemis list --url https://node1.example.org:8443")
+  static final class ListQueues implements Action {
+    @Override
+    public ExitCode run(Session session) {
+      JsonObject queues = queues(session);
+      session.terminal().note(nodeOf(queues));
+      session.result(
+          queues,
+          Table.of("broker name address messages consumers target", queues.objects("items")));
+      return ExitCode.OK;
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package io.restante.ctl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.restante.client.json.JsonObject;
+import io.restante.ctl.terminal.Terminal;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The requests and the output of {@code restantectl artemis}, for given answers of a node. */
+class ArtemisCommandTest {
+  private static final JsonObject BILLING =
+      queue("billing", 2).with("name", "shop.billing").with("subscription", true);
+  private static final JsonObject TOO_LARGE =
+      JsonObject.of("code", "VALIDATION_FAILED").with("detail", "Too large.");
+
+  private final Queue<JsonObject> answers = new ConcurrentLinkedQueue<>();
+  private final List<JsonObject> moves = new CopyOnWriteArrayList<>();
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+  private HttpServer server;
+  @TempDir Path directory;
+
+  @BeforeEach
+  void start() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::answer);
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @Test
+  void moveFollowsTheCursorAddsUpAndIgnoresTheDomainOfTheEnvironment() {
+    lists(queue("orders", 1005));
+    answers.add(moved(997, 5).with("duplicates", 3).with("cursor", "c1"));
+    answers.add(moved(4, 0).with("expired", 1));
+
+    assertThat(run("move orders jms.queue.orders", 0))
+        .isEqualTo(
+            """
+            jms.queue.orders: moved 1001 messages to /q. Already stored: 3. Expired: 1.
+            Moved 1001 messages in total.
+            """);
+
+    JsonObject request = JsonObject.of("brokerId", "b1").with("queue", "jms.queue.orders");
+    assertThat(moves).containsExactly(request, request.with("cursor", "c1"));
+    assertThat(err.toString(UTF_8)).contains("node n1");
+  }
+
+  @Test
+  void allContinuesAfterAStopAndThenMovesTheMessagesThatHaveExpired() {
+    lists(queue("ExpiryQueue", 0), queue("orders", 3), BILLING);
+    answers.add(
+        moved(1, 1)
+            .with("expired", 1)
+            .with("failures", List.of(TOO_LARGE.with("coreId", "17").with("messageId", "ID:a")))
+            .with("stop", TOO_LARGE));
+    lists(queue("ExpiryQueue", 1), queue("orders", 1), BILLING);
+    answers.add(moved(1, 0));
+
+    assertThat(run("move --all", 5))
+        .isEqualTo(
+            """
+            jms.queue.orders: moved 1 message to /q. Expired: 1. Still in Artemis: 1.
+              Message 17 (ID:a) cannot move. VALIDATION_FAILED: Too large.
+              Stopped. VALIDATION_FAILED: Too large.
+              To skip failed messages, add --skip-failed. Later messages then overtake them.
+            shop.billing: moved 0 messages. Still in Artemis: 2.
+              Stopped. VALIDATION_FAILED: A subscription moves only into a queue that you name: \
+            restantectl artemis move 'shop.billing' --to QUEUE
+            jms.queue.ExpiryQueue: moved 1 message to /q.
+            Moved 2 messages in total. Incomplete: 2 queues.
+            """);
+  }
+
+  @Test
+  void optionsReachTheNodeAndAnEarlyFailureDecidesTheExitCode() {
+    lists(BILLING, BILLING.with("broker", "other").with("brokerId", "b2"));
+    answers.add(moved(0, 1).with("failures", List.of(TOO_LARGE)).with("cursor", "c1"));
+    answers.add(moved(1, 0));
+
+    String json =
+        run("move shop.billing --broker other --to queues/old -d eu --dry-run --skip-failed --json", 5);
+
+    assertThat(moves.get(0))
+        .isEqualTo(
+            JsonObject.parse(
+                """
+                {"domain":"eu","to":"old","dryRun":true,"skipFailed":true,"brokerId":"b2",
+                 "queue":"shop.billing"}
+                """));
+    assertThat(JsonObject.parse(json).objects("queues").get(0).objects("failures"))
+        .containsExactly(TOO_LARGE);
+  }
+
+  @Test
+  void messagesThatHaveArrivedDuringTheMoveMakeItIncomplete() {
+    lists(queue("orders", 1));
+    answers.add(moved(1, 2));
+
+    assertThat(run("move orders", 5)).contains("Still in Artemis: 2.", "Stop its producers");
+  }
+
+  @Test
+  void failedRequestShowsWhatHasMovedAndHowToContinue() {
+    lists(queue("orders", 9));
+    answers.add(moved(4, 5).with("cursor", "c1"));
+    answers.add(problem(409, "CONFLICT"));
+
+    assertThat(run("move --all", 4)).contains("Moved 4 messages in total. Incomplete: 1 queue.");
+    assertThat(err.toString(UTF_8)).contains("CONFLICT", "repeat the command");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "move orders odrers, 4, core name odrers",
+    "move orders DLQ, 2, Add --broker",
+    "move --all --broker third, 4, No broker third"
+  })
+  void wrongNameMovesNothing(String command, int exitCode, String advice) {
+    lists(queue("orders", 1), queue("DLQ", 1), queue("DLQ", 1).with("broker", "other"));
+
+    assertThat(run(command, exitCode)).isEmpty();
+
+    assertThat(err.toString(UTF_8)).contains(advice);
+    assertThat(moves).isEmpty();
+  }
+
+  @Test
+  void nodeOfAnEarlierReleaseNeedsAnUpgrade() {
+    answers.add(problem(404, "NOT_FOUND"));
+
+    assertThat(run("list", 4)).isEmpty();
+    assertThat(err.toString(UTF_8)).contains("upgrade the node");
+  }
+
+  private void lists(JsonObject... queues) {
+    answers.add(JsonObject.of("node", "n1").with("items", List.of(queues)));
+  }
+
+  private static JsonObject queue(String name, int messages) {
+    return JsonObject.of("broker", "default")
+        .with("brokerId", "b1")
+        .with("name", "jms.queue." + name)
+        .with("messages", messages);
+  }
+
+  private static JsonObject moved(int moved, int remaining) {
+    return JsonObject.of("target", "/q")
+        .with("moved", moved)
+        .with("duplicates", 0)
+        .with("expired", 0)
+        .with("remaining", remaining);
+  }
+
+  private static JsonObject problem(int status, String code) {
+    return JsonObject.of("status", status).with("code", code).with("retryable", false).with("detail", "No.");
+  }
+
+  private String run(String command, int exitCode) {
+    String url = "http://127.0.0.1:" + server.getAddress().getPort();
+    Map<String, String> variables =
+        Map.of("RESTANTE_URL", url, "RESTANTE_TOKEN", "rst_token", "RESTANTE_DOMAIN", "shop");
+    Terminal terminal = new Terminal(InputStream.nullInputStream(), out, err, variables, directory);
+    assertThat(Restantectl.run(terminal, ("artemis " + command).split(" ", -1)))
+        .as(err.toString(UTF_8))
+        .isEqualTo(exitCode);
+    assertThat(answers).as("answers without a request").isEmpty();
+    return out.toString(UTF_8);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      if (exchange.getRequestMethod().equals("POST")) {
+        moves.add(JsonObject.parse(new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+      }
+      JsonObject answer = answers.isEmpty() ? problem(404, "NOT_FOUND") : answers.remove();
+      boolean isProblem = answer.has("status");
+      byte[] body = answer.toString().getBytes(UTF_8);
+      exchange
+          .getResponseHeaders()
+          .add("Content-Type", isProblem ? "application/problem+json" : "application/json");
+      exchange.sendResponseHeaders(isProblem ? answer.integer("status") : 200, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+}
