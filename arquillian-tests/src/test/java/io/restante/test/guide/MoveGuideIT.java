@@ -35,8 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs each command of the guide "Move from Artemis". One build cannot run in another one. So a
- * script takes the place of {@code mvnw}, and uses what this build has made.
+ * Runs each command of the guide "Move from Artemis". The server zip is built after this module, and
+ * one build cannot run in another one. So scripts take the places of {@code mvnw} and of the zip's
+ * {@code bin}, and use what this build has made.
  */
 @Tag("system")
 class MoveGuideIT {
@@ -71,25 +72,23 @@ class MoveGuideIT {
         .exportTo(directory.resolve("shop.war").toFile());
     Files.writeString(
         directory.resolve("persistence.xml"), persistence(block("<persistence-unit")));
+    Files.copy(
+        InsideServer.jarOf(Class.forName("org.postgresql.Driver")).toPath(),
+        directory.resolve("postgresql.jar"));
+    Files.writeString(directory.resolve("mvnw"), "ln -s \"$PROJECT/ctl\" ctl");
+    Path bin = Files.createDirectory(directory.resolve("bin"));
     Files.writeString(
-        directory.resolve("mvnw"),
-        """
-        case $* in
-        *package*-pl?ctl*) ln -s "$PROJECT/ctl" ctl ;;
-        *dependency:copy*) mkdir target; cp '%s' target ;;
-        -Prun) exec java -cp '%s' -Drestante.ear='%s' -Drestante.distribution="$STOCK/.." %s ;;
-        *) exit 2 ;;
-        esac
-        """
+        bin.resolve("restantectl"), "exec java -jar \"$PROJECT/ctl/target/restantectl.jar\" \"$@\"");
+    Files.writeString(
+        bin.resolve("restante"),
+        "exec java -cp '%s' -Drestante.ear='%s' -Drestante.distribution=\"$STOCK/..\" %s"
             .formatted(
-                InsideServer.jarOf(Class.forName("org.postgresql.Driver")),
                 System.getProperty("java.class.path"),
                 System.getProperty("restante.ear"),
                 RunRestante.class.getName()));
     run(
         """
-        chmod +x mvnw
-        ln -s "$PROJECT/example" example
+        chmod +x mvnw bin/*
         cp -r "$PROJECT"/jms-config/target/cli/* "$STOCK/standalone/configuration/standalone-full.xml" .
         chmod +x configure.sh
         cp -r "$STOCK" "$JBOSS_HOME"
@@ -109,8 +108,8 @@ class MoveGuideIT {
 
   @Test
   void eachCommandWorks() throws Exception {
-    assertThat(run(block("from-artemis"))).contains("restante.yaml");
-    launcher = start(block("-Prun"), "run.log");
+    assertThat(run(block("./mvnw") + block("from-artemis"))).contains("restante.yaml");
+    launcher = start(block("bin/restante dev"), "run.log");
     patiently().until(() -> !launcher.isAlive() || read("run.log").contains("Restante is ready"));
     assertThat(read("run.log")).contains("Restante is ready");
 
@@ -121,19 +120,14 @@ class MoveGuideIT {
     run(block("data-source add") + block("jms-queue add") + block("apply restante.yaml"));
     assertBeanCommits("OWN_DATASOURCE");
 
-    run("rm .restante/wildfly/deployments/shop.war");
-    patiently()
-        .until(
-            () ->
-                Files.exists(
-                    directory.resolve(".restante/wildfly/deployments/shop.war.undeployed")));
     run(block("data-source remove") + block("deployment-overlay"));
     assertBeanCommits("RESTANTE_DS");
 
-    assertThat(run(block("message-count"))).contains("jms.queue.orders");
+    run("cli 'undeploy shop.war'; cli 'deployment-overlay remove --name=shop'");
     run(block("-undo.cli"));
     assertThat(read(".restante/wildfly/configuration/standalone-full.xml"))
         .doesNotContain("java:/artemis/JmsXA");
+    assertOldMessagesStayAhead();
 
     assertThat(run(block("  ./configure.sh apply --shared"))).contains("cannot be kept apart");
     run(block("true ./configure.sh"));
@@ -142,24 +136,51 @@ class MoveGuideIT {
     assertThat(used).containsAll(blocks);
   }
 
+  private void assertOldMessagesStayAhead() throws Exception {
+    ShrinkWrap.create(WebArchive.class)
+        .addClass(StartupProducer.class)
+        .as(ZipExporter.class)
+        .exportTo(directory.resolve("shop.war").toFile(), true);
+    reload();
+    run(block("/path/to/shop.war'") + block("deployment disable"));
+
+    assertThat(run(block("--to billing-backlog") + block("move --all")))
+        .contains("invoices: would move 2 messages", "invoices: moved 2 messages")
+        .containsPattern("jms.queue.invoices +0 +0 +/domains/main/queues/invoices");
+
+    run(onThisMachine("jboss-cli.sh --connect --file=93-default-jms.cli"));
+    reload();
+    run(block("deployment enable"));
+    assertThat(run("restantectl receive invoices --max 4 --wait 20"))
+        .containsSubsequence("old-1", "old-2", "new-1", "new-2");
+    assertThat(run("restantectl receive billing-backlog")).contains("\"old\"");
+  }
+
+  private void reload() throws Exception {
+    run("cli reload");
+    patiently().untilAsserted(() -> run("restantectl list queues"));
+  }
+
   private void assertBeanCommits(String path) throws Exception {
-    run(
-        block("deploy.sh /path/to/shop.war")
-            + "java -jar ctl/target/restantectl.jar send orders 17");
+    run(block("/path/to/shop.war'") + "restantectl send orders 17");
     patiently()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(() -> assertThat(run(block("/admin/beans"))).contains(path, "shipping"));
+        .untilAsserted(() -> assertThat(run(block("list beans"))).contains(path, "shipping"));
   }
 
   private String block(String part) {
     String block = blocks.stream().filter(each -> each.contains(part)).findFirst().orElseThrow();
     used.add(block);
-    return block
+    return onThisMachine(block);
+  }
+
+  private String onThisMachine(String script) {
+    return script
         .replace("/path/to/", "")
         .replace("localhost:5432/shop", "127.0.0.1:" + postgres.port() + "/postgres")
         .replace(
             "jboss-cli.sh --connect",
-            "\"$STOCK/bin/jboss-cli.sh\" --connect --controller=$(sed -n 's#.*consoleUrl.*//\\([^/]*\\)/.*#\\1#p' .restante/run.json)");
+            "\"$STOCK/bin/jboss-cli.sh\" --connect --timeout=60000 --controller=$(value consoleUrl | cut -d/ -f3)");
   }
 
   private static String persistence(String unit) {
@@ -171,7 +192,7 @@ class MoveGuideIT {
   }
 
   private String run(String script) throws Exception {
-    Process shell = start(script, "command.log");
+    Process shell = start(block("export PATH") + block("cli()") + script, "command.log");
     assertThat(shell.waitFor(5, TimeUnit.MINUTES)).as(script).isTrue();
     assertThat(shell.exitValue()).as("%s%n%s", script, read("command.log")).isZero();
     return read("command.log");

@@ -163,7 +163,7 @@ class ActivationsIT {
   }
 
   @Test
-  void messagesThatStillGoToArtemisCauseAWarningAndTheBeanOfTheGuideDrainsThem() {
+  void messagesThatStillGoToArtemisCauseAWarningAndABeanOnArtemisCanPassThemOn() {
     ServerLog log = ServerLog.fromNow(own);
     defineInArtemis("java:/jms/queue/legacy");
     application.bean().deploy();

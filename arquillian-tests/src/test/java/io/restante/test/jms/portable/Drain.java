@@ -8,7 +8,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** The bean of the guide that passes the messages of an old queue on. */
+/** An MDB that stays on Artemis, and passes its messages on to Restante. */
 @MessageDriven(
     activationConfig =
         @ActivationConfigProperty(
