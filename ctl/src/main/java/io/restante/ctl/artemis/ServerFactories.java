@@ -159,11 +159,13 @@ final class ServerFactories {
         part.name().matches("(legacy-)?connection-factory")
             ? "Leave it as it is. Its messages stay on that broker."
             : ServerConfiguration.SECOND_RESOURCE);
-    for (String name : names) {
-      ofOtherBrokers.add(key(name));
-      if (DEFAULTS.contains(key(name))) {
-        nameIsTaken(part, name);
-      }
+    names.forEach(name -> bindsOtherBroker(part, name));
+  }
+
+  private void bindsOtherBroker(Element part, String name) {
+    ofOtherBrokers.add(key(name));
+    if (DEFAULTS.contains(key(name))) {
+      nameIsTaken(part, name);
     }
   }
 
@@ -196,7 +198,7 @@ final class ServerFactories {
     String name = alias.raw("name").orElse("");
     String target = key(alias.raw("lookup").flatMap(values::resolved).orElse(""));
     if (ofOtherBrokers.contains(target)) {
-      otherBroker(alias, "the alias " + name + " of another broker", List.of(name));
+      bindsOtherBroker(alias, name);
     } else if (stayingOnArtemis.contains(target)) {
       staysOnArtemis(alias, name);
     } else if (target.equals(PLAIN)) {
