@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -18,32 +17,44 @@ import java.util.stream.Stream;
 final class Application {
   private static final Pattern DESCRIPTOR =
       Pattern.compile(
-          "(?s).*(-jms|-ds|-INF/(web|web-fragment|application|ejb-jar|jboss-ejb3))[.]xml");
-  private static final Pattern OF_ARTEMIS =
-      Pattern.compile("org[./]apache[./]activemq[./]artemis[./]");
+          "(?s).*(-jms|-ds|-INF/(web|web-fragment|application|ejb-jar|jboss-(ejb3|web|app)))[.]xml");
 
   /**
-   * The name of the plain factory as a constant of a class, which follows its length, or as a text
-   * of XML.
+   * The files of adapters and of common libraries. They have code for each feature of JMS, whether
+   * or not the application uses it. Any other JAR may be the application's own.
    */
-  private static final Pattern PLAIN_FACTORY =
-      Pattern.compile("java:/?ConnectionFactory|[\\x12\"'>=]/ConnectionFactory");
+  private static final Pattern LIBRARY =
+      Pattern.compile(
+          """
+          (?x)[.]rar!?/|org/apache/activemq/artemis/|[.]jar!?/(META-INF/versions/[0-9]+/)?
+          (META-INF/spring-[\\w-]*metadata|(jakarta|javax|bitronix|brave|oracle|weblogic|ch/qos
+          |io/(micrometer|opentelemetry|opentracing|smallrye)|net/(sf/ehcache|bull/javamelody)
+          |com/(amazon|arjuna|atomikos|azure|rabbitmq|solacesystems|sun|tibco|ibm/(mq|msg|jms))
+          |org/(springframework|hibernate|hornetq|messaginghub|quartz|eclipse/persistence
+          |jboss/(narayana|weld)|wildfly/(naming|transaction)
+          |apache/(activemq|axis2?|camel|commons|cxf|log4j|logging|openjpa|qpid)))/)
+          """);
+
+  private static final Pattern JMS = Pattern.compile("(jakarta|javax)/jms/");
+  private static final Pattern IN_LIB = Pattern.compile("/lib/[^/]+[.]jar!?/");
 
   private final ServerConfiguration server;
   private final Expressions values;
-  private final Destinations destinations;
   private final Report report;
   private final Beans beans;
+  private final ResourceDefinitions definitions;
+  private final Uses uses;
 
   Application(ServerConfiguration server) {
     this.server = server;
     values = server.values();
-    destinations = server.destinations();
     report = server.report();
-    beans = new Beans(values, destinations, report);
+    beans = new Beans(server);
+    definitions = new ResourceDefinitions(server);
+    uses = new Uses(server);
   }
 
-  /** Reads an archive twice, because its properties may come after the files that use them. */
+  /** Reads an archive twice, because its properties and manifests may come after the files that use them. */
   void read(String name, Path path) {
     Map<String, String> properties = new HashMap<>();
     Archive.read(
@@ -52,6 +63,8 @@ final class Application {
         file -> {
           if (file.name().endsWith("META-INF/jboss.properties")) {
             properties.putAll(propertiesOf(file));
+          } else if (hasDependencies(file)) {
+            definitions.readDependencies(textOf(file), file.name());
           }
         });
     values.useOfArchive(properties);
@@ -72,56 +85,55 @@ final class Application {
   }
 
   private void read(Input file) {
-    if (OF_ARTEMIS.matcher(file.name()).find() || file.name().contains("META-INF/maven/")) {
+    String where = file.name();
+    if (where.contains("META-INF/maven/") || hasDependencies(file)) {
       return;
     }
-    // Without its zero bytes, UTF-16 can be searched, too.
-    String text = new String(file.bytes(), StandardCharsets.ISO_8859_1).replace("\0", "");
-    search(
-        file.name().endsWith(".xml") ? text.replaceAll("(?s)<!--.*?(-->|\\z)", "") : text,
-        file.name());
-    if (DESCRIPTOR.matcher(file.name()).matches()) {
+    String text = textOf(file);
+    boolean isOwn = !isOfLibrary(where, text);
+    if (isOwn) {
+      uses.search(text, where);
+    } else if (JMS.matcher(text).find()) {
+      report.note(
+          where.replaceFirst("(?s)(.*[.][jr]ar)!?/.*", "$1"),
+          text.contains("javax/jms/") ? "a library for javax.jms" : "a library for jakarta.jms",
+          "The check cannot tell which of its features the application uses. Only jakarta.jms with a factory of Restante reaches Restante.");
+    }
+    if (DESCRIPTOR.matcher(where).matches()) {
       readDescriptor(Element.read(file));
-    } else if (file.name().endsWith(".class")
-        && Stream.of("/jms/", "/MessageDriven;", "/DataSourceDefinition")
+    } else if (where.endsWith("META-INF/ra.xml") && text.contains(".jms.")) {
+      report.note(where, "a resource adapter in an archive", ServerConfiguration.SECOND_RESOURCE);
+    } else if (where.endsWith(".class")
+        && Stream.of("/jms/", "/MessageDriven;", "/ResourceAdapter;", "/DataSourceDefinition", "ConnectionFactory")
             .anyMatch(text::contains)) {
       ClassFile.read(file)
           .ifPresentOrElse(
-              this::readClass,
+              type -> readClass(type, isOwn),
               () ->
                   report.problem(
-                      file.name(),
+                      where,
                       "a class that cannot be read",
                       "It is left out. Build the archive again."));
     }
   }
 
-  private void search(String text, String where) {
-    if (PLAIN_FACTORY.matcher(text).find()) {
-      report.problem(
-          where,
-          "a use of " + ServerConfiguration.PLAIN_FACTORY,
-          ServerConfiguration.NEEDS_LOCAL_JMS);
+  /** Many libraries still have optional code for {@code javax.jms}, but they have no EJBs. */
+  private static boolean isOfLibrary(String where, String text) {
+    return LIBRARY.matcher(where).find()
+        || (IN_LIB.matcher(where).find() && text.contains("javax/jms/") && !text.contains("javax/ejb/"));
+  }
+
+  private static boolean hasDependencies(Input file) {
+    return file.name().endsWith("MANIFEST.MF") || file.name().endsWith("jboss-deployment-structure.xml");
+  }
+
+  /** Returns the bytes as a text without comments. Without zero bytes, UTF-16 can be searched. */
+  private static String textOf(Input file) {
+    String text = new String(file.bytes(), StandardCharsets.ISO_8859_1).replace("\0", "");
+    if (file.name().endsWith(".class")) {
+      return text;
     }
-    // The name of a connector is only an activation property.
-    if (OF_ARTEMIS.matcher(text.replace(".artemis.core.remoting.", "")).find()) {
-      report.problem(
-          where,
-          "a use of classes of Artemis",
-          "A cast of a message, session or factory of Restante fails. Use only jakarta.jms, and REST in place of the management API.");
-    }
-    if (text.contains("javax/jms/")) {
-      report.problem(
-          where,
-          "a use of javax.jms",
-          "Restante needs jakarta.jms. Move the application to Jakarta EE 10 first.");
-    }
-    if (text.contains("JMSXGroupID")) {
-      report.problem(
-          where,
-          "a use of JMSXGroupID",
-          "To keep the order of each group, give its queue the ordering STRICT_PER_KEY in the definitions.");
-    }
+    return text.replaceAll(file.name().endsWith(".xml") ? "(?s)<!--.*?(-->|\\z)" : "(?m)^\\h*[#!].*", "");
   }
 
   private void readDescriptor(Element root) {
@@ -129,69 +141,22 @@ final class Application {
       server.readPart(root);
     }
     server.readDatasources(root);
-    root.all("jms-destination")
-        .forEach(found -> destination(found, "interface-name", "destination-name"));
-    root.all("jms-connection-factory").forEach(found -> factory(found, "resource-adapter"));
     root.all("data-source").forEach(found -> datasource(found, "class-name"));
-    root.all("message-driven").forEach(beans::addDescribed);
-    root.all("resource-adapter-binding").forEach(found -> adapter(found, "resource-adapter-name"));
+    definitions.read(root);
+    beans.readDescriptor(root);
+    uses.readReferences(root);
   }
 
-  private void readClass(ClassFile type) {
+  /** The server also deploys the beans and definitions of a library. */
+  private void readClass(ClassFile type, boolean isOwn) {
     Element root = type.annotations();
-    root.all("JMSDestinationDefinition")
-        .forEach(found -> destination(found, "interfaceName", "destinationName"));
-    root.all("JMSConnectionFactoryDefinition").forEach(found -> factory(found, "resourceAdapter"));
     root.all("DataSourceDefinition").forEach(found -> datasource(found, "className"));
-    root.all("MessageDriven").forEach(beans::addAnnotated);
-    root.all("ResourceAdapter").forEach(found -> adapter(found, "value"));
-    type.createdNames().stream()
-        .filter(AddressSettings::hasWildcard)
-        .forEach(name -> destinations.reportWildcard(name, root.where()));
-  }
-
-  private void destination(Element definition, String typeField, String nameField) {
-    String prefix =
-        definition.raw(typeField).orElse("").endsWith("Topic")
-            ? Destinations.TOPIC
-            : Destinations.QUEUE;
-    String jndiName = values.of(definition, "name").orElse("");
-    values
-        .of(definition, nameField)
-        .filter(name -> !name.isEmpty())
-        .ifPresentOrElse(
-            name -> destinations.add(prefix, name, List.of(jndiName), definition.where()),
-            () ->
-                report.note(
-                    definition.where(),
-                    "the destination " + jndiName,
-                    "WildFly generates its name, so it has no definition. Give it a "
-                        + nameField
-                        + "."));
-  }
-
-  private void factory(Element definition, String adapterField) {
-    if (!namesRestante(definition, adapterField)) {
-      report.problem(
-          definition.where(),
-          "the factory " + definition.raw("name").orElse(""),
-          "This factory stays with Artemis, so no bean gets its messages. Give it the "
-              + adapterField
-              + " restante.");
+    definitions.read(root);
+    beans.readClass(root);
+    if (isOwn) {
+      uses.readCode(type);
+      uses.readReferences(root);
     }
-  }
-
-  private void adapter(Element binding, String field) {
-    if (!namesRestante(binding, field)) {
-      report.problem(
-          binding.where(),
-          "a bean on the resource adapter " + binding.raw(field).orElse(""),
-          "It stays there. If its senders move to Restante, remove the name.");
-    }
-  }
-
-  private boolean namesRestante(Element element, String field) {
-    return values.of(element, field).orElse("").startsWith("restante");
   }
 
   private void datasource(Element definition, String classField) {

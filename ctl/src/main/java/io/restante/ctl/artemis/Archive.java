@@ -27,7 +27,9 @@ final class Archive {
   private static final int MOST_ENTRIES = 500_000;
   private static final long MOST_BYTES = 2L << 30;
   private static final Pattern NESTED = Pattern.compile("(?is).*[.][ejwrs]ar");
-  private static final Pattern WANTED = Pattern.compile("(?is).*[.](class|xml|properties)");
+  private static final Pattern WANTED = Pattern.compile("(?is).*([.](class|xml|properties)|application[\\w-]*[.]ya?ml|MANIFEST[.]MF)");
+  private static final Pattern MODULE =
+      Pattern.compile(".*?(?=WEB-INF/)|.*[.]ear!?/(?=lib/)|.*[.][ejw]ar!?/|");
 
   private final String name;
   private final Consumer<Input> reader;
@@ -41,6 +43,11 @@ final class Archive {
 
   static boolean isArchive(String name) {
     return NESTED.matcher(name).matches();
+  }
+
+  /** Returns the path of the module that has a file. It can be empty in an unpacked archive. */
+  static String moduleOf(String file) {
+    return MODULE.matcher(file).results().findFirst().orElseThrow().group();
   }
 
   static void read(String name, Path path, Consumer<Input> reader) {

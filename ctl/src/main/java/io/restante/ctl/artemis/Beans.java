@@ -6,105 +6,152 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The message-driven beans of one archive. {@code jboss-ejb3.xml} overrides {@code ejb-jar.xml},
  * which overrides annotations.
  */
 final class Beans {
-  private static final Pattern MODULE = Pattern.compile(".*?(?=WEB-INF/)|.*[.]jar!?/|");
-  private static final Pattern EXTENSION =
-      Pattern.compile(
-          "(?i:\\bXPATH\\s*')|hyphenated_props:|convert_string_expressions:|\\bAMQ(Priority|Expiration|Durable|Timestamp|Size|UserID|Address|GroupID)\\b");
+  /** The elements of a descriptor that WildFly turns into activation properties. */
+  private static final Map<String, String> ELEMENTS =
+      Map.of(
+          "message-destination-type", "destinationType",
+          "message-selector", "messageSelector",
+          "acknowledge-mode", "acknowledgeMode");
 
+  private final ServerConfiguration server;
   private final Expressions values;
   private final Destinations destinations;
   private final Report report;
   private final Map<List<String>, Map<Integer, Part>> beans = new LinkedHashMap<>();
+  private final Map<List<String>, String> annotatedAdapters = new HashMap<>();
+  private final Map<List<String>, String> boundAdapters = new HashMap<>();
+
+  /** The class of each bean, without its package. */
+  private final Map<List<String>, String> classes = new HashMap<>();
 
   /** The activation properties that one file gives a bean. */
   private record Part(String where, Map<String, String> properties) {}
 
-  Beans(Expressions values, Destinations destinations, Report report) {
-    this.values = values;
-    this.destinations = destinations;
-    this.report = report;
+  Beans(ServerConfiguration server) {
+    this.server = server;
+    values = server.values();
+    destinations = server.destinations();
+    report = server.report();
   }
 
-  void addAnnotated(Element bean) {
-    String type = bean.where().replaceFirst("(?s).*[/$]", "").replace(".class", "");
-    add(
-        bean.raw("name").orElse(type),
-        0,
-        part(bean, "ActivationConfigProperty", "propertyName", "propertyValue"));
+  void readClass(Element annotations) {
+    String where = annotations.where();
+    String type = simpleName(where.replaceFirst("[.]class$", ""));
+    for (Element bean : annotations.all("MessageDriven")) {
+      String name = bean.raw("name").filter(given -> !given.isEmpty()).orElse(type);
+      add(name, 0, part(bean, "ActivationConfigProperty", "propertyName", "propertyValue"));
+      classes.put(key(where, name), type);
+    }
+    for (Element adapter : annotations.all("ResourceAdapter")) {
+      values.of(adapter, "value").ifPresent(name -> annotatedAdapters.put(key(where, type), name));
+    }
   }
 
-  void addDescribed(Element bean) {
-    add(
-        bean.raw("ejb-name").orElse(""),
-        bean.where().contains("jboss-ejb3.xml") ? 2 : 1,
-        part(
-            bean,
-            "activation-config-property",
-            "activation-config-property-name",
-            "activation-config-property-value"));
+  void readDescriptor(Element root) {
+    String where = root.where();
+    for (Element bean : root.all("message-driven")) {
+      String name = bean.raw("ejb-name").orElse("");
+      String property = "activation-config-property";
+      Part part = part(bean, property, property + "-name", property + "-value");
+      ELEMENTS.forEach(
+          (element, same) -> bean.raw(element).ifPresent(text -> part.properties().put(same, text)));
+      add(name, where.contains("jboss-ejb3.xml") ? 2 : 1, part);
+      bean.raw("ejb-class").ifPresent(type -> classes.put(key(where, name), simpleName(type)));
+    }
+    for (Element binding : root.all("resource-adapter-binding")) {
+      values
+          .of(binding, "resource-adapter-name")
+          .ifPresent(name -> boundAdapters.put(key(where, binding.raw("ejb-name").orElse("*")), name));
+    }
   }
 
   /** Checks the beans, after all files of the archive are read. */
   void check() {
     beans.forEach(
-        (name, parts) -> {
-          Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        (key, parts) -> {
+          Map<String, String> all = new TreeMap<>();
           parts.values().forEach(part -> all.putAll(part.properties()));
-          Part bean =
-              new Part(parts.values().iterator().next().where() + " (" + name.get(1) + ")", all);
-          if (get(bean, "connectorClassName").filter(type -> !type.contains("InVM")).isPresent()) {
-            report.problem(
-                bean.where(),
-                "a bean on a remote broker",
-                "Restante refuses it. Let it name the resource adapter activemq-ra.");
-          } else {
-            checkProperties(bean);
-            addConsumer(bean);
-          }
+          String where = parts.values().iterator().next().where() + " (" + key.get(1) + ")";
+          check(new Part(where, all), adapterOf(key));
         });
+  }
+
+  private void check(Part bean, String adapter) {
+    Provider provider = Provider.of(adapter, server);
+    String subject = "a bean on the resource adapter " + adapter;
+    if (provider == Provider.OTHER || (provider == Provider.ARTEMIS && isRemote(bean))) {
+      report.note(bean.where(), subject, ServerConfiguration.SECOND_RESOURCE);
+    } else if (isRemote(bean)) {
+      report.problem(
+          bean.where(),
+          "a bean on a remote broker",
+          "Restante does not connect to other brokers. Let the bean name the resource adapter activemq-ra.");
+    } else {
+      if (provider == Provider.ARTEMIS) {
+        report.problem(
+            bean.where(), subject, "It stays there. If its senders move to Restante, remove the name.");
+      }
+      checkProperties(bean);
+      addConsumer(bean);
+    }
+  }
+
+  private String adapterOf(List<String> bean) {
+    String module = bean.get(0);
+    String annotated =
+        annotatedAdapters.getOrDefault(List.of(module, classes.getOrDefault(bean, "")), "");
+    return boundAdapters.getOrDefault(bean, boundAdapters.getOrDefault(List.of(module, "*"), annotated));
+  }
+
+  private boolean isRemote(Part bean) {
+    return get(bean, "connectorClassName").filter(type -> !type.contains("InVM")).isPresent()
+        || get(bean, "connectionFactoryLookup").filter(server::isOfOtherBroker).isPresent()
+        || bean.properties().getOrDefault("connectionParameters", "").contains("host=")
+        || Stream.of("jndiParams", "discoveryAddress", "jgroupsFile", "jgroupsChannelName")
+            .anyMatch(name -> !bean.properties().getOrDefault(name, "").isEmpty());
   }
 
   private void checkProperties(Part bean) {
     String where = bean.where();
-    get(bean, "connectionFactoryLookup")
-        .ifPresent(
-            name ->
-                report.problem(
-                    where,
-                    "connectionFactoryLookup " + name,
-                    "It has no effect. If the factory is that of another broker, let the bean name its resource adapter."));
-    get(bean, "messageSelector")
-        .filter(text -> EXTENSION.matcher(text.replaceAll("'[^']*'", "''")).find())
-        .ifPresent(
-            text ->
-                report.problem(
-                    where,
-                    "the selector " + text,
-                    "Restante lacks the extensions of Artemis. Select by a property, or by a header of JMS."));
+    // An expression without a value is not shown here, because it may be that of a password.
+    bean.properties()
+        .forEach(
+            (name, text) -> {
+              String value = values.resolved(text).orElse(text);
+              if (!value.isEmpty()) {
+                ActivationProperties.check(name, value, where, report);
+              }
+            });
+    get(bean, "messageSelector").ifPresent(text -> Uses.checkSelector(text, where, report));
     get(bean, "user")
         .or(() -> get(bean, "userName"))
-        .ifPresent(
-            name ->
-                report.problem(
-                    where,
-                    "the user " + name,
-                    "Create a principal with this name and its grants, or remove the property."));
-    get(bean, "maxSession")
-        .filter(slots -> !slots.matches("0*([1-9][0-9]{0,2}|1000)"))
-        .ifPresent(slots -> report.problem(where, "maxSession " + slots, "It must be 1 to 1000."));
+        .ifPresent(name -> Uses.checkUser(name, where, report));
+    if (get(bean, "maxSession").isEmpty()) {
+      report.note(
+          where,
+          "a bean without maxSession",
+          "It gets 8 messages at a time, and got 15 from Artemis. To keep that, set maxSession to 15.");
+    }
+    if (has(bean, "subscriptionDurability", "Durable") && !has(bean, "shareSubscriptions", "true")) {
+      report.note(
+          where,
+          "a durable subscription that is not shared",
+          "All nodes share it, so only one node gets each message. Each node gets its own copy only with its own subscriptionName.");
+    }
   }
 
   private void addConsumer(Part bean) {
-    Optional<String> clientId = get(bean, "clientId");
+    String idProperty = bean.properties().containsKey("clientID") ? "clientID" : "clientId";
+    Optional<String> clientId = get(bean, idProperty);
     boolean isKnown =
-        clientId.isPresent() || bean.properties().getOrDefault("clientId", "").isEmpty();
+        clientId.isPresent() || bean.properties().getOrDefault(idProperty, "").isEmpty();
     String group =
         get(bean, "subscriptionDurability")
             .filter(kind -> isKnown && kind.equalsIgnoreCase("Durable"))
@@ -114,9 +161,14 @@ final class Beans {
     boolean isOfTopic = get(bean, "destinationType").orElse("").endsWith("Topic");
     get(bean, "destinationLookup")
         .or(() -> get(bean, "destination"))
+        .filter(name -> Uses.checkName(name, bean.where(), report))
         .ifPresent(
             name ->
                 destinations.add(new Destinations.Consumer(name, isOfTopic, group, bean.where())));
+  }
+
+  private boolean has(Part bean, String name, String value) {
+    return get(bean, name).filter(value::equalsIgnoreCase).isPresent();
   }
 
   private Optional<String> get(Part bean, String name) {
@@ -126,8 +178,15 @@ final class Beans {
   }
 
   private void add(String name, int precedence, Part part) {
-    String module = MODULE.matcher(part.where()).results().findFirst().orElseThrow().group();
-    beans.computeIfAbsent(List.of(module, name), same -> new TreeMap<>()).put(precedence, part);
+    beans.computeIfAbsent(key(part.where(), name), same -> new TreeMap<>()).put(precedence, part);
+  }
+
+  private static List<String> key(String where, String name) {
+    return List.of(Archive.moduleOf(where), name);
+  }
+
+  private static String simpleName(String type) {
+    return type.replaceFirst("(?s).*[/$.]", "");
   }
 
   private static Part part(Element bean, String property, String name, String value) {

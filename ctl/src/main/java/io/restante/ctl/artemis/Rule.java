@@ -1,0 +1,23 @@
+package io.restante.ctl.artemis;
+
+import java.util.regex.Pattern;
+
+/** A pattern in an archive, with the finding that it causes. */
+record Rule(boolean isProblem, String subject, Pattern pattern, String advice) {
+  static Rule problem(String subject, String pattern, String advice) {
+    return new Rule(true, subject, Pattern.compile(pattern), advice);
+  }
+
+  static Rule note(String subject, String pattern, String advice) {
+    return new Rule(false, subject, Pattern.compile(pattern), advice);
+  }
+
+  /** Reports the finding. The name replaces a {@code %s} in the subject. */
+  void report(Report report, String where, String name) {
+    if (isProblem) {
+      report.problem(where, subject.replace("%s", name), advice);
+    } else {
+      report.note(where, subject.replace("%s", name), advice);
+    }
+  }
+}
