@@ -45,7 +45,7 @@ record Uses(ServerConfiguration server) {
       problem(
           USE,
           "(java:/?(jboss/exported/)?(jms/)?|jms/)RemoteConnectionFactory\\b|java:/?jboss/exported/[\\w/]{0,200}(ConnectionFactory|CF)\\b",
-          "This factory stays with Artemis, so no bean gets its messages. On the same server, use java:/JmsXA. From another process, use Qpid JMS over AMQP.");
+          "This factory stays with Artemis, so no bean gets its messages. On the same server, use java:/JmsXA. From another process, use Qpid JMS over AMQP. If the name is that of another broker, leave it.");
 
   /** The name of a connector is only an activation property, and that of a logger is no use. */
   private static final Rule CLASSES =
