@@ -2,8 +2,10 @@ package io.restante.engine.selector;
 
 import java.util.HexFormat;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.qpid.proton.amqp.Binary;
+import org.apache.qpid.proton.amqp.UnsignedLong;
 
 /** The ids of AMQP messages as JMS shows them. The forms are those of the AMQP JMS mapping. */
 public final class JmsIds {
@@ -17,6 +19,25 @@ public final class JmsIds {
   /** Returns the id that a queue usually has for a {@code JMSMessageID}. */
   public static String stored(String messageId) {
     return TYPED.matcher(messageId).replaceFirst("");
+  }
+
+  /** Returns the AMQP value of an id that JMS shows. A malformed id stays a text. */
+  public static Object toAmqp(String id) {
+    Matcher type = TYPED.matcher(id);
+    if (!type.lookingAt()) {
+      return id;
+    }
+    String value = id.substring(type.end());
+    try {
+      return switch (type.group(1)) {
+        case "UUID" -> UUID.fromString(value);
+        case "ULONG" -> UnsignedLong.valueOf(value);
+        case "BINARY" -> new Binary(HexFormat.of().parseHex(value));
+        default -> value;
+      };
+    } catch (IllegalArgumentException malformed) {
+      return id;
+    }
   }
 
   /** Returns the {@code JMSMessageID}, or null. */

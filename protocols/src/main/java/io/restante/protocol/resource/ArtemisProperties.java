@@ -29,6 +29,8 @@ record ArtemisProperties(String id, long deliveryTime) {
           DELIVERY_TIME,
           "_AMQ_ORIG_QUEUE",
           "_AMQ_ORIG_ADDRESS",
+          "_AMQ_ORIG_MESSAGE_ID",
+          "_AMQ_ORIG_ROUTING_TYPE",
           "_AMQ_ACTUAL_EXPIRY");
 
   /** Reads the properties, and warns once of each that has no effect. */
