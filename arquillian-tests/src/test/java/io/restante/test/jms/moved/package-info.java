@@ -1,0 +1,2 @@
+/** An application that leaves messages in Artemis, and receives them from Restante. */
+package io.restante.test.jms.moved;
