@@ -2,7 +2,6 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
-import io.restante.artemis.ArtemisFindings;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.node.LeaseHolders;
 import io.restante.node.consumer.LocalConsumers;
@@ -48,7 +47,7 @@ public class AdapterNode {
   @Inject private Ticker ticker;
   @Inject private DeliveryTraces traces;
   @Inject private CommitFindings findings;
-  @Inject private ArtemisFindings artemis;
+  @Inject private ArtemisCheck artemis;
   @Resource private ManagedThreadFactory threads;
 
   private volatile RunningEngine running;

@@ -1,7 +1,6 @@
 package io.restante.adapter;
 
 import io.restante.access.Caller;
-import io.restante.artemis.ArtemisFindings;
 import io.restante.engine.body.ByteSemaphore;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.engine.resource.TemporaryResource;
@@ -66,7 +65,7 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   }
 
   static AdapterNode.RunningEngine start(
-      EngineServices services, ThreadFactory factory, ArtemisFindings artemis) {
+      EngineServices services, ThreadFactory factory, ArtemisCheck artemis) {
     LocalEngine engine = new LocalEngine(services, factory);
     engine.repeat(TemporaryResource.RENEWAL_INTERVAL, engine::extendTemporary);
     engine.repeat(ARTEMIS_CHECK_INTERVAL, () -> artemis.check(queuesOfBeans()));

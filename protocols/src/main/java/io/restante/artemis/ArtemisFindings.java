@@ -1,6 +1,7 @@
 package io.restante.artemis;
 
 import io.restante.access.service.AccessControl;
+import io.restante.adapter.ArtemisCheck;
 import io.restante.artemis.MessagingServices.QueueDefinition;
 import io.restante.identifier.Identifiers;
 import io.restante.monitoring.overview.OverviewBuilder;
@@ -25,7 +26,7 @@ import org.jboss.logging.Logger;
  * Otherwise it covers the queues whose MDBs receive from Restante.
  */
 @ApplicationScoped
-public class ArtemisFindings implements OverviewPart {
+public class ArtemisFindings implements ArtemisCheck, OverviewPart {
 
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.adapter.LocalEngine");
@@ -41,7 +42,7 @@ public class ArtemisFindings implements OverviewPart {
   /** The result of the last check, so that an overview never waits for a broker. */
   private volatile List<OverviewFinding> findings = List.of();
 
-  /** Checks the brokers. Calls must not overlap. */
+  @Override
   public void check(Set<String> queuesOfBeans) {
     // In a start or a suspension, the MDBs that stay on Artemis have no consumers.
     if (ProcessState.isSuspended()) {
