@@ -10,13 +10,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Blocks the thread of an application until a command completes, but not beyond a deadline. */
-final class BoundedWait {
+/** Blocks a thread until a command completes, but not beyond a deadline. */
+public final class BoundedWait {
 
   private BoundedWait() {}
 
   /** Returns the outcome of a command. It is unknown if the wait ends first. */
-  static <T> RequestDecision<T> decision(CompletionStage<T> command, Deadline deadline) {
+  public static <T> RequestDecision<T> decision(CompletionStage<T> command, Deadline deadline) {
     try {
       return RequestDecision.of(
           command.toCompletableFuture().get(deadline.millis(), TimeUnit.MILLISECONDS));

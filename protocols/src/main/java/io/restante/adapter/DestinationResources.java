@@ -16,7 +16,7 @@ import jakarta.inject.Inject;
 
 /** Finds the resources of JMS destinations, and creates missing queues and topics. */
 @ApplicationScoped
-class DestinationResources {
+public class DestinationResources {
 
   @Inject private ApplicationAccess applications;
   @Inject private ResourceAutoCreator missing;
@@ -25,7 +25,7 @@ class DestinationResources {
    * Returns the resource of a name. Artemis takes any text, and WildFly makes names such as {@code
    * shop_java:app/orders}. Such a name gets a valid one.
    */
-  static Address addressOf(String name, boolean isTopic) {
+  public static Address addressOf(String name, boolean isTopic) {
     try {
       return AmqpAddresses.parse(name, isTopic);
     } catch (RestanteException malformed) {
@@ -33,6 +33,19 @@ class DestinationResources {
         throw malformed;
       }
       return isTopic ? TopicAddress.of(JmsNames.name(name)) : QueueAddress.of(JmsNames.name(name));
+    }
+  }
+
+  /**
+   * Creates a missing queue as its first use by an application would. The routes of its dead letters
+   * run in the creator's name, so the administrator creates it only if applications may not.
+   */
+  public void ensureForApplications(Caller administrator, QueueAddress queue) {
+    applications.requireStart();
+    if (missing.isMissing(queue)) {
+      Caller usual = applications.caller(null);
+      missing.create(
+          applications.allows(usual, Capability.QUEUE_MANAGE, queue) ? usual : administrator, queue);
     }
   }
 

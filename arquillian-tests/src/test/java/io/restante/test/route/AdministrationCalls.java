@@ -24,6 +24,7 @@ public final class AdministrationCalls {
   private static final String CONNECTIONS = "/restante/v1/admin/amqp/connections";
   private static final Route CLOSE = new Route("DELETE", CONNECTIONS + "/{connection}");
   private static final Route DELETE_DOMAIN = new Route("DELETE", "/restante/v1/domains/{domain}");
+  private static final Route MOVE = new Route("POST", "/restante/v1/admin/artemis/moves");
   private static final String COMMITS = "/restante/v1/admin/commits";
   private static final String PRINCIPAL = "/restante/v1/principals/{principal}";
   private static final String CHANGES = "/restante/v1/admin/retention-changes";
@@ -62,6 +63,12 @@ public final class AdministrationCalls {
           new Sample("GET", CONNECTIONS, ADMINISTRATOR, null),
           new Sample("DELETE", CLOSE.template(), ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/beans", ADMINISTRATOR, null),
+          new Sample("GET", "/restante/v1/admin/artemis/queues", ADMINISTRATOR, null),
+          new Sample(
+              "POST",
+              MOVE.template(),
+              ADMINISTRATOR,
+              "{\"brokerId\":\"{broker}\",\"queue\":\"jms.queue.ExpiryQueue\",\"dryRun\":true}"),
           new Sample("GET", COMMITS, ADMINISTRATOR, null),
           new Sample("POST", COMMITS + "/{commit}/finish", ADMINISTRATOR, null),
           new Sample("POST", COMMITS + "/{commit}/abort", ADMINISTRATOR, null),
@@ -97,10 +104,15 @@ public final class AdministrationCalls {
 
   /**
    * Opens an AMQP connection or prepares a commit if the route ends one, and returns its parameter.
+   * Returns the broker for a move.
    */
   public static Map<String, String> endedBy(Route route) {
     if (route.template().startsWith(COMMITS + "/")) {
       return Map.of("commit", StuckCommit.store());
+    }
+    if (route.equals(MOVE)) {
+      Reply queues = TestDomain.newDomain().admin().get("/admin/artemis/queues").expect(200);
+      return Map.of("broker", queues.json().at("/items/0/brokerId").asText());
     }
     if (route.equals(DELETE_DOMAIN)) {
       return Map.of("domain", TestDomain.newDomain().domain());

@@ -111,6 +111,7 @@ public final class ApiCalls {
     parameters.put("saga", "order-17");
     parameters.put("connection", "none");
     parameters.put("device", "phone");
+    parameters.put("broker", "none");
     parameters.put("commit", "none");
     parameters.putAll(some);
     return parameters;

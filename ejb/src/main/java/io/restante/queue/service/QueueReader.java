@@ -1,10 +1,15 @@
 package io.restante.queue.service;
 
+import io.restante.engine.resource.DomainService;
 import io.restante.engine.route.DeadLetterRouteStore;
 import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
+import io.restante.queue.QueueState;
+import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageRetention;
+import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import jakarta.ejb.Stateless;
@@ -16,6 +21,8 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A reader of queues that takes no locks. It reads outside the caller's transaction, so it sees
@@ -25,6 +32,8 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class QueueReader {
   @Inject private QueueStore store;
+  @Inject private MessageStore messages;
+  @Inject private DomainService domains;
   @Inject private QueueConfig config;
   @Inject private Clock clock;
   @Inject private DeadLetterRouteStore routes;
@@ -39,6 +48,21 @@ public class QueueReader {
 
   public QueuePolicy policy(QueueEntry queue) {
     return store.read(queue).orElseThrow(NotFoundException::new).policy();
+  }
+
+  /** Returns a queue if it exists. Throws {@link NotFoundException} if its domain is missing. */
+  public Optional<QueueState> state(QueueAddress address) {
+    domains.requireId(address.domain());
+    return store.find(address).flatMap(store::read);
+  }
+
+  /** Returns the given ids that the queue has, also for finished messages. Ignores the intake. */
+  public Set<String> takenIds(QueueAddress address, List<String> ids) {
+    return store.find(address).stream()
+        .map(queue -> ids.stream().map(id -> new ProducerMessageId(queue.id(), id)).toList())
+        .flatMap(wanted -> messages.sent(wanted).stream())
+        .map(QueueMessage::messageId)
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -97,6 +97,11 @@ public record InboundMessage(
     throw SendTargets.noTarget();
   }
 
+  /** Converts a message that moves from Artemis, and gives it an id. */
+  public static OutgoingMessage moved(QueueAddress queue, String id, AmqpMessage sent, Instant now) {
+    return message(queue, id, sent, now, notBefore(sent, new ArtemisProperties(null, 0), now));
+  }
+
   public Address target() {
     if (message != null) {
       return message.queue();

@@ -28,6 +28,7 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
         this::principals,
         this::inspect,
         this::maintain,
+        this::moveFromArtemis,
         this::closeConnection,
         this::pause,
         this::changeRetention,
@@ -88,6 +89,16 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(admin.features().objects("features").get(0).instant("enabledAt")).isNotNull();
     assertThat(admin.encryption().objects("keys")).isNotEmpty();
     assertThat(admin.outbox().names()).contains("counts");
+  }
+
+  private void moveFromArtemis() {
+    AdminRequests admin = client.admin();
+    JsonObject move =
+        JsonObject.of("brokerId", admin.artemisQueues().objects("items").get(0).text("brokerId"))
+            .with("queue", "jms.queue.ExpiryQueue")
+            .with("dryRun", true);
+    assertThat(admin.moveFromArtemis(move).text("target"))
+        .isEqualTo("/domains/main/queues/ExpiryQueue");
   }
 
   private void maintain() {

@@ -84,6 +84,20 @@ public final class AdminRequests {
     return transport.send(Request.get("/admin/beans")).body();
   }
 
+  /** Returns the queues in the Artemis of the {@code node} that answers, as {@code items}. */
+  public JsonObject artemisQueues() {
+    return transport.send(Request.get("/admin/artemis/queues")).body();
+  }
+
+  /**
+   * Moves the next messages of a queue of Artemis. Continue while the result has a cursor. Fields:
+   * {@code brokerId}, {@code queue}, {@code domain}, {@code to}, {@code dryRun}, {@code
+   * skipFailed}, {@code cursor}.
+   */
+  public JsonObject moveFromArtemis(JsonObject move) {
+    return transport.send(Request.post("/admin/artemis/moves").body(move)).body();
+  }
+
   /** Returns the {@code commits} of applications that are in doubt. */
   public JsonObject commits() {
     return transport.send(Request.get("/admin/commits")).body();
