@@ -44,7 +44,7 @@ final class QueueMove {
   private static final String UNREACHABLE =
       "Artemis does not load the paged messages of the queue. Resume the queue if it is paused, end its prepared transactions, and move or remove its failed messages.";
   private static final String FULL =
-      "The target %s is full. Raise its maxStoredMessages or maxStoredBytes, or let its consumers work, and run the move again.";
+      "The target %s %s full. Raise its maxStoredMessages or maxStoredBytes, or let its consumers work, and run the move again.";
 
   private final MoveSource source;
   private final MoveTarget target;
@@ -238,7 +238,7 @@ final class QueueMove {
   private void refused(WaitingMessage message, RestanteException refusal) {
     ErrorCode code = refusal.code();
     if (code == ErrorCode.RESOURCE_EXHAUSTED) {
-      stop(code, FULL.formatted(target.address()));
+      stop(code, FULL.formatted(target.address(), isDryRun ? "would be" : "is"));
     } else if (code.retryable() || code == ErrorCode.NOT_FOUND || code == ErrorCode.CONFLICT) {
       throw refusal;
     } else if (message.isExpired(clock.instant())) {
