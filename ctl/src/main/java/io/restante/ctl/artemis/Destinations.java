@@ -203,7 +203,7 @@ final class Destinations {
       report.note(
           bean.where(),
           "the JNDI name " + bean.destination(),
-          "These files give it no destination with a name, so it has no definition. GET /admin/beans shows the source of the bean after the move.");
+          "These files give it no destination with a name, so it has no definition. If a destinationLookup is not bound, the bean waits. GET /admin/beans shows the source of the bean after the move.");
     }
     return Optional.empty();
   }

@@ -28,7 +28,7 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
     this(values, destinations, report, new ServerFactories(values, report));
   }
 
-  /** Returns true if an adapter or a JNDI name belongs to a broker that Restante does not replace. */
+  /** Returns true if an adapter, a connector or a JNDI name belongs to a broker that Restante does not replace. */
   boolean isOfOtherBroker(String name) {
     return factories.isOfOtherBroker(name);
   }

@@ -16,12 +16,13 @@ final class ServerFactories {
 
   private static final String PLAIN = "ConnectionFactory";
   private static final Set<String> DEFAULTS = Set.of("JmsXA", "jboss/DefaultJMSConnectionFactory");
+  private static final String UNPOOLED = "(legacy-)?connection-factory";
   private static final String OF_RESTANTE = "(artemis|restante|jms/restante)/.*";
 
   private final Expressions values;
   private final Report report;
 
-  /** Names of adapters, and relative JNDI names. */
+  /** Names of adapters and connectors, and relative JNDI names. */
   private final Set<String> ofOtherBrokers = new HashSet<>();
 
   private final Set<String> stayingOnArtemis = new HashSet<>();
@@ -70,16 +71,27 @@ final class ServerFactories {
             "name");
     ownConnectors.addAll(names(parent.all("cluster-connection"), "connector-name"));
     Set<String> ownGroups = names(parent.all("cluster-connection"), "discovery-group");
+    Set<String> exportedConnectors = new HashSet<>();
+    // An exported factory often has an outbound socket with the public address of its own server.
+    for (Element factory : parent.children()) {
+      if (parent.name().equals("server") && factory.name().matches(UNPOOLED) && isExported(factory.raw("entries").orElse(""))) {
+        exportedConnectors.addAll(values.list(factory, "connectors"));
+      }
+    }
     for (Element part : parent.children()) {
       if (part.name().startsWith("external-jms-")) {
         values.list(part, "entries").forEach(entry -> ofOtherBrokers.add(key(entry)));
+      } else if (part.name().endsWith("connector")) {
+        part.raw("name").filter(name -> !ownConnectors.contains(name) && !exportedConnectors.contains(name)).ifPresent(ofOtherBrokers::add);
       } else if (part.name().endsWith("connection-factory")) {
         List<String> connectors = values.list(part, "connectors");
         boolean isEmbedded =
             connectors.isEmpty()
                 ? ownGroups.containsAll(values.list(part, "discovery-group"))
                 : connectors.stream().anyMatch(ownConnectors::contains);
-        readFactory(part, parent, isEmbedded);
+        // For activemq-ra, a wrong guess would hide that applications lose their broker.
+        boolean isLikeExported = !part.raw("name").orElse("").equals("activemq-ra") && connectors.stream().anyMatch(exportedConnectors::contains);
+        readFactory(part, parent, isEmbedded || isLikeExported);
       }
     }
   }
@@ -91,8 +103,6 @@ final class ServerFactories {
     boolean inDefault = parent.raw("name").orElse("").equals("default");
     boolean isDefault = inDefault && name.equals("activemq-ra");
     boolean isPlain = inDefault && name.equals("InVmConnectionFactory");
-    // An exported factory often has an outbound socket with the public address of its own server.
-    boolean isExported = parent.name().equals("server") && entries.stream().anyMatch(ServerFactories::isExported);
     hasDefaultFactory |= isDefault;
     if (isDefault || isPlain) {
       new AttributeFindings(values, report).checkReplacedFactory(factory);
@@ -102,7 +112,7 @@ final class ServerFactories {
           factory.where(),
           subject + " connects over the network",
           "If Restante takes its place, its beans and senders lose that broker and its other clients. Move one application at a time.");
-    } else if (!isEmbedded && !isExported) {
+    } else if (!isEmbedded) {
       List<String> names = new ArrayList<>(entries);
       if (factory.name().startsWith("pooled")) {
         names.add(name);
@@ -156,7 +166,7 @@ final class ServerFactories {
     report.note(
         part.where(),
         subject,
-        part.name().matches("(legacy-)?connection-factory")
+        part.name().matches(UNPOOLED)
             ? "Leave it as it is. Its messages stay on that broker."
             : ServerConfiguration.SECOND_RESOURCE);
     names.forEach(name -> bindsOtherBroker(part, name));
