@@ -102,7 +102,9 @@ class ArtemisCommandTest {
     answers.add(moved(1, 0));
 
     String json =
-        run("move shop.billing --broker other --to queues/old -d eu --dry-run --skip-failed --json", 5);
+        run(
+            "move shop.billing --broker other --to queues/old -d eu --dry-run --skip-failed --json",
+            5);
 
     assertThat(moves.get(0))
         .isEqualTo(
@@ -176,7 +178,10 @@ class ArtemisCommandTest {
   }
 
   private static JsonObject problem(int status, String code) {
-    return JsonObject.of("status", status).with("code", code).with("retryable", false).with("detail", "No.");
+    return JsonObject.of("status", status)
+        .with("code", code)
+        .with("retryable", false)
+        .with("detail", "No.");
   }
 
   private String run(String command, int exitCode) {

@@ -37,15 +37,17 @@ public class DestinationResources {
   }
 
   /**
-   * Creates a missing queue as its first use by an application would. The routes of its dead letters
-   * run in the creator's name, so the administrator creates it only if applications may not.
+   * Creates a missing queue as its first use by an application would. The routes of its dead
+   * letters run in the creator's name, so the administrator creates it only if applications may
+   * not.
    */
   public void ensureForApplications(Caller administrator, QueueAddress queue) {
     applications.requireStart();
     if (missing.isMissing(queue)) {
       Caller usual = applications.caller(null);
       missing.create(
-          applications.allows(usual, Capability.QUEUE_MANAGE, queue) ? usual : administrator, queue);
+          applications.allows(usual, Capability.QUEUE_MANAGE, queue) ? usual : administrator,
+          queue);
     }
   }
 

@@ -117,7 +117,8 @@ public class MoveService {
   private synchronized void enter(String queue) {
     if (busy.contains(queue)) {
       throw new RestanteException(
-          ErrorCode.CONFLICT, "Another request moves this queue now. Wait until its run has ended.");
+          ErrorCode.CONFLICT,
+          "Another request moves this queue now. Wait until its run has ended.");
     }
     if (busy.size() >= MAX_CONCURRENT_REQUESTS) {
       throw new RestanteException(

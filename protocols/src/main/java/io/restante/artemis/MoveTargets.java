@@ -70,12 +70,14 @@ class MoveTargets {
                 .orElseThrow(
                     () ->
                         new ValidationFailedException(
-                            "to", "is required for a subscription, and for a name that means no queue in Restante"))
+                            "to",
+                            "is required for a subscription, and for a name that means no queue in Restante"))
             : ordinaryQueue(() -> AmqpAddresses.parse(request.to(), false))
                 .orElseThrow(
                     () ->
                         new ValidationFailedException(
-                            "to", "must be the name or address of a queue that is not temporary or internal"));
+                            "to",
+                            "must be the name or address of a queue that is not temporary or internal"));
     if (request.domain() == null || request.domain().equals(named.domain())) {
       return named;
     }
@@ -168,7 +170,8 @@ class MoveTargets {
               .on(queue)
               .withDetail(
                   "up to %d messages from %s of the broker %s"
-                      .formatted(messages, JmsNames.id(source.name()), JmsNames.id(source.broker())));
+                      .formatted(
+                          messages, JmsNames.id(source.name()), JmsNames.id(source.broker())));
       retry.run(() -> audit.recordAlone(entry));
     }
 

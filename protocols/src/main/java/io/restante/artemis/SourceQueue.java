@@ -229,7 +229,11 @@ final class SourceQueue implements MoveSource {
     String userId = Objects.toString(message.getUserID(), null);
     return new WaitingMessage(
         reference.getMessageID(),
-        id(broker.getNodeID() + " " + queue.getName(), reference.getMessageID(), userId, message.getTimestamp()),
+        id(
+            broker.getNodeID() + " " + queue.getName(),
+            reference.getMessageID(),
+            userId,
+            message.getTimestamp()),
         userId == null
             ? null
             : UnicodeText.cut(userId.startsWith("ID:") ? userId : "ID:" + userId, MAX_JMS_ID_BYTES),

@@ -70,7 +70,11 @@ class CoreMessageConverterTest {
       sent.setContentType(Symbol.valueOf("application/pdf"));
       sent.setAbsoluteExpiryTime(new Date(1));
       Message message =
-          amqp(new Header(), sent, new ApplicationProperties(Map.of("n", 1)), new Data(binary("05")));
+          amqp(
+              new Header(),
+              sent,
+              new ApplicationProperties(Map.of("n", 1)),
+              new Data(binary("05")));
       message.referenceOriginalMessage(message, SimpleString.of("jms.queue.orders"));
       message.reencode();
 
@@ -83,10 +87,14 @@ class CoreMessageConverterTest {
       assertThat(moved.applicationProperties())
           .isEqualTo(
               Map.of(
-                  "n", 1,
-                  "_AMQ_ORIG_QUEUE", "jms.queue.orders",
-                  "_AMQ_ORIG_ADDRESS", "jms.queue.orders",
-                  "_AMQ_ORIG_MESSAGE_ID", 0L));
+                  "n",
+                  1,
+                  "_AMQ_ORIG_QUEUE",
+                  "jms.queue.orders",
+                  "_AMQ_ORIG_ADDRESS",
+                  "jms.queue.orders",
+                  "_AMQ_ORIG_MESSAGE_ID",
+                  0L));
     }
   }
 

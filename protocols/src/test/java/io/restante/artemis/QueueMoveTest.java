@@ -197,7 +197,8 @@ class QueueMoveTest {
     Artemis add(int bytes, long expiresAt, long deliveryTime) {
       int id = messages.size();
       messages.add(
-          new WaitingMessage(id, Integer.toString(id), null, expiresAt, deliveryTime, limit -> new byte[bytes]));
+          new WaitingMessage(
+              id, Integer.toString(id), null, expiresAt, deliveryTime, limit -> new byte[bytes]));
       return this;
     }
 
@@ -230,7 +231,10 @@ class QueueMoveTest {
 
     @Override
     public List<WaitingMessage> next(int limit, Set<Long> skipped) {
-      return messages.stream().filter(each -> !skipped.contains(each.coreId())).limit(limit).toList();
+      return messages.stream()
+          .filter(each -> !skipped.contains(each.coreId()))
+          .limit(limit)
+          .toList();
     }
 
     @Override
@@ -282,7 +286,8 @@ class QueueMoveTest {
       if (bytes > limit) {
         throw new ValidationFailedException("payload", "is too large");
       }
-      return new Converted(OutgoingMessage.of(QueueAddress.of(address()), message.id(), "1"), bytes);
+      return new Converted(
+          OutgoingMessage.of(QueueAddress.of(address()), message.id(), "1"), bytes);
     }
 
     @Override

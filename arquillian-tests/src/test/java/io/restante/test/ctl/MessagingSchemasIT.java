@@ -34,11 +34,14 @@ class MessagingSchemasIT {
     assertThat(schemas).hasSizeGreaterThanOrEqualTo(18);
 
     for (Path file : schemas) {
-      Document schema = DocumentBuilderFactory.newDefaultNSInstance().newDocumentBuilder().parse(file.toFile());
+      Document schema =
+          DocumentBuilderFactory.newDefaultNSInstance().newDocumentBuilder().parse(file.toFile());
       Element server = schema.createElementNS("urn:jboss:domain:20.0", "server");
       declared(schema, "element", "subsystem").forEach(subsystem -> expand(subsystem, server));
       Path sample = directory.resolve("server.xml");
-      TransformerFactory.newDefaultInstance().newTransformer().transform(new DOMSource(server), new StreamResult(sample.toFile()));
+      TransformerFactory.newDefaultInstance()
+          .newTransformer()
+          .transform(new DOMSource(server), new StreamResult(sample.toFile()));
 
       assertThat(sample).content().contains("pre-acknowledge", "max-delivery-attempts");
       assertThat(Ctl.in(directory).run("from-artemis server.xml").expect(1).out())
@@ -68,9 +71,11 @@ class MessagingSchemasIT {
     String namespace = schema.getDocumentElement().getAttribute("targetNamespace");
     Element target =
         kind.equals("element")
-            ? (Element) parent.appendChild(schema.createElementNS(namespace, part.getAttribute("name")))
+            ? (Element)
+                parent.appendChild(schema.createElementNS(namespace, part.getAttribute("name")))
             : parent;
-    declared(schema, "complexType", part.getAttribute("type") + part.getAttribute("base")).forEach(type -> expand(type, target));
+    declared(schema, "complexType", part.getAttribute("type") + part.getAttribute("base"))
+        .forEach(type -> expand(type, target));
     declared(schema, kind, part.getAttribute("ref")).forEach(group -> expand(group, target));
     children(part).forEach(child -> expand(child, target));
   }

@@ -34,7 +34,11 @@ class CommitPathsIT extends OnH2 {
 
     assertThat(ledger.run(Ledger.step("Late", replies, "first")))
         .contains(
-            "datasources/Late", "restante_decision", "not found", "restantectl decision-table", "restante.jms.create-decision-table");
+            "datasources/Late",
+            "restante_decision",
+            "not found",
+            "restantectl decision-table",
+            "restante.jms.create-decision-table");
     ledger.commit("sql Late " + Ledger.table("h2"));
     ledger.commit(Ledger.step("Late", replies, "second"));
 

@@ -35,9 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs each command of the guide "Move from Artemis". The server zip is built after this module, and
- * one build cannot run in another one. So scripts take the places of {@code mvnw} and of the zip's
- * {@code bin}, and use what this build has made.
+ * Runs each command of the guide "Move from Artemis". The server zip is built after this module,
+ * and one build cannot run in another one. So scripts take the places of {@code mvnw} and of the
+ * zip's {@code bin}, and use what this build has made.
  */
 @Tag("system")
 class MoveGuideIT {
@@ -78,7 +78,8 @@ class MoveGuideIT {
     Files.writeString(directory.resolve("mvnw"), "ln -s \"$PROJECT/ctl\" ctl");
     Path bin = Files.createDirectory(directory.resolve("bin"));
     Files.writeString(
-        bin.resolve("restantectl"), "exec java -jar \"$PROJECT/ctl/target/restantectl.jar\" \"$@\"");
+        bin.resolve("restantectl"),
+        "exec java -jar \"$PROJECT/ctl/target/restantectl.jar\" \"$@\"");
     Files.writeString(
         bin.resolve("restante"),
         "exec java -cp '%s' -Drestante.ear='%s' -Drestante.distribution=\"$STOCK/..\" %s"

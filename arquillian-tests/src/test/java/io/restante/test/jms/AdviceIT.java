@@ -51,7 +51,17 @@ class AdviceIT {
   private static final String BEFORE = "$2";
   private static final String AFTER = "$3";
   private static final List<String> WORDS =
-      List.of("xa", "annotated", "described", "far", "local", "browsed", "bytes", "selected", "prefixed", "news");
+      List.of(
+          "xa",
+          "annotated",
+          "described",
+          "far",
+          "local",
+          "browsed",
+          "bytes",
+          "selected",
+          "prefixed",
+          "news");
 
   private final OwnServer own = JmsServer.running();
   private final Set<String> findings = new LinkedHashSet<>();
@@ -77,8 +87,10 @@ class AdviceIT {
   @Test
   void commonLibrariesAreOnlyANote() throws URISyntaxException {
     WebArchive archive = ShrinkWrap.create(WebArchive.class, "libraries.war");
-    for (Class<?> type : List.of(JmsTemplate.class, JmsComponent.class, JmsConnectionFactory.class)) {
-      archive.addAsLibrary(new File(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
+    for (Class<?> type :
+        List.of(JmsTemplate.class, JmsComponent.class, JmsConnectionFactory.class)) {
+      archive.addAsLibrary(
+          new File(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
     }
 
     assertThat(check(archive, 0)).contains("NOTE a library", "spring-jms", "camel-jms", "qpid-jms");
@@ -97,7 +109,8 @@ class AdviceIT {
     Application.patiently()
         .untilAsserted(
             () -> {
-              arrived.addAll(Application.takeTexts(RestQueue.named(own.admin(0), "main", "advice.done")));
+              arrived.addAll(
+                  Application.takeTexts(RestQueue.named(own.admin(0), "main", "advice.done")));
               assertThat(arrived).containsExactlyInAnyOrderElementsOf(WORDS);
             });
   }
@@ -108,7 +121,15 @@ class AdviceIT {
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
     int result =
         ToolProvider.getSystemJavaCompiler()
-            .run(null, errors, errors, "-proc:none", "--release=17", "-d", classes.toString(), source.toString());
+            .run(
+                null,
+                errors,
+                errors,
+                "-proc:none",
+                "--release=17",
+                "-d",
+                classes.toString(),
+                source.toString());
     assertThat(result).as(errors.toString(UTF_8)).isZero();
     WebArchive archive =
         ShrinkWrap.create(WebArchive.class, "advice.war")

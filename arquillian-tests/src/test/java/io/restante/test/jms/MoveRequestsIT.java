@@ -66,7 +66,8 @@ class MoveRequestsIT {
   static void deploy() {
     try (Management management = FaultServer.running().management(0)) {
       management.deploy(
-          ShrinkWrap.create(WebArchive.class, ARCHIVE + ".war").addClass(ArtemisClientServlet.class));
+          ShrinkWrap.create(WebArchive.class, ARCHIVE + ".war")
+              .addClass(ArtemisClientServlet.class));
     }
   }
 
@@ -118,7 +119,10 @@ class MoveRequestsIT {
     assertThat(domain.audit("artemis.move").toString()).contains(coreName);
     assertThat(taken())
         .isEqualTo(
-            IntStream.range(0, 3000).boxed().sorted(Comparator.comparing(i -> i % 3 != 0)).toList());
+            IntStream.range(0, 3000)
+                .boxed()
+                .sorted(Comparator.comparing(i -> i % 3 != 0))
+                .toList());
   }
 
   @Test
@@ -223,7 +227,13 @@ class MoveRequestsIT {
 
     run(Map.of("queue", queue.path("name").asText(), "domain", "main"));
 
-    assertThat(admin.get(queue.path("target").asText()).expect(200).json().findValue("maxAttempts").asInt())
+    assertThat(
+            admin
+                .get(queue.path("target").asText())
+                .expect(200)
+                .json()
+                .findValue("maxAttempts")
+                .asInt())
         .isEqualTo(10);
     assertThat(application("/receive-from-restante")).isEqualTo("0 in delivery 1");
   }

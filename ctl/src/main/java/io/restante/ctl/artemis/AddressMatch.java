@@ -27,7 +27,8 @@ record AddressMatch(String text, List<List<String>> words) {
 
   static AddressMatch of(String text) {
     List<String> words = text.equals("#") ? List.of() : wordsOf(text.replaceFirst("[.]?#$", ""));
-    return new AddressMatch(text, words.stream().map(word -> List.of(word.split("\\*", -1))).toList());
+    return new AddressMatch(
+        text, words.stream().map(word -> List.of(word.split("\\*", -1))).toList());
   }
 
   static List<String> wordsOf(String address) {
@@ -40,7 +41,8 @@ record AddressMatch(String text, List<List<String>> words) {
 
   boolean matches(List<String> address) {
     return (isOpen() ? address.size() >= words.size() : address.size() == words.size())
-        && IntStream.range(0, words.size()).allMatch(i -> matchesWord(words.get(i), address.get(i)));
+        && IntStream.range(0, words.size())
+            .allMatch(i -> matchesWord(words.get(i), address.get(i)));
   }
 
   private static boolean matchesWord(List<String> pieces, String word) {
@@ -56,7 +58,9 @@ record AddressMatch(String text, List<List<String>> words) {
       }
       end = start + piece.length();
     }
-    return word.startsWith(pieces.get(0)) && word.endsWith(last) && end < word.length() - last.length();
+    return word.startsWith(pieces.get(0))
+        && word.endsWith(last)
+        && end < word.length() - last.length();
   }
 
   private boolean isOpen() {
@@ -64,6 +68,8 @@ record AddressMatch(String text, List<List<String>> words) {
   }
 
   private String wildcardWords() {
-    return wordsOf(text).stream().map(word -> word.equals("*") ? "1" : "0").collect(Collectors.joining());
+    return wordsOf(text).stream()
+        .map(word -> word.equals("*") ? "1" : "0")
+        .collect(Collectors.joining());
   }
 }

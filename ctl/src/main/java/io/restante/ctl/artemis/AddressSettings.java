@@ -27,7 +27,10 @@ final class AddressSettings {
   private final Set<String> used = new HashSet<>();
 
   record Setting(AddressMatch pattern, Element element) {
- String match() { return pattern.text(); } }
+    String match() {
+      return pattern.text();
+    }
+  }
 
   /** A value, and the setting that has it. */
   record Value(String name, String text, Setting setting) {
@@ -76,12 +79,13 @@ final class AddressSettings {
   }
 
   AddressSettings(Expressions values, Report report) {
- this.report = report;
+    this.report = report;
     this.values = values;
   }
 
   static boolean hasWildcard(String address) {
-    return AddressMatch.wordsOf(address).stream().anyMatch(word -> word.equals("#") || word.equals("*"));
+    return AddressMatch.wordsOf(address).stream()
+        .anyMatch(word -> word.equals("#") || word.equals("*"));
   }
 
   void add(String match, Element element) {
@@ -90,9 +94,15 @@ final class AddressSettings {
     }
     AddressMatch pattern = AddressMatch.of(match);
     if (match.matches("(?s)[^#]*#.+")) {
-      report.problem(element.where(), "the address setting " + match, "It is left out, because Artemis allows # only at the end. Use * for each word.");
+      report.problem(
+          element.where(),
+          "the address setting " + match,
+          "It is left out, because Artemis allows # only at the end. Use * for each word.");
     } else if (!pattern.isExact() && match.chars().anyMatch(c -> "\\[(){?+^|".indexOf(c) >= 0)) {
-      report.problem(element.where(), "the address setting " + match, "It is left out, because Artemis reads it as a regular expression. Write a setting for each destination.");
+      report.problem(
+          element.where(),
+          "the address setting " + match,
+          "It is left out, because Artemis reads it as a regular expression. Write a setting for each destination.");
     } else {
       all.add(new Setting(pattern, element));
     }

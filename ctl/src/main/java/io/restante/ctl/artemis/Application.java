@@ -54,7 +54,10 @@ final class Application {
     uses = new Uses(server);
   }
 
-  /** Reads an archive twice, because its properties and manifests may come after the files that use them. */
+  /**
+   * Reads an archive twice, because its properties and manifests may come after the files that use
+   * them.
+   */
   void read(String name, Path path) {
     Map<String, String> properties = new HashMap<>();
     Archive.read(
@@ -104,7 +107,12 @@ final class Application {
     } else if (where.endsWith("META-INF/ra.xml") && text.contains(".jms.")) {
       report.note(where, "a resource adapter in an archive", ServerConfiguration.SECOND_RESOURCE);
     } else if (where.endsWith(".class")
-        && Stream.of("/jms/", "/MessageDriven;", "/ResourceAdapter;", "/DataSourceDefinition", "ConnectionFactory")
+        && Stream.of(
+                "/jms/",
+                "/MessageDriven;",
+                "/ResourceAdapter;",
+                "/DataSourceDefinition",
+                "ConnectionFactory")
             .anyMatch(text::contains)) {
       ClassFile.read(file)
           .ifPresentOrElse(
@@ -120,11 +128,14 @@ final class Application {
   /** Many libraries still have optional code for {@code javax.jms}, but they have no EJBs. */
   private static boolean isOfLibrary(String where, String text) {
     return LIBRARY.matcher(where).find()
-        || (IN_LIB.matcher(where).find() && text.contains("javax/jms/") && !text.contains("javax/ejb/"));
+        || (IN_LIB.matcher(where).find()
+            && text.contains("javax/jms/")
+            && !text.contains("javax/ejb/"));
   }
 
   private static boolean hasDependencies(Input file) {
-    return file.name().endsWith("MANIFEST.MF") || file.name().endsWith("jboss-deployment-structure.xml");
+    return file.name().endsWith("MANIFEST.MF")
+        || file.name().endsWith("jboss-deployment-structure.xml");
   }
 
   /** Returns the bytes as a text without comments. Without zero bytes, UTF-16 can be searched. */
@@ -133,7 +144,8 @@ final class Application {
     if (file.name().endsWith(".class")) {
       return text;
     }
-    return text.replaceAll(file.name().endsWith(".xml") ? "(?s)<!--.*?(-->|\\z)" : "(?m)^\\h*[#!].*", "");
+    return text.replaceAll(
+        file.name().endsWith(".xml") ? "(?s)<!--.*?(-->|\\z)" : "(?m)^\\h*[#!].*", "");
   }
 
   private void readDescriptor(Element root) {

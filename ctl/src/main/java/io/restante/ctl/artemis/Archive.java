@@ -27,7 +27,9 @@ final class Archive {
   private static final int MOST_ENTRIES = 500_000;
   private static final long MOST_BYTES = 2L << 30;
   private static final Pattern NESTED = Pattern.compile("(?is).*[.][ejwrs]ar");
-  private static final Pattern WANTED = Pattern.compile("(?is).*([.](class|xml|properties)|application[\\w-]*[.]ya?ml|MANIFEST[.]MF)");
+  private static final Pattern WANTED =
+      Pattern.compile(
+          "(?is).*([.](class|xml|properties)|application[\\w-]*[.]ya?ml|MANIFEST[.]MF)");
   private static final Pattern MODULE =
       Pattern.compile(".*?(?=WEB-INF/)|.*[.]ear!?/(?=lib/)|.*[.][ejw]ar!?/|");
 

@@ -61,14 +61,16 @@ final class Beans {
       String property = "activation-config-property";
       Part part = part(bean, property, property + "-name", property + "-value");
       ELEMENTS.forEach(
-          (element, same) -> bean.raw(element).ifPresent(text -> part.properties().put(same, text)));
+          (element, same) ->
+              bean.raw(element).ifPresent(text -> part.properties().put(same, text)));
       add(name, where.contains("jboss-ejb3.xml") ? 2 : 1, part);
       bean.raw("ejb-class").ifPresent(type -> classes.put(key(where, name), simpleName(type)));
     }
     for (Element binding : root.all("resource-adapter-binding")) {
       values
           .of(binding, "resource-adapter-name")
-          .ifPresent(name -> boundAdapters.put(key(where, binding.raw("ejb-name").orElse("*")), name));
+          .ifPresent(
+              name -> boundAdapters.put(key(where, binding.raw("ejb-name").orElse("*")), name));
     }
   }
 
@@ -96,7 +98,9 @@ final class Beans {
     } else {
       if (provider == Provider.ARTEMIS) {
         report.problem(
-            bean.where(), subject, "It stays there. If its senders move to Restante, remove the name.");
+            bean.where(),
+            subject,
+            "It stays there. If its senders move to Restante, remove the name.");
       }
       checkProperties(bean);
       addConsumer(bean);
@@ -107,7 +111,8 @@ final class Beans {
     String module = bean.get(0);
     String annotated =
         annotatedAdapters.getOrDefault(List.of(module, classes.getOrDefault(bean, "")), "");
-    return boundAdapters.getOrDefault(bean, boundAdapters.getOrDefault(List.of(module, "*"), annotated));
+    return boundAdapters.getOrDefault(
+        bean, boundAdapters.getOrDefault(List.of(module, "*"), annotated));
   }
 
   private boolean isRemote(Part bean) {
@@ -139,7 +144,8 @@ final class Beans {
           "a bean without maxSession",
           "It gets 8 messages at a time, and got 15 from Artemis. To keep that, set maxSession to 15.");
     }
-    if (has(bean, "subscriptionDurability", "Durable") && !has(bean, "shareSubscriptions", "true")) {
+    if (has(bean, "subscriptionDurability", "Durable")
+        && !has(bean, "shareSubscriptions", "true")) {
       report.note(
           where,
           "a durable subscription that is not shared",

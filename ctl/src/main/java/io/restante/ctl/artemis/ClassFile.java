@@ -51,7 +51,8 @@ final class ClassFile extends ClassVisitor {
   }
 
   /**
-   * Returns the annotations of the class and its members, with their simple names, as the children of an element.
+   * Returns the annotations of the class and its members, with their simple names, as the children
+   * of an element.
    */
   Element annotations() {
     return new Element("class", "", where, Map.of(), annotations, "");
@@ -149,14 +150,7 @@ final class ClassFile extends ClassVisitor {
 
     Values(String type, List<Element> siblings) {
       super(Opcodes.ASM9);
-      element =
-          new Element(
-simpleName(type),
-              "",
-              where,
-              new HashMap<>(),
-              new ArrayList<>(),
-              "");
+      element = new Element(simpleName(type), "", where, new HashMap<>(), new ArrayList<>(), "");
       siblings.add(element);
     }
 

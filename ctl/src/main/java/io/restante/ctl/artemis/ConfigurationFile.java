@@ -54,7 +54,9 @@ record ConfigurationFile(String profile, Set<String> givenProperties, Report rep
   }
 
   private static String refusal(Element root) {
-    if (root.namespace().matches("urn:(activemq|hornetq).*") || root.name().equals("broker") || !root.all("broker").isEmpty()) {
+    if (root.namespace().matches("urn:(activemq|hornetq).*")
+        || root.name().equals("broker")
+        || !root.all("broker").isEmpty()) {
       return " configures a separate broker. Give the standalone*.xml or domain.xml of the WildFly with your applications. To replace the broker, write definitions of its destinations for restantectl apply, and move its clients to AMQP.";
     }
     if (root.name().equals("host")) {
@@ -65,13 +67,15 @@ record ConfigurationFile(String profile, Set<String> givenProperties, Report rep
   }
 
   private void checkVersion(Element server) {
-    Element messaging = subsystems(server, MessagingSubsystem.NAME).stream().findFirst().orElse(server);
+    Element messaging =
+        subsystems(server, MessagingSubsystem.NAME).stream().findFirst().orElse(server);
     Element shown = version(server) < OLDEST_ROOT ? server : messaging;
     if (version(server) < OLDEST_ROOT || version(messaging) < OLDEST_MESSAGING) {
       report.problem(
           shown.where(),
           "the schema " + shown.namespace() + " of an older server",
-          NEEDED_SERVERS + " Upgrade the server first, and check the file that the new server writes.");
+          NEEDED_SERVERS
+              + " Upgrade the server first, and check the file that the new server writes.");
     } else if (version(messaging) == OLDEST_MESSAGING) {
       report.note(
           shown.where(),
@@ -90,7 +94,8 @@ record ConfigurationFile(String profile, Set<String> givenProperties, Report rep
     domain.all("profile").forEach(each -> profiles.put(each.raw("name").orElse(""), each));
     String choice = "Its profiles are: " + String.join(", ", profiles.keySet()) + ".";
     if (profile == null && profiles.size() != 1) {
-      throw Failure.invalid(domain.where() + ": This is a managed domain. Add --profile NAME. " + choice);
+      throw Failure.invalid(
+          domain.where() + ": This is a managed domain. Add --profile NAME. " + choice);
     }
     List<String> names = new ArrayList<>(profile == null ? profiles.keySet() : Set.of(profile));
     List<Element> parts = new ArrayList<>();
@@ -98,7 +103,8 @@ record ConfigurationFile(String profile, Set<String> givenProperties, Report rep
       Element found = profiles.get(names.get(i));
       if (found == null) {
         throw Failure.invalid(
-            "%s: The domain has no profile %s. %s".formatted(domain.where(), Identifiers.quote(names.get(i)), choice));
+            "%s: The domain has no profile %s. %s"
+                .formatted(domain.where(), Identifiers.quote(names.get(i)), choice));
       }
       parts.add(found);
       for (String included : found.raw("includes").orElse("").split("\\s+", -1)) {
@@ -140,7 +146,10 @@ record ConfigurationFile(String profile, Set<String> givenProperties, Report rep
   }
 
   private List<Map<String, String>> propertyValues(Element group) {
-    return properties(group).stream().flatMap(all -> all.children().stream()).map(Element::attributes).toList();
+    return properties(group).stream()
+        .flatMap(all -> all.children().stream())
+        .map(Element::attributes)
+        .toList();
   }
 
   private static Element withChildren(Element old, List<Element> children) {

@@ -134,7 +134,9 @@ final class Destinations {
   /** An application that is not among the archives may define the destination of a setting. */
   private void addFromSettings() {
     Set<String> defined =
-        Stream.concat(queues.keySet().stream(), topics.keySet().stream()).map(Destinations::withoutPrefix).collect(Collectors.toSet());
+        Stream.concat(queues.keySet().stream(), topics.keySet().stream())
+            .map(Destinations::withoutPrefix)
+            .collect(Collectors.toSet());
     for (AddressSettings.Setting setting : settings.all()) {
       if (setting.pattern().isExact() && !defined.contains(withoutPrefix(setting.match()))) {
         Stream.of(QUEUE, TOPIC)

@@ -58,7 +58,10 @@ final class Expressions {
 
   /** Returns the items of an attribute that has spaces between them. */
   List<String> list(Element element, String name) {
-    return of(element, name).filter(all -> !all.isEmpty()).map(all -> List.of(all.split("\\s+", -1))).orElse(List.of());
+    return of(element, name)
+        .filter(all -> !all.isEmpty())
+        .map(all -> List.of(all.split("\\s+", -1)))
+        .orElse(List.of());
   }
 
   /** Returns a value, or nothing without a report. */

@@ -72,7 +72,8 @@ public final class FromArtemisCommand implements Action {
     }
     Report report = new Report();
     Element server =
-        new ConfigurationFile(profile, properties.keySet(), report).read(terminal.read(configuration, Element.LARGEST_FILE));
+        new ConfigurationFile(profile, properties.keySet(), report)
+            .read(terminal.read(configuration, Element.LARGEST_FILE));
     Expressions values = new Expressions(server, properties, terminal.environment(), report);
     Destinations destinations = new Destinations(new AddressSettings(values, report), report);
     ServerConfiguration reader = new ServerConfiguration(values, destinations, report);

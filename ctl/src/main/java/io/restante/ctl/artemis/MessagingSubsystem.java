@@ -35,7 +35,7 @@ record MessagingSubsystem(Expressions values, Destinations destinations, Report 
           "connector-service",
           OF_A_PLUGIN);
 
-static String subject(Element part) {
+  static String subject(Element part) {
     return part.name() + part.raw("name").map(name -> " " + name).orElse("");
   }
 
@@ -43,31 +43,37 @@ static String subject(Element part) {
     KnownNames.check(root, report);
     root.all("server").stream()
         .filter(server -> !server.raw("name").orElse("").equals("restante"))
-          .skip(1)
-          .forEach(
-              other ->
-                  report.problem(
-                      other.where(),
-                      subject(other),
-                      "The definitions mix the destinations and address settings of all servers. Check each server in a file of its own."));
+        .skip(1)
+        .forEach(
+            other ->
+                report.problem(
+                    other.where(),
+                    subject(other),
+                    "The definitions mix the destinations and address settings of all servers. Check each server in a file of its own."));
     readPart(root);
   }
 
   private void readPart(Element part) {
- new AttributeFindings(values, report).checkBroker(part);
+    new AttributeFindings(values, report).checkBroker(part);
     String kind = part.name();
     switch (kind) {
       case "hornetq-server" -> {
- report.problem(part.where(), "a -jms.xml of HornetQ", "Give it the namespace urn:jboss:messaging-activemq-deployment:1.0, and rename hornetq-server to server.");
- part.children().forEach(this::readPart);
-}
-case "subsystem", "messaging-deployment", "server", "jms-destinations" ->
+        report.problem(
+            part.where(),
+            "a -jms.xml of HornetQ",
+            "Give it the namespace urn:jboss:messaging-activemq-deployment:1.0, and rename hornetq-server to server.");
+        part.children().forEach(this::readPart);
+      }
+      case "subsystem", "messaging-deployment", "server", "jms-destinations" ->
           part.children().forEach(this::readPart);
       case "jms-queue" -> destination(Destinations.QUEUE, part);
       case "jms-topic" -> destination(Destinations.TOPIC, part);
       case "address-setting" -> addressSetting(part);
       case "external-jms-queue", "external-jms-topic" ->
-          report.note(part.where(), "destinations of another broker", "Leave them as they are. Their beans must name their resource adapter, or they read an empty queue of Restante.");
+          report.note(
+              part.where(),
+              "destinations of another broker",
+              "Leave them as they are. Their beans must name their resource adapter, or they read an empty queue of Restante.");
       case "remote-acceptor", "acceptor" ->
           report.problem(
               part.where(),
@@ -103,7 +109,12 @@ case "subsystem", "messaging-deployment", "server", "jms-destinations" ->
         .findFirst()
         .or(() -> part.raw("selector"))
         .filter(selector -> !values.resolved(selector).orElse(selector).isEmpty())
-        .ifPresent(selector -> report.problem(part.where(), "the selector of " + subject(part), ServerConfiguration.NO_SELECTOR));
+        .ifPresent(
+            selector ->
+                report.problem(
+                    part.where(),
+                    "the selector of " + subject(part),
+                    ServerConfiguration.NO_SELECTOR));
   }
 
   private void addressSetting(Element part) {
@@ -120,5 +131,4 @@ case "subsystem", "messaging-deployment", "server", "jms-destinations" ->
     }
     return values.of(part, "name");
   }
-
 }

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks the destinations and factories that one archive defines, in annotations or descriptors. */
+/**
+ * Checks the destinations and factories that one archive defines, in annotations or descriptors.
+ */
 final class ResourceDefinitions {
   private static final String MODULE = "io.restante.jms";
   private static final String DEPENDENCY =
@@ -74,7 +76,9 @@ final class ResourceDefinitions {
           "WildFly generates its name, so it has no definition. Give it a %s."
               .formatted(spelling(definition, "destinationName")));
     } else {
-      server.destinations().add(isTopic ? Destinations.TOPIC : Destinations.QUEUE, name, List.of(jndiName), where);
+      server
+          .destinations()
+          .add(isTopic ? Destinations.TOPIC : Destinations.QUEUE, name, List.of(jndiName), where);
     }
     checkElements(definition, subject);
     properties(definition)
@@ -82,7 +86,8 @@ final class ResourceDefinitions {
             (key, value) -> {
               String property = "the property " + key + " of " + subject;
               if (key.equals("selector") && !isTopic && !value.isEmpty()) {
-                report.problem(where, "the selector of " + subject, ServerConfiguration.NO_SELECTOR);
+                report.problem(
+                    where, "the selector of " + subject, ServerConfiguration.NO_SELECTOR);
               } else if (key.equals("server") && !value.equals("default")) {
                 report.problem(
                     where,
@@ -111,8 +116,10 @@ final class ResourceDefinitions {
           subject,
           "This factory stays with Artemis, so no bean gets its messages. Give it the %s restante. %s No other application may define a factory with this name, even in java:app."
               .formatted(spelling(definition, "resourceAdapter"), DEPENDENCY));
-    } else if (Stream.of(ALL_MODULES, Archive.moduleOf(where)).noneMatch(modulesWithAdapter::contains)) {
-      report.problem(where, subject, "WildFly does not find the classes of the adapter. " + DEPENDENCY);
+    } else if (Stream.of(ALL_MODULES, Archive.moduleOf(where))
+        .noneMatch(modulesWithAdapter::contains)) {
+      report.problem(
+          where, subject, "WildFly does not find the classes of the adapter. " + DEPENDENCY);
     }
     checkElements(definition, subject);
     checkFields(definition, subject);
@@ -124,7 +131,8 @@ final class ResourceDefinitions {
                 report.problem(
                     where,
                     "the property " + key + " of " + subject,
-                    "With the adapter restante, it fails the deployment. Remove it." + replacementOf(key)));
+                    "With the adapter restante, it fails the deployment. Remove it."
+                        + replacementOf(key)));
   }
 
   private void checkFields(Element factory, String subject) {
@@ -143,8 +151,10 @@ final class ResourceDefinitions {
           subject + " without transactions",
           "It ignores the mode of a session. For transacted sessions or CLIENT_ACKNOWLEDGE, add the property localTransactions=true.");
     }
-    if (Stream.of("maxPoolSize", "minPoolSize").anyMatch(size -> factory.raw(spelling(factory, size)).isPresent())) {
-      report.note(where, "the pool of " + subject, "Its size has no effect. Restante needs no pool.");
+    if (Stream.of("maxPoolSize", "minPoolSize")
+        .anyMatch(size -> factory.raw(spelling(factory, size)).isPresent())) {
+      report.note(
+          where, "the pool of " + subject, "Its size has no effect. Restante needs no pool.");
     }
   }
 
@@ -156,7 +166,10 @@ final class ResourceDefinitions {
       case "group-id", "auto-group" -> " Set JMSXGroupID in each message.";
       case "connectors", "connector", "discovery-group" ->
           " If the factory connects to another broker, leave the whole definition as it is.";
-      default -> property.startsWith("deserialization-") ? " Put the classes into the server's jdk.serialFilter." : "";
+      default ->
+          property.startsWith("deserialization-")
+              ? " Put the classes into the server's jdk.serialFilter."
+              : "";
     };
   }
 
@@ -198,7 +211,9 @@ final class ResourceDefinitions {
 
   /** The field {@code clientId} of an annotation is {@code client-id} in a descriptor. */
   private static String spelling(Element definition, String field) {
-    return definition.name().contains("-") ? field.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT) : field;
+    return definition.name().contains("-")
+        ? field.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT)
+        : field;
   }
 
   private static Stream<Element> all(Element root, String annotation, String element) {

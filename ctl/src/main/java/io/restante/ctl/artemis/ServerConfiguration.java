@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the messaging and the datasources of a server, and of the files that
- * deploy such resources.
+ * Reads the messaging and the datasources of a server, and of the files that deploy such resources.
  */
-record ServerConfiguration(Expressions values, Destinations destinations, Report report, ServerFactories factories) {
+record ServerConfiguration(
+    Expressions values, Destinations destinations, Report report, ServerFactories factories) {
   static final String PLAIN_FACTORY = "java:/ConnectionFactory";
   static final String STAYS_ON_ARTEMIS =
       "This factory stays with Artemis, so no bean gets its messages. Use java:/JmsXA or an injected JMSContext.";
@@ -28,7 +28,10 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
     this(values, destinations, report, new ServerFactories(values, report));
   }
 
-  /** Returns true if an adapter, a connector or a JNDI name belongs to a broker that Restante does not replace. */
+  /**
+   * Returns true if an adapter, a connector or a JNDI name belongs to a broker that Restante does
+   * not replace.
+   */
   boolean isOfOtherBroker(String name) {
     return factories.isOfOtherBroker(name);
   }
@@ -45,7 +48,10 @@ record ServerConfiguration(Expressions values, Destinations destinations, Report
     factories.read(server);
     ConfigurationFile.subsystems(server, "datasources").forEach(this::readDatasources);
     for (Element alias : server.all("lookup")) {
-      alias.raw("lookup").flatMap(values::resolved).ifPresent(target -> destinations.alias(alias.raw("name").orElse(""), target));
+      alias
+          .raw("lookup")
+          .flatMap(values::resolved)
+          .ifPresent(target -> destinations.alias(alias.raw("name").orElse(""), target));
     }
   }
 

@@ -53,9 +53,12 @@ final class ServerFactories {
       subsystem.all("resource-adapter").forEach(this::readAdapter);
     }
     for (Element deployment : server.all("deployment")) {
-      deployment.raw("runtime-name").or(() -> deployment.raw("name"))
+      deployment
+          .raw("runtime-name")
+          .or(() -> deployment.raw("name"))
           .filter(name -> name.endsWith(".rar") && !isOfOtherBroker(name))
-          .ifPresent(name -> otherBroker(deployment, "the resource adapter " + name, List.of(name)));
+          .ifPresent(
+              name -> otherBroker(deployment, "the resource adapter " + name, List.of(name)));
     }
     checkDefaults(server);
     server.all("lookup").forEach(this::readAlias);
@@ -66,7 +69,10 @@ final class ServerFactories {
         names(
             parent.children().stream()
                 .filter(part -> part.name().endsWith("connector"))
-                .filter(part -> part.name().startsWith("in-vm") || ownSockets.contains(part.raw("socket-binding").orElse("")))
+                .filter(
+                    part ->
+                        part.name().startsWith("in-vm")
+                            || ownSockets.contains(part.raw("socket-binding").orElse("")))
                 .toList(),
             "name");
     ownConnectors.addAll(names(parent.all("cluster-connection"), "connector-name"));
@@ -74,7 +80,9 @@ final class ServerFactories {
     Set<String> exportedConnectors = new HashSet<>();
     // An exported factory often has an outbound socket with the public address of its own server.
     for (Element factory : parent.children()) {
-      if (parent.name().equals("server") && factory.name().matches(UNPOOLED) && isExported(factory.raw("entries").orElse(""))) {
+      if (parent.name().equals("server")
+          && factory.name().matches(UNPOOLED)
+          && isExported(factory.raw("entries").orElse(""))) {
         exportedConnectors.addAll(values.list(factory, "connectors"));
       }
     }
@@ -82,7 +90,9 @@ final class ServerFactories {
       if (part.name().startsWith("external-jms-")) {
         values.list(part, "entries").forEach(entry -> ofOtherBrokers.add(key(entry)));
       } else if (part.name().endsWith("connector")) {
-        part.raw("name").filter(name -> !ownConnectors.contains(name) && !exportedConnectors.contains(name)).ifPresent(ofOtherBrokers::add);
+        part.raw("name")
+            .filter(name -> !ownConnectors.contains(name) && !exportedConnectors.contains(name))
+            .ifPresent(ofOtherBrokers::add);
       } else if (part.name().endsWith("connection-factory")) {
         List<String> connectors = values.list(part, "connectors");
         boolean isEmbedded =
@@ -90,7 +100,9 @@ final class ServerFactories {
                 ? ownGroups.containsAll(values.list(part, "discovery-group"))
                 : connectors.stream().anyMatch(ownConnectors::contains);
         // For activemq-ra, a wrong guess would hide that applications lose their broker.
-        boolean isLikeExported = !part.raw("name").orElse("").equals("activemq-ra") && connectors.stream().anyMatch(exportedConnectors::contains);
+        boolean isLikeExported =
+            !part.raw("name").orElse("").equals("activemq-ra")
+                && connectors.stream().anyMatch(exportedConnectors::contains);
         readFactory(part, parent, isEmbedded || isLikeExported);
       }
     }
@@ -124,7 +136,8 @@ final class ServerFactories {
           report.note(factory.where(), "the factory " + entry, ServerConfiguration.NEEDS_LOCAL_JMS);
           checkSpelling(factory, entry, ServerConfiguration.PLAIN_FACTORY);
         } else if (isDefault && DEFAULTS.contains(key(entry))) {
-          checkSpelling(factory, entry, (key(entry).contains("/") ? "java:" : "java:/") + key(entry));
+          checkSpelling(
+              factory, entry, (key(entry).contains("/") ? "java:" : "java:/") + key(entry));
         } else if (!key(entry).matches(OF_RESTANTE)) {
           staysOnArtemis(factory, entry);
         }
@@ -135,7 +148,10 @@ final class ServerFactories {
   /** The scripts that switch to Restante remove an entry by its exact text. */
   private void checkSpelling(Element factory, String entry, String usual) {
     if (!entry.equals(usual)) {
-      report.problem(factory.where(), "the entry " + entry, "Write it as " + usual + ", or Restante cannot take this name.");
+      report.problem(
+          factory.where(),
+          "the entry " + entry,
+          "Write it as " + usual + ", or Restante cannot take this name.");
     }
   }
 
@@ -192,14 +208,22 @@ final class ServerFactories {
       values
           .of(adapter, "resource-adapter-name")
           .filter(name -> !key(name).matches("activemq-ra|restante") || isOfOtherBroker(name))
-          .ifPresent(name -> report.problem(adapter.where(), "the default resource adapter " + name,
+          .ifPresent(
+              name ->
+                  report.problem(
+                      adapter.where(),
+                      "the default resource adapter " + name,
                       "If Restante becomes the default, beans leave this adapter. Let them name it."));
     }
     for (Element bindings : server.all("default-bindings")) {
       values
           .of(bindings, "jms-connection-factory")
           .filter(name -> !DEFAULTS.contains(key(name)))
-          .ifPresent(name -> report.problem(bindings.where(), "the default factory " + name,
+          .ifPresent(
+              name ->
+                  report.problem(
+                      bindings.where(),
+                      "the default factory " + name,
                       "An injected JMSContext keeps this factory. To move it to Restante, set jms-connection-factory to java:jboss/DefaultJMSConnectionFactory."));
     }
   }

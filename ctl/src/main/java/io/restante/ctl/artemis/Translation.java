@@ -69,8 +69,15 @@ record Translation(
     Map<String, Object> fields = quotas("maxEvents", "maxBytes");
     fields.put("whenFull", WhenFull.DROP_FINISHED.name());
     fields.put("retainSeconds", RETAIN_SECONDS);
-    settings.get("expiry-address").filter(value -> !value.text().isEmpty())
-        .ifPresent(value -> report.note(value.where(), "the expiry-address of topics", "A subscription skips an expired event, and moves it to no queue."));
+    settings
+        .get("expiry-address")
+        .filter(value -> !value.text().isEmpty())
+        .ifPresent(
+            value ->
+                report.note(
+                    value.where(),
+                    "the expiry-address of topics",
+                    "A subscription skips an expired event, and moves it to no queue."));
     expiryDelay()
         .ifPresent(
             value ->
@@ -123,15 +130,25 @@ record Translation(
                   "retryFactor",
                   settings.get("redelivery-multiplier").map(Value::factor).orElse(1.0));
             });
-    settings.get("dead-letter-address").filter(value -> value.text().isEmpty())
-        .ifPresent(value -> report.note(value.where(), "an empty dead-letter-address", "Artemis drops a message after its last attempt. Restante keeps it as a dead letter."));
+    settings
+        .get("dead-letter-address")
+        .filter(value -> value.text().isEmpty())
+        .ifPresent(
+            value ->
+                report.note(
+                    value.where(),
+                    "an empty dead-letter-address",
+                    "Artemis drops a message after its last attempt. Restante keeps it as a dead letter."));
     target("dead-letter-address").ifPresent(name -> fields.put("deadLetterQueue", name));
     return fields;
   }
 
   private long attempts(Value value) {
     if (value.number() == 1) {
-      report.note(value.where(), value.subject(), "After a crash, prefetched messages count as delivered. With one attempt, they become dead letters although no bean has seen them. Allow two attempts, or redrive them.");
+      report.note(
+          value.where(),
+          value.subject(),
+          "After a crash, prefetched messages count as delivered. With one attempt, they become dead letters although no bean has seen them. Allow two attempts, or redrive them.");
     }
     if (value.number() >= 1 && value.number() <= MOST_ATTEMPTS) {
       return value.number();

@@ -14,7 +14,8 @@ record Uses(ServerConfiguration server) {
   static final String MOVED_FACTORY =
       "(java:)?/?(JmsXA|(jboss|comp)/DefaultJMSConnectionFactory|restante/(Local)?ConnectionFactory)";
 
-  static final String ALL_ARE_STORED = "Restante stores each message, so the messages survive a restart.";
+  static final String ALL_ARE_STORED =
+      "Restante stores each message, so the messages survive a restart.";
 
   private static final String NEEDS_PRINCIPAL =
       "Create a principal with the name of the user and its grants, or remove the user and the password.";
@@ -71,8 +72,14 @@ record Uses(ServerConfiguration server) {
               USE,
               "JMSXGroupID",
               "To keep the order of each group, give its queue the ordering STRICT_PER_KEY in the definitions."),
-          problem(USE, "activemq[.](management|notifications)|messaging-activemq(?![-:])|activemq[.]artemis:", NO_MANAGEMENT),
-          problem(USE, "SimpleJmsListenerContainerFactory|jms[./]listener[./]SimpleMessageListenerContainer|container-type=.simple.", NO_LISTENERS),
+          problem(
+              USE,
+              "activemq[.](management|notifications)|messaging-activemq(?![-:])|activemq[.]artemis:",
+              NO_MANAGEMENT),
+          problem(
+              USE,
+              "SimpleJmsListenerContainerFactory|jms[./]listener[./]SimpleMessageListenerContainer|container-type=.simple.",
+              NO_LISTENERS),
           problem(
               USE,
               "JMS_AMQ_(Input|Output|Save)Stream",
@@ -82,23 +89,34 @@ record Uses(ServerConfiguration server) {
               "_AMQ_(?<!\\w_AMQ_)(?!SCHED_DELIVERY|DUPL_ID|LVQ_NAME|ORIG_(QUEUE|ADDRESS)|ACTUAL_EXPIRY)\\w{1,50}",
               "Restante does not set this property, and it has no effect in a send. Remove it."),
           note(USE, "_AMQ_DUPL_ID", "It works. Another message with a used id fails the commit."),
-          note(USE, "_AMQ_LVQ_NAME", "It works in a queue with lastValue. The new message goes to the end of the queue."),
+          note(
+              USE,
+              "_AMQ_LVQ_NAME",
+              "It works in a queue with lastValue. The new message goes to the end of the queue."),
           note(USE, "getJMSRedelivered|JMSXDeliveryCount|jms_redelivered", COUNTS_PREFETCH));
 
   /** Most files have none of these words, and need no slower search. */
-  private static final List<String> HINTS = List.of("jms", "JMS", "ConnectionFactory", "activemq", "_AMQ_", "exported/");
+  private static final List<String> HINTS =
+      List.of("jms", "JMS", "ConnectionFactory", "activemq", "_AMQ_", "exported/");
 
   /** The patterns search the method of a call, which is followed by its number. */
   private static final List<Rule> CALLS =
       List.of(
           problem(CALL, "[.]setMessageListener", NO_LISTENERS),
-          problem("an asynchronous send", "/CompletionListener;", "Restante refuses it on the server. Send without a CompletionListener."),
-          problem(CALL, "^JMSContext[.]createContext", "Restante refuses it on the server. Create each context from the factory."),
+          problem(
+              "an asynchronous send",
+              "/CompletionListener;",
+              "Restante refuses it on the server. Send without a CompletionListener."),
+          problem(
+              CALL,
+              "^JMSContext[.]createContext",
+              "Restante refuses it on the server. Create each context from the factory."),
           problem(
               "INDIVIDUAL_ACKNOWLEDGE or PRE_ACKNOWLEDGE",
               "[.]create(\\w*Session|Context).*I[)]10[01]$",
               "Restante refuses these modes. Use AUTO_ACKNOWLEDGE, or CLIENT_ACKNOWLEDGE on java:/restante/LocalConnectionFactory."),
-          problem(CALL + " with a user", "Factory[.]create\\w+[(]Ljava/lang/String;", NEEDS_PRINCIPAL),
+          problem(
+              CALL + " with a user", "Factory[.]create\\w+[(]Ljava/lang/String;", NEEDS_PRINCIPAL),
           note(
               CALL,
               "[.](commit|acknowledge)[(]",
@@ -107,7 +125,10 @@ record Uses(ServerConfiguration server) {
               "a delivery delay",
               "[.]setDeliveryDelay",
               "In a topic, the subscriptions that exist when the message is due get it. A send is refused if its time to live ends before the delay."),
-          note("a priority", "[.]setPriority|;IIJ", "It orders a queue, but has no effect in a topic."),
+          note(
+              "a priority",
+              "[.]setPriority|;IIJ",
+              "It orders a queue, but has no effect in a topic."),
           note(
               "a time to live",
               "[.]setTimeToLive|;IIJ",
@@ -118,7 +139,8 @@ record Uses(ServerConfiguration server) {
               "[.]get(JMSReplyTo|JMSDestination|Queue|Topic)[(]",
               "The result may not equal the destination from JNDI. If you compare destinations, compare their names."));
 
-  private static final Pattern SQL_ERROR = Pattern.compile("java/sql/SQL\\w*Exception|persistence/(Persistence|EntityExists)Exception");
+  private static final Pattern SQL_ERROR =
+      Pattern.compile("java/sql/SQL\\w*Exception|persistence/(Persistence|EntityExists)Exception");
   private static final Pattern EXTENSION =
       Pattern.compile(
           "(?i:\\b(XPATH|XQUERY)\\s*')|hyphenated_props:|convert_string_expressions:|\\b(AMQ(Priority|Expiration|Durable|Timestamp|Size|UserID|Address|GroupID)|JMS(XDeliveryCount|Redelivered|Destination|ReplyTo))\\b");
@@ -164,10 +186,12 @@ record Uses(ServerConfiguration server) {
           .forEach(name -> rule.report(server.report(), where, name));
     }
     if (text.contains("/jms/MessageListener") && SQL_ERROR.matcher(text).find()) {
-      server.report().note(
-          where,
-          "a bean that handles SQL errors",
-          "If it catches an error of PostgreSQL and returns, the commit fails, and the attempt counts.");
+      server
+          .report()
+          .note(
+              where,
+              "a bean that handles SQL errors",
+              "If it catches an error of PostgreSQL and returns, the commit fails, and the attempt counts.");
     }
   }
 
@@ -222,7 +246,8 @@ record Uses(ServerConfiguration server) {
       report.note(where, "a use of " + name, ServerConfiguration.SECOND_RESOURCE);
     } else if (name.matches("(java:)?/?ConnectionFactory")) {
       PLAIN_FACTORY.report(report, where, name);
-    } else if (REMOTE_FACTORY.pattern().matcher(name).matches() || name.contains("jboss/exported/")) {
+    } else if (REMOTE_FACTORY.pattern().matcher(name).matches()
+        || name.contains("jboss/exported/")) {
       REMOTE_FACTORY.report(report, where, name);
     } else if (!name.matches("|java:(comp|module|app)/.*|" + MOVED_FACTORY)) {
       report.note(

@@ -67,7 +67,8 @@ final class LineItems {
             .with(target.kind() == Kind.TOPIC ? "eventId" : "messageId", id.apply(idOf(line)));
     for (String name : line.names()) {
       if (!KNOWN.contains(name) && !HISTORY.contains(name)) {
-        throw Failure.invalid("There is no field " + name + ". " + Texts.suggestion(name, KNOWN) + WRAP_PAYLOADS);
+        throw Failure.invalid(
+            "There is no field " + name + ". " + Texts.suggestion(name, KNOWN) + WRAP_PAYLOADS);
       }
       if (!line.has(name) || OF_ALL.contains(name) || HISTORY.contains(name)) {
         continue;
@@ -91,7 +92,8 @@ final class LineItems {
       throw Failure.invalid(
           "Each line must be one JSON object"
               + Json.fault(text).map(": "::concat).orElse("")
-              + "." + WRAP_PAYLOADS);
+              + "."
+              + WRAP_PAYLOADS);
     }
   }
 
@@ -103,7 +105,8 @@ final class LineItems {
   private JsonObject content(JsonObject line) {
     boolean hasPayload = line.names().contains("payload");
     if (hasPayload == line.has("body")) {
-      throw Failure.invalid("A line needs either the field payload or, for an envelope, body." + WRAP_PAYLOADS);
+      throw Failure.invalid(
+          "A line needs either the field payload or, for an envelope, body." + WRAP_PAYLOADS);
     }
     String type = line.text("contentType");
     if (target.kind() == Kind.MAILBOX) {

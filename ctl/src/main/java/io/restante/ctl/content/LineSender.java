@@ -123,7 +123,11 @@ public final class LineSender {
       if (problem != null) {
         throw new Failure(
             ExitCode.REFUSED,
-            place + problem.text("code") + ": " + withoutPosition(problem.text("detail")) + advice(problem));
+            place
+                + problem.text("code")
+                + ": "
+                + withoutPosition(problem.text("detail"))
+                + advice(problem));
       }
       duplicates += result.flag("duplicate") ? 1 : 0;
       sent += result.flag("duplicate") ? 0 : 1;

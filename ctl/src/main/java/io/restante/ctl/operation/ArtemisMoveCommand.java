@@ -91,14 +91,17 @@ final class ArtemisMoveCommand implements Action {
     }
     // A forgotten RESTANTE_DOMAIN must not put the messages where no MDB reads them.
     return JsonObject.of("domain", session.chosenDomain().orElse(null))
-        .with("to", to == null ? null : Address.parse(Identifiers.MAIN_DOMAIN, to, Kind.QUEUE).name())
+        .with(
+            "to", to == null ? null : Address.parse(Identifiers.MAIN_DOMAIN, to, Kind.QUEUE).name())
         .with("dryRun", dryRun ? true : null)
         .with("skipFailed", skipFailed ? true : null);
   }
 
   private List<JsonObject> selected(JsonObject listing) {
     List<JsonObject> queues =
-        broker == null ? listing.objects("items") : having(listing.objects("items"), "broker", broker);
+        broker == null
+            ? listing.objects("items")
+            : having(listing.objects("items"), "broker", broker);
     if (broker != null && queues.isEmpty()) {
       throw new Failure(ExitCode.REFUSED, "No broker " + broker + " has queues." + SEE_LIST);
     }
@@ -116,7 +119,8 @@ final class ArtemisMoveCommand implements Action {
           "Artemis has no queue or subscription with the core name " + name + "." + SEE_LIST);
     }
     if (found.size() > 1) {
-      throw Failure.invalid("Several brokers have the queue " + name + ". Add --broker." + SEE_LIST);
+      throw Failure.invalid(
+          "Several brokers have the queue " + name + ". Add --broker." + SEE_LIST);
     }
     return found.get(0);
   }

@@ -27,7 +27,8 @@ final class ArtemisQueueMove {
 
   ArtemisQueueMove(JsonObject queue, JsonObject options) {
     this.queue = queue;
-    this.request = options.with("brokerId", queue.text("brokerId")).with("queue", queue.text("name"));
+    this.request =
+        options.with("brokerId", queue.text("brokerId")).with("queue", queue.text("name"));
     this.last = JsonObject.of("remaining", queue.number("messages"));
   }
 
@@ -41,7 +42,10 @@ final class ArtemisQueueMove {
     }
     do {
       JsonObject body = request.with("cursor", last.text("cursor"));
-      last = session.api().call(Request.post("/admin/artemis/moves").body(body).withoutKey().waiting(WORK));
+      last =
+          session
+              .api()
+              .call(Request.post("/admin/artemis/moves").body(body).withoutKey().waiting(WORK));
       moved += last.number("moved");
       duplicates += last.number("duplicates");
       expired += last.number("expired");
@@ -82,7 +86,8 @@ final class ArtemisQueueMove {
     List<String> lines = new ArrayList<>(List.of(summary()));
     for (JsonObject failure : failures) {
       String id = failure.has("messageId") ? " (" + failure.text("messageId") + ")" : "";
-      lines.add("  Message %s%s cannot move. %s".formatted(failure.text("coreId"), id, cause(failure)));
+      lines.add(
+          "  Message %s%s cannot move. %s".formatted(failure.text("coreId"), id, cause(failure)));
     }
     if (last.has("stop")) {
       lines.add("  Stopped. " + cause(last.object("stop")));

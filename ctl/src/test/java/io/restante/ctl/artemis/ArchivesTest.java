@@ -19,7 +19,9 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** The findings in an unpacked EAR. {@code AdviceIT} has compiled classes, and follows the advice. */
+/**
+ * The findings in an unpacked EAR. {@code AdviceIT} has compiled classes, and follows the advice.
+ */
 class ArchivesTest {
   @TempDir Path directory;
 
@@ -40,7 +42,8 @@ class ArchivesTest {
     "dLQMaxResent, 3, NOTE the activation property dLQMaxResent",
     "MaxSession, secret, NOTE the unknown activation property MaxSession"
   })
-  void activationPropertyIsJudgedByItsValue(String name, String value, String finding) throws IOException {
+  void activationPropertyIsJudgedByItsValue(String name, String value, String finding)
+      throws IOException {
     write("a.jar/META-INF/ejb-jar.xml", bean(name, value));
 
     assertFinding(finding);
@@ -93,7 +96,8 @@ class ArchivesTest {
     "Queue, durable, false, NOTE the property durable",
     "Queue, colour, secret, NOTE the property colour"
   })
-  void propertyOfADestinationIsNamed(String type, String name, String value, String finding) throws IOException {
+  void propertyOfADestinationIsNamed(String type, String name, String value, String finding)
+      throws IOException {
     write(
         "META-INF/application.xml",
         """
@@ -107,8 +111,14 @@ class ArchivesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a.war/, '',", "'', export,", "'', '', PROBLEM the factory", "b.war/, '', PROBLEM the factory"})
-  void factoryNeedsTheAdapterInItsOwnModule(String module, String option, String finding) throws IOException {
+  @CsvSource({
+    "a.war/, '',",
+    "'', export,",
+    "'', '', PROBLEM the factory",
+    "b.war/, '', PROBLEM the factory"
+  })
+  void factoryNeedsTheAdapterInItsOwnModule(String module, String option, String finding)
+      throws IOException {
     write(module + "META-INF/MANIFEST.MF", "Dependencies: other, io.rest\r\n ante.jms " + option);
     write(
         "a.war/WEB-INF/web.xml",
@@ -135,7 +145,8 @@ class ArchivesTest {
     "a.jar/shop, jakarta, setTimeToLive, NOTE a time to live",
     "a.jar/shop, jakarta, commit, NOTE a call of Session.commit"
   })
-  void callCountsUnlessItIsInALibrary(String folder, String api, String method, String finding) throws IOException {
+  void callCountsUnlessItIsInALibrary(String folder, String api, String method, String finding)
+      throws IOException {
     ClassWriter type = new ClassWriter(0);
     type.visit(Opcodes.V17, 0, "A", null, "java/lang/Object", null);
     MethodVisitor code = type.visitMethod(0, "run", "()V", null, null);
@@ -187,7 +198,8 @@ class ArchivesTest {
 
   private static String bean(String name, String value) {
     return "<ejb-jar><message-driven><ejb-name>A</ejb-name>%s%s%s</message-driven></ejb-jar>"
-        .formatted(property("destination", "a"), property("maxSession", "1"), property(name, value));
+        .formatted(
+            property("destination", "a"), property("maxSession", "1"), property(name, value));
   }
 
   private static String property(String name, String value) {

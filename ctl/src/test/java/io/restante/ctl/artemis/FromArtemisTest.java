@@ -155,14 +155,26 @@ class FromArtemisTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"shop.ord*, true", "*p.*d*s, true", "shop#, true", "sh*.orders.#, true", "shop.orders*, false", "shop.ord#, false", "sh*, false", "shop.order**, false", "shop.orde*ders, false"})
+  @CsvSource({
+    "shop.ord*, true",
+    "*p.*d*s, true",
+    "shop#, true",
+    "sh*.orders.#, true",
+    "shop.orders*, false",
+    "shop.ord#, false",
+    "sh*, false",
+    "shop.order**, false",
+    "shop.orde*ders, false"
+  })
   void wildcardMatchesAsInArtemis(String match, boolean applies) throws IOException {
-    assertThat(queue(setting("jms.queue." + match, "last-value-queue='true'")).has("lastValue")).isEqualTo(applies);
+    assertThat(queue(setting("jms.queue." + match, "last-value-queue='true'")).has("lastValue"))
+        .isEqualTo(applies);
   }
 
   @ParameterizedTest
   @CsvSource({"8.0, 4.0, 1", "20.0, 15.0, 1", "community:20.0, 16.0, 0"})
-  void olderSchemaNamesTheServersThatRestanteNeeds(String root, String messaging, int exitCode) throws IOException {
+  void olderSchemaNamesTheServersThatRestanteNeeds(String root, String messaging, int exitCode)
+      throws IOException {
     String file = configuration(QUEUE).replace("community:20.0", root).replace("17.0", messaging);
 
     assertThat(check(file.getBytes(UTF_8))).isEqualTo(exitCode);
@@ -170,15 +182,22 @@ class FromArtemisTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-    "resource-adapters|<resource-adapter id='wmq.jmsra.rar'/>|0|NOTE the resource adapter wmq.jmsra.rar",
-    "resource-adapters|<resource-adapter id='wmq'><connection-definition jndi-name='java:/JmsXA'/></resource-adapter>|1|the name java:/JmsXA",
-    "ee|<default-bindings jms-connection-factory='java:/Mine'/>|1|the default factory java:/Mine",
-    "naming|<lookup name='java:/Mine' lookup='ConnectionFactory'/>|1|RESTANTE_LOCAL_JMS"})
-  void factoryInAnotherSubsystemIsNamed(String name, String part, int exitCode, String text) throws IOException {
-    String subsystem = "<profile><subsystem xmlns='urn:jboss:domain:%s:6.0'>%s</subsystem>".formatted(name, part);
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "resource-adapters|<resource-adapter id='wmq.jmsra.rar'/>|0|NOTE the resource adapter wmq.jmsra.rar",
+        "resource-adapters|<resource-adapter id='wmq'><connection-definition jndi-name='java:/JmsXA'/></resource-adapter>|1|the name java:/JmsXA",
+        "ee|<default-bindings jms-connection-factory='java:/Mine'/>|1|the default factory java:/Mine",
+        "naming|<lookup name='java:/Mine' lookup='ConnectionFactory'/>|1|RESTANTE_LOCAL_JMS"
+      })
+  void factoryInAnotherSubsystemIsNamed(String name, String part, int exitCode, String text)
+      throws IOException {
+    String subsystem =
+        "<profile><subsystem xmlns='urn:jboss:domain:%s:6.0'>%s</subsystem>".formatted(name, part);
 
-    assertThat(check(configuration("").replace("<profile>", subsystem).getBytes(UTF_8))).isEqualTo(exitCode);
+    assertThat(check(configuration("").replace("<profile>", subsystem).getBytes(UTF_8)))
+        .isEqualTo(exitCode);
     assertThat(printed.toString(UTF_8)).contains(text);
   }
 
@@ -195,7 +214,8 @@ class FromArtemisTest {
         <server-groups><server-group name="a" profile="shop">
         <system-properties><property name="queue" value="ofGroup"/></system-properties></server-group>
         <server-group name="b" profile="shop"/></server-groups></domain>
-        """.getBytes(UTF_8);
+        """
+            .getBytes(UTF_8);
 
     assertThat(check(domain, "--profile=shop", "--json")).isZero();
     assertThat(printed.toString(UTF_8)).contains("ofGroup", "the properties of server-group b");
@@ -226,9 +246,12 @@ class FromArtemisTest {
         Map.of(
             "",
             "well-formed",
-            "<configuration xmlns='urn:activemq'/>", "move its clients to AMQP",
-            "<host xmlns='urn:jboss:domain:20.0'/>", "Give the domain.xml",
-            configuration("").replace("messaging-activemq:17.0", "messaging:3.0"), "HornetQ. Restante needs WildFly 35",
+            "<configuration xmlns='urn:activemq'/>",
+            "move its clients to AMQP",
+            "<host xmlns='urn:jboss:domain:20.0'/>",
+            "Give the domain.xml",
+            configuration("").replace("messaging-activemq:17.0", "messaging:3.0"),
+            "HornetQ. Restante needs WildFly 35",
             "<domain/>",
             "no standalone",
             "<a>".repeat(101),

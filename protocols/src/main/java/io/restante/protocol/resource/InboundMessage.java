@@ -98,7 +98,8 @@ public record InboundMessage(
   }
 
   /** Converts a message that moves from Artemis, and gives it an id. */
-  public static OutgoingMessage moved(QueueAddress queue, String id, AmqpMessage sent, Instant now) {
+  public static OutgoingMessage moved(
+      QueueAddress queue, String id, AmqpMessage sent, Instant now) {
     return message(queue, id, sent, now, notBefore(sent, new ArtemisProperties(null, 0), now));
   }
 

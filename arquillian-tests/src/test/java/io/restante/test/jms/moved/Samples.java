@@ -71,8 +71,9 @@ final class Samples {
       producer().send(queue, message);
     }
     producer()
-                .setJMSCorrelationIDAsBytes(new byte[] {0, -1})
-                .setProperty("binaryCorrelation", true).send(queue, "headers");
+        .setJMSCorrelationIDAsBytes(new byte[] {0, -1})
+        .setProperty("binaryCorrelation", true)
+        .send(queue, "headers");
     producer().setJMSReplyTo(replies).setJMSType("request").send(queue, "headers");
     producer().setJMSReplyTo(topic).send(queue, "headers");
     producer().setPriority(0).send(queue, "headers");
@@ -80,7 +81,10 @@ final class Samples {
     producer().setTimeToLive(2400 * HOUR).send(queue, "headers");
     producer().setDeliveryDelay(1).send(queue, "headers");
     producer().setDisableMessageID(true).setDisableMessageTimestamp(true).send(queue, "headers");
-    producer().setProperty("JMSXGroupID", "a b").setProperty("JMSXGroupSeq", -1).send(queue, "headers");
+    producer()
+        .setProperty("JMSXGroupID", "a b")
+        .setProperty("JMSXGroupSeq", -1)
+        .send(queue, "headers");
     producer().setProperty("JMSXUserID", "ada").send(queue, "headers");
     producer().setProperty("_AMQ_DUPL_ID", "once").send(queue, "headers");
     producer().setProperty("_AMQ_LVQ_NAME", "price").send(queue, "headers");
