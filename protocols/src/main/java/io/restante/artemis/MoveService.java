@@ -60,7 +60,7 @@ public class MoveService {
   /** Returns the queues of applications, by broker and name. */
   public List<ArtemisQueue> queues(Caller caller) {
     access.requireAdministrator(caller, "artemis.list");
-    Map<String, String> ids = SourceQueue.brokerIds();
+    Map<String, String> ids = ArtemisSource.brokerIds();
     return Brokers.queues()
         .filter(queue -> ids.containsKey(queue.broker()))
         .sorted(Comparator.comparing(BrokerQueue::broker).thenComparing(BrokerQueue::name))
@@ -81,8 +81,8 @@ public class MoveService {
   /** Runs one request of a move. It is safe to repeat. */
   public MoveResult move(Caller caller, MoveRequest request) {
     access.requireAdministrator(caller, ACTION);
-    SourceQueue source =
-        SourceQueue.require(
+    ArtemisSource source =
+        ArtemisSource.require(
             required("brokerId", request.brokerId()), required("queue", request.queue()));
     BrokerQueue described = source.describe();
     MoveTargets.TargetQueue target =

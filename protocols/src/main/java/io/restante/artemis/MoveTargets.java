@@ -1,12 +1,15 @@
 package io.restante.artemis;
 
 import io.restante.access.Caller;
+import io.restante.access.Protection;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.adapter.BoundedWait;
 import io.restante.adapter.DestinationResources;
 import io.restante.engine.body.AmqpMessage;
 import io.restante.engine.body.InternalAnnotations;
+import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.ItemOrder;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
@@ -51,6 +54,7 @@ class MoveTargets {
   @Inject private QueueReader reader;
   @Inject private QueueService queues;
   @Inject private DestinationResources destinations;
+  @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private TransactionRetry retry;
   @Inject private Clock clock;
@@ -113,6 +117,7 @@ class MoveTargets {
     private final QueueAddress queue;
     private final QueuePolicy policy;
     private final QueueCounters counters;
+    private final Protection protection;
 
     private TargetQueue(
         Caller caller, BrokerQueue source, QueueAddress queue, Optional<QueueState> state) {
@@ -120,6 +125,7 @@ class MoveTargets {
       this.source = source;
       this.queue = queue;
       this.policy = state.map(QueueState::policy).orElse(JmsPolicies.QUEUE);
+      this.protection = state.map(QueueState::protection).orElse(Protection.NONE);
       this.counters = state.map(QueueState::counters).orElse(new QueueCounters(0, 0, 0, 0, 0, 0));
     }
 
@@ -146,7 +152,10 @@ class MoveTargets {
               .origin(new MessageOrigin(waiting.id(), 0))
               .replaceKey(null)
               .build();
-      int bytes = InternalAnnotations.sizeWithout(MessageEncryption.content(message).bytes());
+      // The send checks the same, but a dry run has no send.
+      MessageBody content = MessageEncryption.content(message);
+      protectedContent.requireSender(caller, queue, protection, content);
+      int bytes = InternalAnnotations.sizeWithout(content.bytes());
       if (bytes > limit()) {
         throw new RestanteException(
             ErrorCode.VALIDATION_FAILED,

@@ -155,7 +155,7 @@ class QueueMoveTest {
 
   @Test
   void idOfAMessageNeverChanges() {
-    assertThat(SourceQueue.id("broker jms.queue.orders", 17, "ID:1", 5))
+    assertThat(ArtemisSource.id("broker jms.queue.orders", 17, "ID:1", 5))
         .isEqualTo("artemis-86b7310377cab87c0abd2fa9ff4ddbc4");
   }
 

@@ -84,6 +84,9 @@ public class ArtemisClientServlet extends HttpServlet {
   /** Sends numbers as texts. With {@code urgent=3}, each third one has a high priority. */
   private static void send(JMSProducer producer, Queue queue, HttpServletRequest request) {
     producer.setDeliveryDelay(number(request, "delay")).setTimeToLive(number(request, "ttl"));
+    if (request.getParameter("group") != null) {
+      producer.setProperty("JMSXGroupID", request.getParameter("group"));
+    }
     int urgent = number(request, "urgent");
     for (int i = number(request, "from"); i < number(request, "to"); i++) {
       producer

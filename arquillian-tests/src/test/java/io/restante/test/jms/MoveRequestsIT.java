@@ -36,7 +36,7 @@ class MoveRequestsIT {
   private static final String BEFORE_REMOVAL =
       """
       RULE before the removal %1$s
-      CLASS io.restante.artemis.SourceQueue
+      CLASS io.restante.artemis.ArtemisSource
       METHOD remove
       AT ENTRY
       IF flag("%1$s")
@@ -123,6 +123,18 @@ class MoveRequestsIT {
                 .boxed()
                 .sorted(Comparator.comparing(i -> i % 3 != 0))
                 .toList());
+  }
+
+  @Test
+  void strictTargetTakesMessagesWithAndWithoutAGroup() {
+    target.put(Map.of("ordering", "STRICT_PER_KEY")).expect(201);
+    send("to=2&group=anna");
+    send("from=2&to=4");
+
+    assertThat(sum(run(Map.of()), "moved")).isEqualTo(4);
+
+    assertThat(target.receive(Map.of("maxMessages", 10)).json().findValuesAsText("orderingKey"))
+        .containsExactly("anna", "default");
   }
 
   @Test

@@ -125,9 +125,9 @@ class MovedMessagesIT {
 
     // While a batch is read from the journal, between storing and removing, and after removing.
     killAt(new Hold(directory), "CoreMessageConverter", "toAmqp", "ENTRY", 1050);
-    killAt(new Hold(directory), "SourceQueue", "remove", "ENTRY", 70);
+    killAt(new Hold(directory), "ArtemisSource", "remove", "ENTRY", 70);
     assertThat(inBothBrokers()).isGreaterThan(BACKLOG);
-    killAt(new Hold(directory), "SourceQueue", "remove", "EXIT", 50);
+    killAt(new Hold(directory), "ArtemisSource", "remove", "EXIT", 50);
     assertMovesAll();
 
     List<String> scheduled = take(sent, "scheduled=");

@@ -38,7 +38,7 @@ import org.apache.activemq.artemis.utils.collections.LinkedListIterator;
  * their order, and each removal makes room for paged messages. Artemis locks the queue object, and
  * this class never holds that lock while it waits.
  */
-final class SourceQueue implements MoveSource {
+final class ArtemisSource implements MoveSource {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -52,7 +52,7 @@ final class SourceQueue implements MoveSource {
   private final ActiveMQServer broker;
   private final Queue queue;
 
-  private SourceQueue(ActiveMQServer broker, Queue queue) {
+  private ArtemisSource(ActiveMQServer broker, Queue queue) {
     this.broker = broker;
     this.queue = queue;
   }
@@ -65,7 +65,7 @@ final class SourceQueue implements MoveSource {
   }
 
   /** Returns a queue whose messages may move. */
-  static SourceQueue require(String brokerId, String name) {
+  static ArtemisSource require(String brokerId, String name) {
     ActiveMQServer broker =
         Brokers.running().values().stream()
             .filter(each -> each.getNodeID().toString().equals(brokerId))
@@ -91,7 +91,7 @@ final class SourceQueue implements MoveSource {
       throw new ValidationFailedException(
           "queue", "must not be non-destructive, because Artemis would keep the moved messages");
     }
-    return new SourceQueue(broker, queue);
+    return new ArtemisSource(broker, queue);
   }
 
   BrokerQueue describe() {
