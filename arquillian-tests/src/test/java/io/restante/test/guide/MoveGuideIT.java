@@ -48,6 +48,12 @@ class MoveGuideIT {
       <persistence-unit name="shop"><jta-data-source>java:jboss/datasources/ShopDS</jta-data-source>
       <properties></properties></persistence-unit>
       """;
+  private static final String DRAFTS =
+      """
+      <messaging-deployment xmlns="urn:jboss:messaging-activemq-deployment:1.0"><server><jms-destinations>
+      <jms-queue name="drafts"><entry name="java:/jms/drafts"/><durable>false</durable></jms-queue>
+      </jms-destinations></server></messaging-deployment>
+      """;
 
   @TempDir private Path directory;
 
@@ -140,13 +146,17 @@ class MoveGuideIT {
   private void assertOldMessagesStayAhead() throws Exception {
     ShrinkWrap.create(WebArchive.class)
         .addClass(StartupProducer.class)
+        .addAsWebInfResource(new StringAsset(DRAFTS), "shop-jms.xml")
         .as(ZipExporter.class)
         .exportTo(directory.resolve("shop.war").toFile(), true);
     reload();
     run(block("/path/to/shop.war'") + block("deployment disable"));
 
     assertThat(run(block("--to billing-backlog") + block("move --all")))
-        .contains("invoices: would move 2 messages", "invoices: moved 2 messages")
+        .contains(
+            "invoices: would move 2 messages",
+            "invoices: moved 2 messages",
+            "drafts: moved 1 message")
         .containsPattern("jms.queue.invoices +0 +0 +/domains/main/queues/invoices");
 
     run(onThisMachine("jboss-cli.sh --connect --file=93-default-jms.cli"));

@@ -34,12 +34,16 @@ public class StartupProducer {
   @Resource(lookup = "java:app/jms/prices")
   private Topic prices;
 
+  @Resource(lookup = "java:/jms/drafts")
+  private Queue drafts;
+
   @PostConstruct
   void send() {
     String age = factory.getClass().getName().startsWith("io.restante.") ? "new" : "old";
     try (JMSContext jms = factory.createContext()) {
       jms.createSharedDurableConsumer(prices, "billing").close();
       jms.createProducer().send(invoices, age + "-1").send(invoices, age + "-2").send(prices, age);
+      jms.createProducer().send(drafts, age);
     }
   }
 }

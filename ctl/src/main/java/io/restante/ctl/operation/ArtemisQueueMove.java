@@ -92,17 +92,13 @@ final class ArtemisQueueMove {
     if (last.has("stop")) {
       lines.add("  Stopped. " + cause(last.object("stop")));
     }
-    if (!request.flag("skipFailed") && (!failures.isEmpty() || advisesToSkip())) {
+    if (!request.flag("skipFailed") && !failures.isEmpty()) {
       lines.add("  To skip failed messages, add --skip-failed. Later messages then overtake them.");
     }
     if (hasPassed() && !isComplete()) {
       lines.add("  The queue has further messages. Stop its producers, and repeat the command.");
     }
     return lines;
-  }
-
-  private boolean advisesToSkip() {
-    return last.has("stop") && last.object("stop").text("detail").contains("skip failed");
   }
 
   private String summary() {
