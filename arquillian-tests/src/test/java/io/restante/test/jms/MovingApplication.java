@@ -41,6 +41,9 @@ final class MovingApplication implements AutoCloseable {
 
   /** Deploys the application. Its bean receives from Restante, after {@link #startBean}. */
   void deploy() {
+    for (String ending : List.of("", "-replies", "-expired")) {
+      add("jms-queue", name + ending, Map.of());
+    }
     add(
         "address-setting",
         "jms.queue." + name,
@@ -52,9 +55,6 @@ final class MovingApplication implements AutoCloseable {
         "address-setting",
         "jms.topic." + name + "-topic",
         Map.of("max-delivery-attempts", "1", "dead-letter-address", "jms.queue." + name));
-    for (String ending : List.of("", "-replies", "-expired")) {
-      add("jms-queue", name + ending, Map.of());
-    }
     add("jms-topic", name + "-topic", Map.of());
     add("connection-factory", name + "-compressing", Map.of("compress-large-messages", "true"));
     String descriptor =
