@@ -1,17 +1,13 @@
 package io.restante.artemis;
 
-import io.restante.access.service.AccessControl;
 import io.restante.adapter.ArtemisCheck;
 import io.restante.artemis.MessagingServices.QueueDefinition;
 import io.restante.identifier.Identifiers;
-import io.restante.monitoring.overview.OverviewBuilder;
-import io.restante.monitoring.overview.OverviewFinding;
-import io.restante.monitoring.overview.OverviewPart;
+import io.restante.monitoring.overview.ArtemisOverview;
 import io.restante.node.ThisNode;
 import io.restante.platform.config.ProcessState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -26,21 +22,18 @@ import org.jboss.logging.Logger;
  * Otherwise it covers the queues whose MDBs receive from Restante.
  */
 @ApplicationScoped
-public class ArtemisFindings implements ArtemisCheck, OverviewPart {
+public class ArtemisFindings implements ArtemisCheck {
 
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.amqp.adapter.LocalEngine");
 
   private static final int MAX_SELECTORS = 1_000;
 
-  @Inject private AccessControl access;
+  @Inject private ArtemisOverview overview;
   @Inject private ThisNode node;
 
   private final UnconsumedQueues unconsumed = new UnconsumedQueues(LOG::warn);
   private Set<QueueDefinition> selectors = Set.of();
-
-  /** The result of the last check, so that an overview never waits for a broker. */
-  private volatile List<OverviewFinding> findings = List.of();
 
   @Override
   public void check(Set<String> queuesOfBeans) {
@@ -61,13 +54,6 @@ public class ArtemisFindings implements ArtemisCheck, OverviewPart {
             .filter(queue -> isCovered.test(queue.name())));
   }
 
-  @Override
-  public void addTo(OverviewBuilder overview) {
-    if (access.isAdministrator(overview.caller())) {
-      findings.forEach(overview::add);
-    }
-  }
-
   private void report(Stream<BrokerQueue> queues, Stream<QueueDefinition> definitions) {
     Set<QueueDefinition> before = selectors;
     selectors =
@@ -82,7 +68,7 @@ public class ArtemisFindings implements ArtemisCheck, OverviewPart {
             Identifiers.quote(queue.name()), Identifiers.quote(queue.selector()));
       }
     }
-    findings = unconsumed.update("nodes/" + node.name(), queues);
+    overview.replace(unconsumed.update("nodes/" + node.name(), queues));
   }
 
   /** Asks JNDI, because role-based access control can hide the management model. */
