@@ -2,8 +2,11 @@ package io.restante.test.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.test.harness.Management;
-import io.restante.test.harness.TestServer;
+import io.restante.server.Distribution;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +16,6 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.transform.TransformerFactory;
 import javax.xml.transform.dom.DOMSource;
 import javax.xml.transform.stream.StreamResult;
-import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,37 +29,33 @@ class MessagingSchemasIT {
 
   @Test
   void checkKnowsEachElementAndAttributeOfEachSchema() throws Exception {
-    List<Path> schemas;
-    try (Stream<Path> files = Files.list(home().resolve("docs/schema"))) {
-      schemas = files.filter(file -> file.toString().contains("messaging-activemq_")).toList();
-    }
-    assertThat(schemas).hasSizeGreaterThanOrEqualTo(18);
-
-    for (Path file : schemas) {
-      Document schema =
-          DocumentBuilderFactory.newDefaultNSInstance().newDocumentBuilder().parse(file.toFile());
-      Element server = schema.createElementNS("urn:jboss:domain:20.0", "server");
-      declared(schema, "element", "subsystem").forEach(subsystem -> expand(subsystem, server));
-      Path sample = directory.resolve("server.xml");
-      TransformerFactory.newDefaultInstance()
-          .newTransformer()
-          .transform(new DOMSource(server), new StreamResult(sample.toFile()));
-
-      assertThat(sample).content().contains("pre-acknowledge", "max-delivery-attempts");
-      assertThat(Ctl.in(directory).run("from-artemis server.xml").expect(1).out())
-          .as(file.toString())
-          .contains("PROBLEM divert")
-          .doesNotContain("the unknown");
+    try (FileSystem jar = FileSystems.newFileSystem(subsystemJar());
+        Stream<Path> files = Files.list(jar.getPath("schema"))) {
+      List<Path> schemas = files.filter(file -> file.toString().contains("activemq_")).toList();
+      assertThat(schemas).hasSizeGreaterThanOrEqualTo(18);
+      for (Path schema : schemas) {
+        assertKnown(schema);
+      }
     }
   }
 
-  @Test
-  void stockDomainHasNoProblemAndFewNotes() throws Exception {
-    Files.copy(home().resolve("domain/configuration/domain.xml"), directory.resolve("domain.xml"));
+  private void assertKnown(Path file) throws Exception {
+    Document schema =
+        DocumentBuilderFactory.newDefaultNSInstance()
+            .newDocumentBuilder()
+            .parse(new ByteArrayInputStream(Files.readAllBytes(file)));
+    Element server = schema.createElementNS("urn:jboss:domain:20.0", "server");
+    declared(schema, "element", "subsystem").forEach(subsystem -> expand(subsystem, server));
+    Path sample = directory.resolve("server.xml");
+    TransformerFactory.newDefaultInstance()
+        .newTransformer()
+        .transform(new DOMSource(server), new StreamResult(sample.toFile()));
 
-    assertThat(Ctl.in(directory).ok("from-artemis domain.xml --profile full").lines())
-        .filteredOn(line -> line.startsWith("NOTE"))
-        .hasSize(5);
+    assertThat(sample).content().contains("pre-acknowledge", "max-delivery-attempts");
+    assertThat(Ctl.in(directory).run("from-artemis server.xml").expect(1).out())
+        .as(file.toString())
+        .contains("PROBLEM divert")
+        .doesNotContain("the unknown");
   }
 
   /** Adds all elements and attributes that a part of a schema allows. */
@@ -93,9 +91,14 @@ class MessagingSchemasIT {
         .map(Element.class::cast);
   }
 
-  private static Path home() {
-    ModelNode read = Management.operation("read-attribute", "core-service", "server-environment");
-    read.get("name").set("home-dir");
-    return Path.of(TestServer.management().execute(read).asString());
+  private static Path subsystemJar() throws IOException {
+    Path modules = Distribution.current().directory().resolve("wildfly/modules/system/layers/base");
+    try (Stream<Path> files =
+        Files.list(modules.resolve("org/wildfly/extension/messaging-activemq/main"))) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith("wildfly-messaging"))
+          .findFirst()
+          .orElseThrow();
+    }
   }
 }

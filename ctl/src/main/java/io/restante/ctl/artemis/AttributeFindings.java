@@ -15,13 +15,13 @@ record AttributeFindings(Expressions values, Report report) {
       "Restante stores each message. So a send waits for a commit, and messages survive a restart.";
   private static final String KEEPS_GROUPS =
       "Restante sets no JMSXGroupID. To keep the order, let the senders set it, and give the queue the ordering STRICT_PER_KEY.";
-  private static final Rule LEGACY_ENTRIES =
+  private static final AttributeRule LEGACY_ENTRIES =
       problem(
           "legacy-entries",
           ANY,
           "Clients of HornetQ do not reach Restante. Give them Qpid JMS over AMQP, or REST.");
 
-  private static final Map<String, List<Rule>> OF_BROKER =
+  private static final Map<String, List<AttributeRule>> OF_BROKER =
       Map.of(
           "server",
           List.of(
@@ -92,7 +92,7 @@ record AttributeFindings(Expressions values, Report report) {
                   "true",
                   "Restante keeps an unused destination until you delete it, unless it is temporary.")));
 
-  private static final List<Rule> OF_FACTORY =
+  private static final List<AttributeRule> OF_FACTORY =
       List.of(
           problem(
               "transaction",
@@ -109,19 +109,19 @@ record AttributeFindings(Expressions values, Report report) {
           problem(
               "use-local-tx",
               "true",
-              "On Restante, a delivery takes part in the JTA transaction of its bean. If it must not, make the bean NOT_SUPPORTED."),
+              "On Restante, a delivery takes part in the JTA transaction of its MDB. If it must not, make the MDB NOT_SUPPORTED."),
           problem(
               "jndi-params",
               ANY,
-              "Restante looks up the destinations of beans only on this server. Bind their names here."),
+              "Restante looks up the destinations of MDBs only on this server. Bind their names here."),
           note(
               "use-jndi",
               "false",
-              "Restante first tries the destination of a bean as a JNDI name. To prevent this, give the bean useJNDI=false."),
+              "Restante first tries the destination of an MDB as a JNDI name. To prevent this, give the MDB useJNDI=false."),
           problem(
               "client-id",
               ANY,
-              "The factory of Restante has no client id. Give durable beans the activation property clientId, and let other subscribers use createSharedDurableConsumer."),
+              "The factory of Restante has no client id. Give durable MDBs the activation property clientId, and let other subscribers use createSharedDurableConsumer."),
           problem("group-id", ANY, KEEPS_GROUPS),
           problem("auto-group", "true", KEEPS_GROUPS),
           problem(
@@ -129,7 +129,11 @@ record AttributeFindings(Expressions values, Report report) {
               "true",
               "Restante acknowledges after the delivery, so a failed message comes again. For a single attempt, set maxAttempts to 1."),
           problem(
-              "(consumer|producer)-max-rate",
+              "consumer-max-rate",
+              POSITIVE,
+              "The factory of Restante limits no rate. Set maxLeasesPerSecond of the queue, which limits all its consumers together."),
+          problem(
+              "producer-max-rate",
               POSITIVE,
               "The factory of Restante limits no rate. Limit it in the application."),
           problem(
@@ -147,7 +151,7 @@ record AttributeFindings(Expressions values, Report report) {
           note(
               "consumer-window-size",
               ANY,
-              "Restante chooses the prefetch of each bean by its speed."),
+              "Restante chooses the prefetch of each MDB by its speed."),
           note(
               "compress-large-messages",
               "true",
@@ -155,7 +159,8 @@ record AttributeFindings(Expressions values, Report report) {
           note("block-on-durable-send", "false", STORES_ALL));
 
   /** The attributes and their values are regular expressions. */
-  private record Rule(boolean isProblem, Pattern attributes, String values, String advice) {}
+  private record AttributeRule(
+      boolean isProblem, Pattern attributes, String values, String advice) {}
 
   /** Checks an Artemis server or one of its children. */
   void checkBroker(Element part) {
@@ -169,7 +174,7 @@ record AttributeFindings(Expressions values, Report report) {
     factory.children().forEach(child -> check(child, OF_FACTORY, owner));
   }
 
-  private void check(Element element, List<Rule> rules, String owner) {
+  private void check(Element element, List<AttributeRule> rules, String owner) {
     // In a -jms.xml, a value is the text of a child.
     List<String> names =
         Stream.concat(
@@ -177,7 +182,7 @@ record AttributeFindings(Expressions values, Report report) {
                 element.children().stream().map(Element::name))
             .distinct()
             .toList();
-    for (Rule rule : rules) {
+    for (AttributeRule rule : rules) {
       for (String name : names.stream().filter(rule.attributes().asMatchPredicate()).toList()) {
         boolean isAny = rule.values().equals(ANY);
         String value = (isAny ? element.raw(name) : values.of(element, name)).orElse("");
@@ -193,11 +198,11 @@ record AttributeFindings(Expressions values, Report report) {
     }
   }
 
-  private static Rule problem(String attributes, String values, String advice) {
-    return new Rule(true, Pattern.compile(attributes), values, advice);
+  private static AttributeRule problem(String attributes, String values, String advice) {
+    return new AttributeRule(true, Pattern.compile(attributes), values, advice);
   }
 
-  private static Rule note(String attributes, String values, String advice) {
-    return new Rule(false, Pattern.compile(attributes), values, advice);
+  private static AttributeRule note(String attributes, String values, String advice) {
+    return new AttributeRule(false, Pattern.compile(attributes), values, advice);
   }
 }

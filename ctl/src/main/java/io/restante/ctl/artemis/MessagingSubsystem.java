@@ -13,7 +13,7 @@ record MessagingSubsystem(Expressions values, Destinations destinations, Report 
   static final String NAME = "messaging-activemq";
 
   private static final String OF_A_BRIDGE =
-      "It still reads Artemis. Between queues of Restante, use a forward. For another broker, use a bean that passes the messages on.";
+      "It still reads Artemis. Between queues of Restante, use a forward. For another broker, use an MDB that passes the messages on.";
   private static final String OF_A_PLUGIN =
       "Restante calls no such code. Move it into the applications.";
   private static final Map<String, String> WITHOUT_COUNTERPART =
@@ -73,7 +73,7 @@ record MessagingSubsystem(Expressions values, Destinations destinations, Report 
           report.note(
               part.where(),
               "destinations of another broker",
-              "Leave them as they are. Their beans must name their resource adapter, or they read an empty queue of Restante.");
+              "Leave them as they are. Their MDBs must name their resource adapter, or they read an empty queue of Restante.");
       case "remote-acceptor", "acceptor" ->
           report.problem(
               part.where(),

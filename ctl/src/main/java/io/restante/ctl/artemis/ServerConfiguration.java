@@ -13,7 +13,7 @@ record ServerConfiguration(
     Expressions values, Destinations destinations, Report report, ServerFactories factories) {
   static final String PLAIN_FACTORY = "java:/ConnectionFactory";
   static final String STAYS_ON_ARTEMIS =
-      "This factory stays with Artemis, so no bean gets its messages. Use java:/JmsXA or an injected JMSContext.";
+      "This factory stays with Artemis, so no bean gets its messages. Use java:/JmsXA or an injected JMSContext. For sessions that ignore JTA, use java:/restante/LocalConnectionFactory.";
   static final String NEEDS_LOCAL_JMS =
       "Set RESTANTE_LOCAL_JMS=true, or this factory stays with Artemis, and no bean gets its messages. On Restante, it refuses setMessageListener.";
   static final String SECOND_RESOURCE =

@@ -123,7 +123,7 @@ final class ServerFactories {
       report.problem(
           factory.where(),
           subject + " connects over the network",
-          "If Restante takes its place, its beans and senders lose that broker and its other clients. Move one application at a time.");
+          "If Restante takes its place, its MDBs and senders lose that broker and its other clients. Move one application at a time.");
     } else if (!isEmbedded) {
       List<String> names = new ArrayList<>(entries);
       if (factory.name().startsWith("pooled")) {
@@ -213,7 +213,7 @@ final class ServerFactories {
                   report.problem(
                       adapter.where(),
                       "the default resource adapter " + name,
-                      "If Restante becomes the default, beans leave this adapter. Let them name it."));
+                      "If Restante becomes the default, MDBs leave this adapter. Let them name it."));
     }
     for (Element bindings : server.all("default-bindings")) {
       values

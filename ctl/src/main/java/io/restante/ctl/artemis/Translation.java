@@ -148,7 +148,7 @@ record Translation(
       report.note(
           value.where(),
           value.subject(),
-          "After a crash, prefetched messages count as delivered. With one attempt, they become dead letters although no bean has seen them. Allow two attempts, or redrive them.");
+          "After a crash, prefetched messages count as delivered. With one attempt, they become dead letters although no MDB has seen them. Allow two attempts, or redrive them.");
     }
     if (value.number() >= 1 && value.number() <= MOST_ATTEMPTS) {
       return value.number();
@@ -197,7 +197,7 @@ record Translation(
                 report.problem(
                     value.where(),
                     value.subject(),
-                    "A full destination refuses the send, as with FAIL. A bean that sends to it waits. Let other senders handle the error."));
+                    "A full destination refuses the send, as with FAIL. An MDB that sends to it waits. Let other senders handle the error."));
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put(messages, PAGED_MESSAGES);
     fields.put(bytes, limit.orElse(PAGED_BYTES));
