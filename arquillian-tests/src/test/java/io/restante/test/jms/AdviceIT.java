@@ -116,21 +116,7 @@ class AdviceIT {
   }
 
   private WebArchive shop(String version) throws IOException {
-    Path source = Files.writeString(directory.resolve("Shop.java"), text("Shop.java", version));
-    Path classes = Files.createTempDirectory(directory, "classes");
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    int result =
-        ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                errors,
-                errors,
-                "-proc:none",
-                "--release=17",
-                "-d",
-                classes.toString(),
-                source.toString());
-    assertThat(result).as(errors.toString(UTF_8)).isZero();
+    Path classes = compile(text("Shop.java", version));
     WebArchive archive =
         ShrinkWrap.create(WebArchive.class, "advice.war")
             .setManifest(new StringAsset(text("MANIFEST.MF", version)))
@@ -143,9 +129,28 @@ class AdviceIT {
     return archive;
   }
 
+  /** Gives each class a file with the common imports, because an MDB must be a top-level class. */
+  private Path compile(String source) throws IOException {
+    Path classes = Files.createTempDirectory(directory, "classes");
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "--release=17", "-d", classes.toString()));
+    String[] importsAndTypes = source.split("\n\n", 2);
+    for (String type : importsAndTypes[1].split("(?<=\n})\n\n", -1)) {
+      Path file = directory.resolve(type.replaceFirst("(?s).*public class (\\w+).*", "$1.java"));
+      arguments.add(Files.writeString(file, importsAndTypes[0] + type).toString());
+    }
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    int result =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, errors, errors, arguments.toArray(String[]::new));
+    assertThat(result).as(errors.toString(UTF_8)).isZero();
+    return classes;
+  }
+
   /** Returns a file of the application, and collects the findings that it expects. */
   private String text(String file, String version) throws IOException {
-    String text = Files.readString(Path.of("src/test/resources/advice", file + ".txt"));
+    String text =
+        Files.readString(Path.of("src/test/resources/advice", file + ".txt")).replace("\r", "");
     CHANGE.matcher(text).results().forEach(change -> findings.add(change.group(1)));
     return CHANGE
         .matcher(text)

@@ -1,7 +1,7 @@
 package io.restante.ctl.artemis;
 
-import static io.restante.ctl.artemis.Rule.note;
-import static io.restante.ctl.artemis.Rule.problem;
+import static io.restante.ctl.artemis.FindingRule.note;
+import static io.restante.ctl.artemis.FindingRule.problem;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -27,7 +27,7 @@ final class ActivationProperties {
           """);
 
   /** The first rule that matches the beginning applies. */
-  private static final List<Rule> RULES =
+  private static final List<FindingRule> RULES =
       List.of(
           problem(NAMED, "maxSession=", "It must be 1 to 1000."),
           problem(NAMED, "transactionTimeout=", "It must be a number of seconds, or 0."),
@@ -40,12 +40,12 @@ final class ActivationProperties {
               "Artemis takes this value for NonDurable, and Restante does not. Write Durable or NonDurable."),
           note(
               NAMED,
-              "connectionFactoryLookup=(" + Uses.MOVED_FACTORY + ")$",
-              "It has no effect, because a bean needs no connection."),
+              "connectionFactoryLookup=(" + JmsUsageCheck.MOVED_FACTORY + ")$",
+              "It has no effect, because an MDB needs no connection."),
           problem(
               NAMED,
               "connectionFactoryLookup=",
-              "It has no effect. If the factory is that of another broker, let the bean name its resource adapter. Otherwise remove the property, and give the bean the user and the clientId of the factory."),
+              "It has no effect. If the factory is that of another broker, let the MDB name its resource adapter. Otherwise remove the property, and give the MDB the user and the clientId of the factory."),
           problem(
               NAMED,
               "(queue|topic)Prefix=",
@@ -53,11 +53,11 @@ final class ActivationProperties {
           problem(
               NAMED,
               "useLocalTx=",
-              "It has no effect. If the bean has a transaction, a rollback returns its message. Remove the property. To keep the message out of the transaction, make the bean NOT_SUPPORTED."),
+              "It has no effect. If the MDB has a transaction, a rollback returns its message. Remove the property. To keep the message out of the transaction, make the MDB NOT_SUPPORTED."),
           problem(
               NAMED,
               "consumerMaxRate=",
-              "Restante does not limit the rate of a bean. Remove the property, and limit the load with maxSession."),
+              "It has no effect. Remove the property. A queue has maxLeasesPerSecond, for all its consumers together."),
           problem(
               NAMED,
               "deserialization(Black|White|Deny|Allow)List=",
@@ -65,7 +65,7 @@ final class ActivationProperties {
           note(
               NAMED,
               "consumerWindowSize=",
-              "It has no effect. A fast bean prefetches messages, and releases them if it does not begin them within 200 ms."),
+              "It has no effect. A fast MDB prefetches messages, and releases them if it does not begin them within 200 ms."),
           note(
               NAMED,
               "(useDLQ|[dD]LQ(JNDIName|Handler|MaxResent)|providerAdapterJNDI|keepAlive(Millis)?|reconnectInterval|minSession|maxMessages)=",
@@ -84,7 +84,7 @@ final class ActivationProperties {
               |useGlobalPools|(scheduledT|t)hreadPoolMaxSize|enable(1xPrefixes|SharedClientID)
               |initialMessagePacketSize|protocolManagerFactoryStr)=
               """,
-              "It tunes the connection to Artemis. A bean on Restante has no connection, so WildFly logs a warning and ignores the property."),
+              "It tunes the connection to Artemis. An MDB on Restante has no connection, so WildFly logs a warning and ignores the property."),
           note(
               "the unknown activation property %s",
               "",

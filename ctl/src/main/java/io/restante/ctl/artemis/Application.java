@@ -43,7 +43,7 @@ final class Application {
   private final Report report;
   private final Beans beans;
   private final ResourceDefinitions definitions;
-  private final Uses uses;
+  private final JmsUsageCheck uses;
 
   Application(ServerConfiguration server) {
     this.server = server;
@@ -51,7 +51,7 @@ final class Application {
     report = server.report();
     beans = new Beans(server);
     definitions = new ResourceDefinitions(server);
-    uses = new Uses(server);
+    uses = new JmsUsageCheck(server);
   }
 
   /**

@@ -86,17 +86,17 @@ final class Beans {
   }
 
   private void check(Part bean, String adapter) {
-    Provider provider = Provider.of(adapter, server);
+    JmsProvider provider = JmsProvider.of(adapter, server);
     String subject = "a bean on the resource adapter " + adapter;
-    if (provider == Provider.OTHER || (provider == Provider.ARTEMIS && isRemote(bean))) {
+    if (provider == JmsProvider.OTHER || (provider == JmsProvider.ARTEMIS && isRemote(bean))) {
       report.note(bean.where(), subject, ServerConfiguration.SECOND_RESOURCE);
     } else if (isRemote(bean)) {
       report.problem(
           bean.where(),
           "a bean on a remote broker",
-          "Restante does not connect to other brokers. Let the bean name the resource adapter activemq-ra.");
+          "Restante does not connect to other brokers. Let the MDB name the resource adapter activemq-ra.");
     } else {
-      if (provider == Provider.ARTEMIS) {
+      if (provider == JmsProvider.ARTEMIS) {
         report.problem(
             bean.where(),
             subject,
@@ -134,14 +134,15 @@ final class Beans {
                 ActivationProperties.check(name, value, where, report);
               }
             });
-    get(bean, "messageSelector").ifPresent(text -> Uses.checkSelector(text, where, report));
+    get(bean, "messageSelector")
+        .ifPresent(text -> JmsUsageCheck.checkSelector(text, where, report));
     get(bean, "user")
         .or(() -> get(bean, "userName"))
-        .ifPresent(name -> Uses.checkUser(name, where, report));
+        .ifPresent(name -> JmsUsageCheck.checkUser(name, where, report));
     if (get(bean, "maxSession").isEmpty()) {
       report.note(
           where,
-          "a bean without maxSession",
+          "an MDB without maxSession",
           "It gets 8 messages at a time, and got 15 from Artemis. To keep that, set maxSession to 15.");
     }
     if (has(bean, "subscriptionDurability", "Durable")
@@ -167,7 +168,7 @@ final class Beans {
     boolean isOfTopic = get(bean, "destinationType").orElse("").endsWith("Topic");
     get(bean, "destinationLookup")
         .or(() -> get(bean, "destination"))
-        .filter(name -> Uses.checkName(name, bean.where(), report))
+        .filter(name -> JmsUsageCheck.checkName(name, bean.where(), report))
         .ifPresent(
             name ->
                 destinations.add(new Destinations.Consumer(name, isOfTopic, group, bean.where())));

@@ -16,7 +16,7 @@ final class ResourceDefinitions {
   private static final String MODULE = "io.restante.jms";
   private static final String DEPENDENCY =
       "Add the line \"Dependencies: " + MODULE + "\" to META-INF/MANIFEST.MF of its WAR or JAR.";
-  private static final Pattern EXPORTED = Pattern.compile(MODULE + "[a-z -]* export");
+  private static final Pattern EXPORTED = Pattern.compile(MODULE + "[a-z -]{0,50} export");
   private static final String ALL_MODULES = "";
   private static final Pattern ELEMENTS =
       Pattern.compile(
@@ -56,12 +56,12 @@ final class ResourceDefinitions {
     String where = definition.where();
     String jndiName = field(definition, "name");
     String subject = "the destination " + jndiName;
-    Provider provider = Provider.of(field(definition, "resourceAdapter"), server);
-    if (provider == Provider.OTHER) {
+    JmsProvider provider = JmsProvider.of(field(definition, "resourceAdapter"), server);
+    if (provider == JmsProvider.OTHER) {
       report.note(where, subject, ServerConfiguration.SECOND_RESOURCE);
       return;
     }
-    if (provider == Provider.RESTANTE) {
+    if (provider == JmsProvider.RESTANTE) {
       report.problem(
           where,
           subject,
@@ -96,7 +96,7 @@ final class ResourceDefinitions {
               } else if (!key.equals("durable")) {
                 report.note(where, property, "It has no effect. Restante takes only the name.");
               } else if (!Boolean.parseBoolean(value)) {
-                report.note(where, property, Uses.ALL_ARE_STORED);
+                report.note(where, property, JmsUsageCheck.ALL_ARE_STORED);
               }
             });
   }
@@ -104,17 +104,18 @@ final class ResourceDefinitions {
   private void factory(Element definition) {
     String where = definition.where();
     String subject = "the factory " + field(definition, "name");
-    Provider provider = Provider.of(field(definition, "resourceAdapter"), server);
+    JmsProvider provider = JmsProvider.of(field(definition, "resourceAdapter"), server);
     Map<String, String> properties = properties(definition);
-    if (provider == Provider.OTHER || (provider != Provider.RESTANTE && isRemote(properties))) {
+    if (provider == JmsProvider.OTHER
+        || (provider != JmsProvider.RESTANTE && isRemote(properties))) {
       report.note(where, subject, ServerConfiguration.SECOND_RESOURCE);
       return;
     }
-    if (provider != Provider.RESTANTE) {
+    if (provider != JmsProvider.RESTANTE) {
       report.problem(
           where,
           subject,
-          "This factory stays with Artemis, so no bean gets its messages. Give it the %s restante. %s No other application may define a factory with this name, even in java:app."
+          "This factory stays with Artemis, so no MDB gets its messages. Give it the %s restante. %s No other application may define a factory with this name, even in java:app."
               .formatted(spelling(definition, "resourceAdapter"), DEPENDENCY));
     } else if (Stream.of(ALL_MODULES, Archive.moduleOf(where))
         .noneMatch(modulesWithAdapter::contains)) {
@@ -123,7 +124,8 @@ final class ResourceDefinitions {
     }
     checkElements(definition, subject);
     checkFields(definition, subject);
-    Uses.checkUser(properties.getOrDefault("user", field(definition, "user")), where, report);
+    JmsUsageCheck.checkUser(
+        properties.getOrDefault("user", field(definition, "user")), where, report);
     properties.keySet().stream()
         .filter(key -> !key.matches("(mcf[.])?(user|password|clientId|localTransactions)"))
         .forEach(
@@ -138,12 +140,12 @@ final class ResourceDefinitions {
   private void checkFields(Element factory, String subject) {
     String where = factory.where();
     if (factory.name().equals("jms-connection-factory")
-        && Stream.of("interface-name", "user", "password", "client-id")
+        && Stream.of("user", "password", "client-id")
             .anyMatch(name -> factory.raw(name).isEmpty())) {
       report.problem(
           where,
           "missing elements of " + subject,
-          "With the adapter restante, WildFly needs interface-name, user, password and client-id. Add them. The last three may be empty.");
+          "With the adapter restante, WildFly needs user, password and client-id. Add them. They may be empty.");
     }
     if (field(factory, "transactional").equals("false")) {
       report.note(

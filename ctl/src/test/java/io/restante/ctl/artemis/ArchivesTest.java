@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -155,6 +156,14 @@ class ArchivesTest {
     Files.write(inArchive(folder + "/A.class"), type.toByteArray());
 
     assertFinding(finding);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {" ", "java:jboss/exported/"})
+  void longRepetitiveFileIsSearchedToTheEnd(String part) throws IOException {
+    write("a.properties", "value=" + part.repeat((1 << 20) / part.length()) + " JMSXGroupID");
+
+    assertFinding("PROBLEM a use of JMSXGroupID");
   }
 
   /** Null means that the archive has no finding. */

@@ -1,7 +1,7 @@
 package io.restante.ctl.artemis;
 
-import static io.restante.ctl.artemis.Rule.note;
-import static io.restante.ctl.artemis.Rule.problem;
+import static io.restante.ctl.artemis.FindingRule.note;
+import static io.restante.ctl.artemis.FindingRule.problem;
 
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the names, calls and references in an application's own files that work differently. */
-record Uses(ServerConfiguration server) {
+record JmsUsageCheck(ServerConfiguration server) {
   /** The pattern of the JNDI names that are Restante's when it is the default. */
   static final String MOVED_FACTORY =
       "(java:)?/?(JmsXA|(jboss|comp)/DefaultJMSConnectionFactory|restante/(Local)?ConnectionFactory)";
@@ -20,9 +20,9 @@ record Uses(ServerConfiguration server) {
   private static final String NEEDS_PRINCIPAL =
       "Create a principal with the name of the user and its grants, or remove the user and the password.";
   private static final String COUNTS_PREFETCH =
-      "After a crash, prefetched messages count as delivered, although no bean has seen them. Do not skip a message only because it is redelivered.";
+      "After a crash, prefetched messages count as delivered, although no MDB has seen them. Do not skip a message only because it is redelivered.";
   private static final String NO_LISTENERS =
-      "Restante refuses listeners on the server. Use a message-driven bean, or call receive, as Spring's DefaultMessageListenerContainer does.";
+      "Restante refuses listeners on the server. Use an MDB, or call receive, as Spring's DefaultMessageListenerContainer does.";
   private static final String NO_MANAGEMENT =
       "The management API of Artemis does not see the messages of Restante. Use REST, or a QueueBrowser.";
   private static final String USE = "a use of %s";
@@ -32,7 +32,7 @@ record Uses(ServerConfiguration server) {
    * The name with its scheme; as a constant of a class, which follows its length; and relative, in
    * XML, an expression or properties.
    */
-  private static final Rule PLAIN_FACTORY =
+  private static final FindingRule PLAIN_FACTORY =
       problem(
           "a use of " + ServerConfiguration.PLAIN_FACTORY,
           """
@@ -42,20 +42,20 @@ record Uses(ServerConfiguration server) {
           """,
           ServerConfiguration.NEEDS_LOCAL_JMS);
 
-  private static final Rule REMOTE_FACTORY =
+  private static final FindingRule REMOTE_FACTORY =
       problem(
           USE,
           "(java:/?(jboss/exported/)?(jms/)?|jms/)RemoteConnectionFactory\\b|java:/?jboss/exported/[\\w/]{0,200}(ConnectionFactory|CF)\\b",
-          "This factory stays with Artemis, so no bean gets its messages. On the same server, use java:/JmsXA. From another process, use Qpid JMS over AMQP. If the name is that of another broker, leave it.");
+          "This factory stays with Artemis, so no MDB gets its messages. On the same server, use java:/JmsXA. From another process, use Qpid JMS over AMQP. If the name is that of another broker, leave it.");
 
   /** The name of a connector is only an activation property, and that of a logger is no use. */
-  private static final Rule CLASSES =
+  private static final FindingRule CLASSES =
       problem(
           "a use of classes of Artemis",
           "org(?<!level[.]org|logger[.]org|name=[\"']?org)[./]apache[./]activemq[./]artemis[./](?!core[.]remoting[.])",
           "A cast of a message, session or factory of Restante fails. Use only jakarta.jms, and REST in place of the management API.");
 
-  private static final List<Rule> TEXTS =
+  private static final List<FindingRule> TEXTS =
       List.of(
           PLAIN_FACTORY,
           REMOTE_FACTORY,
@@ -100,7 +100,7 @@ record Uses(ServerConfiguration server) {
       List.of("jms", "JMS", "ConnectionFactory", "activemq", "_AMQ_", "exported/");
 
   /** The patterns search the method of a call, which is followed by its number. */
-  private static final List<Rule> CALLS =
+  private static final List<FindingRule> CALLS =
       List.of(
           problem(CALL, "[.]setMessageListener", NO_LISTENERS),
           problem(
@@ -177,7 +177,7 @@ record Uses(ServerConfiguration server) {
     if (HINTS.stream().noneMatch(text::contains)) {
       return;
     }
-    for (Rule rule : TEXTS) {
+    for (FindingRule rule : TEXTS) {
       rule.pattern()
           .matcher(text)
           .results()
@@ -190,7 +190,7 @@ record Uses(ServerConfiguration server) {
           .report()
           .note(
               where,
-              "a bean that handles SQL errors",
+              "an MDB that handles SQL errors",
               "If it catches an error of PostgreSQL and returns, the commit fails, and the attempt counts.");
     }
   }
@@ -224,7 +224,7 @@ record Uses(ServerConfiguration server) {
     }
     Stream.of("Resource", "resource-ref", "resource-env-ref")
         .flatMap(kind -> root.all(kind).stream())
-        .filter(Uses::isOfFactory)
+        .filter(JmsUsageCheck::isOfFactory)
         .forEach(
             found ->
                 Stream.of("lookup", "mappedName", "lookup-name", "mapped-name", "jndi-name")
@@ -234,7 +234,7 @@ record Uses(ServerConfiguration server) {
   private static boolean isOfFactory(Element reference) {
     return Stream.of("type", "res-type", "resource-env-ref-type")
         .flatMap(field -> reference.raw(field).stream())
-        .anyMatch(type -> type.matches(".*jms[./]\\w*ConnectionFactory.*"));
+        .anyMatch(type -> type.matches("(?s).*jms[./]\\w*ConnectionFactory.*"));
   }
 
   /** A name of the application itself is checked where it is defined. */

@@ -1,13 +1,13 @@
 package io.restante.ctl.artemis;
 
 /** The provider behind the resource adapter that a bean or a definition names. */
-enum Provider {
+enum JmsProvider {
   UNNAMED,
   RESTANTE,
   ARTEMIS,
   OTHER;
 
-  static Provider of(String adapter, ServerConfiguration server) {
+  static JmsProvider of(String adapter, ServerConfiguration server) {
     if (adapter.isEmpty()) {
       return UNNAMED;
     }

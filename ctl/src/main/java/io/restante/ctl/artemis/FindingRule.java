@@ -3,13 +3,13 @@ package io.restante.ctl.artemis;
 import java.util.regex.Pattern;
 
 /** A pattern in an archive, with the finding that it causes. */
-record Rule(boolean isProblem, String subject, Pattern pattern, String advice) {
-  static Rule problem(String subject, String pattern, String advice) {
-    return new Rule(true, subject, Pattern.compile(pattern), advice);
+record FindingRule(boolean isProblem, String subject, Pattern pattern, String advice) {
+  static FindingRule problem(String subject, String pattern, String advice) {
+    return new FindingRule(true, subject, Pattern.compile(pattern), advice);
   }
 
-  static Rule note(String subject, String pattern, String advice) {
-    return new Rule(false, subject, Pattern.compile(pattern), advice);
+  static FindingRule note(String subject, String pattern, String advice) {
+    return new FindingRule(false, subject, Pattern.compile(pattern), advice);
   }
 
   /** Reports the finding. The name replaces a {@code %s} in the subject. */
