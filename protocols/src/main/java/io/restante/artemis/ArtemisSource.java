@@ -80,7 +80,7 @@ final class ArtemisSource implements MoveSource {
     if (queue == null || !queue.getName().toString().equals(name)) {
       throw new RestanteException(
           ErrorCode.NOT_FOUND,
-          "Artemis has no queue %s. Use its core name, such as jms.queue.orders. A queue that an archive defines needs its deployment."
+          "Artemis has no queue %s. Use its core name, such as jms.queue.orders."
               .formatted(Identifiers.quote(name)));
     }
     if (!Brokers.isOfApplications(queue)) {
