@@ -171,7 +171,13 @@ final class Beans {
         .filter(name -> JmsUsageCheck.checkName(name, bean.where(), report))
         .ifPresent(
             name ->
-                destinations.add(new Destinations.Consumer(name, isOfTopic, group, bean.where())));
+                destinations.add(
+                    new Destinations.Consumer(
+                        name,
+                        get(bean, "destinationLookup").isPresent(),
+                        isOfTopic,
+                        group,
+                        bean.where())));
   }
 
   private boolean has(Part bean, String name, String value) {

@@ -8,6 +8,7 @@ import io.restante.identifier.JmsNames;
 import io.restante.topic.GroupAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,15 +37,18 @@ final class Destinations {
   private final Map<String, String> topics = new TreeMap<>();
   private final Map<String, String> byJndiName = new HashMap<>();
   private final Map<String, String> aliases = new HashMap<>();
+  private final Set<String> withGeneratedNames = new HashSet<>();
   private final List<Consumer> consumers = new ArrayList<>();
 
   /**
    * A message-driven bean.
    *
    * @param destination a JNDI name, or a name
+   * @param isLookup whether the MDB needs the JNDI name to be bound
    * @param group the name of its durable subscription with its client id, or null
    */
-  record Consumer(String destination, boolean isOfTopic, String group, String where) {}
+  record Consumer(
+      String destination, boolean isLookup, boolean isOfTopic, String group, String where) {}
 
   Destinations(AddressSettings settings, Report report) {
     this.settings = settings;
@@ -85,6 +89,11 @@ final class Destinations {
 
   void add(Consumer consumer) {
     consumers.add(consumer);
+  }
+
+  /** Notes the JNDI name of a destination whose own name WildFly generates. */
+  void addUnnamed(String jndiName) {
+    withGeneratedNames.add(relative(jndiName));
   }
 
   void alias(String jndiName, String target) {
@@ -191,7 +200,8 @@ final class Destinations {
 
   private Optional<String> sourceOf(Consumer bean) {
     String jndiName = relative(bean.destination());
-    String bound = byJndiName.get(aliases.getOrDefault(jndiName, jndiName));
+    String target = aliases.getOrDefault(jndiName, jndiName);
+    String bound = byJndiName.get(target);
     if (bound != null) {
       return Optional.of(bound);
     }
@@ -201,11 +211,18 @@ final class Destinations {
     }
     if (AddressSettings.hasWildcard(bean.destination())) {
       reportWildcard(bean.destination(), bean.where());
+    } else if (bean.isLookup()
+        && !withGeneratedNames.contains(target)
+        && !target.startsWith("comp/env/")) {
+      report.problem(
+          bean.where(),
+          "the unbound JNDI name " + bean.destination(),
+          "These files define no such destination of the server's Artemis. On Restante, an MDB waits until its destinationLookup is bound. Add the archive that defines it to the check, or write the plain name into the activation property destination.");
     } else {
       report.note(
           bean.where(),
           "the JNDI name " + bean.destination(),
-          "These files give it no destination with a name, so it has no definition. If a destinationLookup is not bound, the bean waits. GET /admin/beans shows the source of the bean after the move.");
+          "These files give it no destination with a name, so it has no definition. GET /admin/beans shows the source of the bean after the move.");
     }
     return Optional.empty();
   }

@@ -70,6 +70,7 @@ final class ResourceDefinitions {
     boolean isTopic = field(definition, "interfaceName").endsWith("Topic");
     String name = field(definition, "destinationName");
     if (name.isEmpty()) {
+      server.destinations().addUnnamed(jndiName);
       report.note(
           where,
           subject,
@@ -121,6 +122,12 @@ final class ResourceDefinitions {
         .noneMatch(modulesWithAdapter::contains)) {
       report.problem(
           where, subject, "WildFly does not find the classes of the adapter. " + DEPENDENCY);
+    }
+    if (!server.factories().define(field(definition, "name"), this)) {
+      report.problem(
+          where,
+          subject + " in two archives",
+          "With the adapter restante, the second deployment fails, even in java:app. Give each factory a unique name.");
     }
     checkElements(definition, subject);
     checkFields(definition, subject);

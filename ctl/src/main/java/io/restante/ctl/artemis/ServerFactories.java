@@ -1,8 +1,10 @@
 package io.restante.ctl.artemis;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -26,6 +28,7 @@ final class ServerFactories {
   private final Set<String> ofOtherBrokers = new HashSet<>();
 
   private final Set<String> stayingOnArtemis = new HashSet<>();
+  private final Map<String, ResourceDefinitions> definedIn = new HashMap<>();
   private boolean hasDefaultFactory;
 
   ServerFactories(Expressions values, Report report) {
@@ -35,6 +38,11 @@ final class ServerFactories {
 
   boolean isOfOtherBroker(String name) {
     return ofOtherBrokers.contains(key(name));
+  }
+
+  /** Notes a factory that an archive defines. Returns false if another archive has its name. */
+  boolean define(String jndiName, ResourceDefinitions archive) {
+    return definedIn.computeIfAbsent(key(jndiName), first -> archive).equals(archive);
   }
 
   void read(Element server) {

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class ArchivesTest {
   @CsvSource({
     "useLocalTx, true, PROBLEM the activation property useLocalTx",
     "useLocalTx, false,",
+    "destinationLookup, queue/a, PROBLEM the unbound JNDI name queue/a",
     "password, ${secret},",
     "maxSession, ${slots:4},",
     "queuePrefix, jms.queue.,",
@@ -48,6 +50,17 @@ class ArchivesTest {
     write("a.jar/META-INF/ejb-jar.xml", bean(name, value));
 
     assertFinding(finding);
+  }
+
+  @Test
+  void twoArchivesMustNotDefineOneFactory() throws IOException {
+    String descriptor =
+        "<application><jms-connection-factory><name>java:app/F</name></jms-connection-factory></application>";
+    write("META-INF/application.xml", descriptor);
+    write("../stock.ear/META-INF/application.xml", descriptor);
+
+    assertThat(check()).doesNotContain("in two archives");
+    assertThat(check("stock.ear")).contains("PROBLEM the factory java:app/F in two archives");
   }
 
   @Test
@@ -179,7 +192,7 @@ class ArchivesTest {
     }
   }
 
-  private String check() throws IOException {
+  private String check(String... moreArchives) throws IOException {
     Files.writeString(
         directory.resolve("server.xml"),
         """
@@ -191,7 +204,10 @@ class ArchivesTest {
         """);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), directory);
-    Restantectl.run(terminal, "from-artemis", "server.xml", "shop.ear");
+    Restantectl.run(
+        terminal,
+        Stream.concat(Stream.of("from-artemis", "server.xml", "shop.ear"), Stream.of(moreArchives))
+            .toArray(String[]::new));
     return out.toString(UTF_8);
   }
 
@@ -200,7 +216,7 @@ class ArchivesTest {
   }
 
   private Path inArchive(String file) throws IOException {
-    Path path = directory.resolve("shop.ear").resolve(file);
+    Path path = directory.resolve("shop.ear").resolve(file).normalize();
     Files.createDirectories(path.getParent());
     return path;
   }
