@@ -24,6 +24,7 @@ final class DeclaredRoutes {
 
   private static final String CONTEXT = "/restante";
   private static final String CLASSES = "WEB-INF/classes/";
+  private static final String PROTOCOLS = "restante-protocols";
 
   private DeclaredRoutes() {}
 
@@ -37,9 +38,8 @@ final class DeclaredRoutes {
       throws IOException, ReflectiveOperationException {
     List<String> names = unpackWar(ear, scratch);
     NavigableSet<Route> routes = new TreeSet<>();
-    try (URLClassLoader classes =
-        new URLClassLoader(
-            new URL[] {scratch.toUri().toURL()}, DeclaredRoutes.class.getClassLoader())) {
+    URL[] code = {scratch.toUri().toURL(), scratch.resolve(PROTOCOLS).toUri().toURL()};
+    try (URLClassLoader classes = new URLClassLoader(code, DeclaredRoutes.class.getClassLoader())) {
       for (String name : names) {
         // Nested classes and the servlet have no routes, and need libraries that tests lack.
         if (!name.contains("$") && !name.startsWith("io.restante.web.servlet.")) {
@@ -105,6 +105,8 @@ final class DeclaredRoutes {
         Files.createDirectories(target.getParent());
         Files.write(target, war.readAllBytes());
         names.add(file.substring(0, file.length() - ".class".length()).replace('/', '.'));
+      } else if (entry.getName().startsWith("WEB-INF/lib/" + PROTOCOLS)) {
+        Files.write(scratch.resolve(PROTOCOLS), war.readAllBytes());
       }
     }
   }
