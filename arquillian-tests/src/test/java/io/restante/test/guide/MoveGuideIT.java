@@ -117,7 +117,9 @@ class MoveGuideIT {
   void eachCommandWorks() throws Exception {
     assertThat(run(block("./mvnw") + block("from-artemis"))).contains("restante.yaml");
     launcher = start(block("bin/restante dev"), "run.log");
-    patiently().until(() -> !launcher.isAlive() || read("run.log").contains("Restante is ready"));
+    patiently()
+        .until(
+            () -> read("run.log"), log -> !launcher.isAlive() || log.contains("Restante is ready"));
     assertThat(read("run.log")).contains("Restante is ready");
 
     try (Connection shop = DriverManager.getConnection(postgres.jdbcUrl());
