@@ -18,8 +18,8 @@ final class PeerComparison {
   private static final List<Named> CASES =
       List.of(
           new Named("mailbox", "mailboxes over REST: submit, pull, acknowledge; 64 clients"),
-          new Named("step.slots16", "bean: receive, write a row, send; 16 at a time"),
-          new Named("step.slots1", "the same, one at a time"),
+          new Named("step.slots16", "two MDBs in a chain, each with a row and a send; 16 sessions"),
+          new Named("step.slots1", "the same, one session"),
           new Named("amqp.step.clients1", "one remote client that waits for each answer"),
           new Named("amqp.step.clients64", "64 such clients"),
           new Named("amqp.longStream", "a stream with 256 messages in flight"),

@@ -19,10 +19,13 @@ final class StepArchive {
   private static final List<String> CLASSES =
       List.of(
           "BetweenTopics",
+          "BetweenTopicsNext",
           "OneSlot",
+          "OneSlotNext",
           "Round",
           "RoundServlet",
           "SixteenSlots",
+          "SixteenSlotsNext",
           "Step",
           "StepRow",
           "Units");

@@ -20,24 +20,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
-/** Measures the steps of a message-driven bean on Restante, and on Artemis with XA. */
+/** Measures a chain of two MDBs on Restante, and on Artemis with XA. */
 public final class StepBench {
   private static final List<Case> CASES =
       Stream.concat(
               Stream.of(
-                  new Case("slots16", "restante", "sixteen", 0, 2),
-                  new Case("slots16Work10", "restante", "sixteen", 10, 1.5),
-                  new Case("slots1", "restante", "one", 0, 3),
-                  new Case("topics", "restante", "events", 0, 1.3)),
+                  new Case("slots16", "restante", "sixteen", 0, 1.6),
+                  new Case("slots16Work10", "restante", "sixteen", 10, 0),
+                  new Case("slots1", "restante", "one", 0, 2.29),
+                  new Case("topics", "restante", "events", 0, 0)),
               StepDatabases.UNITS.stream()
                   .skip(1)
                   .filter(unit -> SystemPostgres.isInstalled() || !unit.startsWith("postgres"))
                   .flatMap(StepBench::casesOf))
           .toList();
 
-  /** The steps of a second, until a round has shown the rate. */
+  /** The messages of a second, until a round has shown the rate. */
   private static final double FIRST_RATE = 100;
 
+  private static final int SINGLE_MESSAGES_PER_ROUND = 4;
   private static final int PREFETCH = 500;
   private static final String THIS_BUILD = "restante";
 
@@ -108,13 +109,13 @@ public final class StepBench {
         servers.database(), cases.stream().map(Case::unit).collect(Collectors.toSet()));
   }
 
-  /** An XA datasource has no goal. */
+  /** Only queues with a plain datasource on MariaDB have goals. */
   private static Stream<Case> casesOf(String unit) {
-    boolean isXa = unit.endsWith("Xa");
+    boolean hasGoals = unit.equals("mariadb");
     return Stream.of(
-        new Case(unit + "16", unit, "sixteen", 0, isXa ? 0 : 1.3),
-        new Case(unit + "1", unit, "one", 0, isXa ? 0 : 1),
-        new Case(unit + "Topics", unit, "events", 0, isXa ? 0 : 1.3));
+        new Case(unit + "16", unit, "sixteen", 0, hasGoals ? 1.3 : 0),
+        new Case(unit + "1", unit, "one", 0, hasGoals ? 0.9 : 0),
+        new Case(unit + "Topics", unit, "events", 0, 0));
   }
 
   private static List<Case> cases(List<String> names) {
@@ -147,18 +148,32 @@ public final class StepBench {
           systems.stream()
               .<Runnable>map(system -> () -> round("round", system, load, figures))
               .toArray(Runnable[]::new));
+      form.alternate(
+          systems.stream()
+              .<Runnable>map(system -> () -> measureLatency(system, load))
+              .toArray(Runnable[]::new));
     }
   }
 
-  /** A round has as many steps as the last one has done in the time of a round. */
+  private void measureLatency(StepSystem system, Case load) {
+    long lastRow = system.lastRow(load);
+    for (int i = 0; i < SINGLE_MESSAGES_PER_ROUND; i++) {
+      figures.add(
+          "step." + load.name() + "." + system.name() + ".idleMillis", system.latency(load));
+    }
+    system.verify(load, SINGLE_MESSAGES_PER_ROUND, lastRow);
+  }
+
+  /** A round has as many messages as the last one has done in the time of a round. */
   private void round(String phase, StepSystem system, Case load, Figures into) {
     String rate = "step." + load.name() + "." + system.name();
-    int steps =
+    int messages =
         (int) Math.ceil(lastRates.getOrDefault(rate, FIRST_RATE) * form.round().toSeconds());
-    long lastRow = system.prepare(load, steps);
+    long lastRow = system.lastRow(load);
+    system.prepare(load, messages);
     Supplier<Load> run =
         () -> {
-          Load done = system.run(steps);
+          Load done = system.run(messages);
           lastRates.put(rate, done.perSecond());
           return done;
         };
@@ -168,7 +183,7 @@ public final class StepBench {
     } else {
       costs.measure("step." + load.name(), run);
     }
-    system.verify(load, steps, lastRow);
+    system.verify(load, messages, lastRow);
     System.out.printf("[bench] %s of %s: %,.0f/s%n", phase, rate, lastRates.get(rate));
   }
 

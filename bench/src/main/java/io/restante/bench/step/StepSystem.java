@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /** A server with the application, and a client that takes the replies. */
 final class StepSystem {
@@ -22,6 +23,9 @@ final class StepSystem {
 
   /** How long the client waits for a reply that must not come. */
   private static final long LAST_LOOK_MILLIS = 20;
+
+  /** Longer than each time for which Restante gathers commits, or remembers the rate of an MDB. */
+  private static final Duration IDLE_TIME = Duration.ofMillis(350);
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -34,7 +38,7 @@ final class StepSystem {
    * A load.
    *
    * @param unit one of {@link StepDatabases#UNITS}
-   * @param source the destination of its bean
+   * @param source the destination of its first MDB
    * @param workMillis how long a step waits after its send
    * @param goal the least ratio to Artemis, or 0 if it has none
    */
@@ -64,31 +68,46 @@ final class StepSystem {
     }
   }
 
-  /** Sends the messages of a round. Returns the id of the last row so far. */
-  long prepare(Case load, int steps) {
-    return call(
-        "prepare?unit=%s&source=%s&steps=%d&work=%d&bytes=%d"
-            .formatted(load.unit(), load.source(), steps, load.workMillis(), BODY_BYTES));
+  /** Returns the id of the last row so far. */
+  long lastRow(Case load) {
+    return call("last-row?unit=" + load.unit());
+  }
+
+  /** Sends the messages of a round. */
+  void prepare(Case load, int messages) {
+    call("prepare" + query(load, messages));
+  }
+
+  /** Returns the milliseconds in which one message passes the chain, after that has been idle. */
+  double latency(Case load) {
+    LockSupport.parkNanos(IDLE_TIME.toNanos());
+    return call("send-and-run" + query(load, 1)) / 1e6;
+  }
+
+  private static String query(Case load, int messages) {
+    return "?unit=%s&source=%s&messages=%d&work=%d&bytes=%d"
+        .formatted(load.unit(), load.source(), messages, load.workMillis(), BODY_BYTES);
   }
 
   /** Runs the prepared round. */
-  Load run(int steps) {
-    return new Load(steps * 1e9 / call("run"), steps, null);
+  Load run(int messages) {
+    return new Load(messages * 1e9 / call("run"), messages, null);
   }
 
-  /** Takes the replies of a round. Fails unless each step has left one reply and one row. */
-  void verify(Case load, int steps, long lastRow) {
+  /** Takes the replies of a round. Fails unless each message has left one reply and two rows. */
+  void verify(Case load, int messages, long lastRow) {
     int replies = 0;
     try (JMSContext jms = clients.createContext(JMSContext.DUPS_OK_ACKNOWLEDGE);
         JMSConsumer consumer = replies(jms, load.usesTopics())) {
-      while (consumer.receive(replies < steps ? PATIENCE.toMillis() : LAST_LOOK_MILLIS) != null) {
+      while (consumer.receive(replies < messages ? PATIENCE.toMillis() : LAST_LOOK_MILLIS)
+          != null) {
         replies++;
       }
     }
     long rows = call("rows?unit=" + load.unit() + "&after=" + lastRow);
-    if (replies != steps || rows != steps) {
+    if (replies != messages || rows != 2L * messages) {
       throw new IllegalStateException(
-          "%d steps have left %d rows and %d replies.".formatted(steps, rows, replies));
+          "%d messages have left %d rows and %d replies.".formatted(messages, rows, replies));
     }
   }
 

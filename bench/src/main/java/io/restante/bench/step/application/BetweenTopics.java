@@ -22,7 +22,7 @@ import jakarta.jms.MessageListener;
       @ActivationConfigProperty(propertyName = "shareSubscriptions", propertyValue = "true")
     })
 public class BetweenTopics extends Step implements MessageListener {
-  @Resource(lookup = "java:global/step/results")
+  @Resource(lookup = "java:global/step/eventsNext")
   private Destination replies;
 
   @Override

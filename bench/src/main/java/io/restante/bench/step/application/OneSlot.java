@@ -15,7 +15,7 @@ import jakarta.jms.MessageListener;
       @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "1")
     })
 public class OneSlot extends Step implements MessageListener {
-  @Resource(lookup = "java:global/step/replies")
+  @Resource(lookup = "java:global/step/oneNext")
   private Destination replies;
 
   @Override

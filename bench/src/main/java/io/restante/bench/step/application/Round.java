@@ -8,6 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 final class Round {
   private static final long LIMIT_SECONDS = 50;
 
+  private static final int STEPS_PER_MESSAGE = 2;
   private static volatile Round current;
 
   private final CountDownLatch started = new CountDownLatch(1);
@@ -15,23 +16,27 @@ final class Round {
   private final long workNanos;
   private final String unit;
 
-  private Round(String unit, int steps, int workMillis) {
+  private Round(String unit, int messages, int workMillis) {
     this.unit = unit;
-    this.left = new CountDownLatch(steps);
+    this.left = new CountDownLatch(messages * STEPS_PER_MESSAGE);
     this.workNanos = TimeUnit.MILLISECONDS.toNanos(workMillis);
   }
 
-  static void prepare(String unit, int steps, int workMillis) {
-    current = new Round(unit, steps, workMillis);
+  static void prepare(String unit, int messages, int workMillis) {
+    current = new Round(unit, messages, workMillis);
   }
 
   static Round current() {
     return current;
   }
 
-  /** Lets the steps run, and returns when the last one begins to commit. */
-  void run() {
+  /** Lets the steps run. */
+  void start() {
     started.countDown();
+  }
+
+  /** Returns when the last step begins to commit. */
+  void awaitEnd() {
     await(left);
   }
 

@@ -42,6 +42,18 @@ import java.util.concurrent.ThreadLocalRandom;
     name = "java:global/step/results",
     interfaceName = "jakarta.jms.Topic",
     destinationName = "bench.results")
+@JMSDestinationDefinition(
+    name = "java:global/step/oneNext",
+    interfaceName = "jakarta.jms.Queue",
+    destinationName = "bench.one.next")
+@JMSDestinationDefinition(
+    name = "java:global/step/sixteenNext",
+    interfaceName = "jakarta.jms.Queue",
+    destinationName = "bench.sixteen.next")
+@JMSDestinationDefinition(
+    name = "java:global/step/eventsNext",
+    interfaceName = "jakarta.jms.Topic",
+    destinationName = "bench.news.next")
 public class RoundServlet extends HttpServlet {
   private static final long serialVersionUID = 1L;
   private static final int IN_A_TRANSACTION = 100;
@@ -67,7 +79,9 @@ public class RoundServlet extends HttpServlet {
       throws IOException, ServletException {
     long answer =
         switch (request.getPathInfo()) {
-          case "/prepare" -> prepare(request);
+          case "/prepare" -> prepare(request, false);
+          case "/send-and-run" -> sendAndRun(request);
+          case "/last-row" -> lastRow(request.getParameter("unit"));
           case "/run" -> run();
           case "/create" -> createTopic();
           case "/rows" ->
@@ -84,21 +98,36 @@ public class RoundServlet extends HttpServlet {
     return 1;
   }
 
-  /** Sends the messages of a round. Returns the id of the last row so far. */
-  private long prepare(HttpServletRequest request) throws ServletException {
-    int steps = Integer.parseInt(request.getParameter("steps"));
+  /** Sends the messages of a round. Returns their number. */
+  private long prepare(HttpServletRequest request, boolean startsAtOnce) throws ServletException {
+    int messages = Integer.parseInt(request.getParameter("messages"));
     Round.prepare(
-        request.getParameter("unit"), steps, Integer.parseInt(request.getParameter("work")));
+        request.getParameter("unit"), messages, Integer.parseInt(request.getParameter("work")));
+    if (startsAtOnce) {
+      Round.current().start();
+    }
     Destination source =
         Map.of("sixteen", sixteen, "one", one, "events", events)
             .get(request.getParameter("source"));
     byte[] body = new byte[Integer.parseInt(request.getParameter("bytes"))];
     ThreadLocalRandom.current().nextBytes(body);
-    for (int left = steps; left > 0; left -= IN_A_TRANSACTION) {
+    for (int left = messages; left > 0; left -= IN_A_TRANSACTION) {
       send(source, body, Math.min(left, IN_A_TRANSACTION));
     }
+    return messages;
+  }
+
+  /** Returns the nanoseconds from the send until the end of the chain. */
+  private long sendAndRun(HttpServletRequest request) throws ServletException {
+    long start = System.nanoTime();
+    prepare(request, true);
+    Round.current().awaitEnd();
+    return System.nanoTime() - start;
+  }
+
+  private long lastRow(String unit) {
     return units
-        .named(request.getParameter("unit"))
+        .named(unit)
         .createQuery("select coalesce(max(r.id), 0L) from StepRow r", Long.class)
         .getSingleResult();
   }
@@ -122,7 +151,8 @@ public class RoundServlet extends HttpServlet {
   /** Returns the nanoseconds of the round. */
   private static long run() {
     long start = System.nanoTime();
-    Round.current().run();
+    Round.current().start();
+    Round.current().awaitEnd();
     return System.nanoTime() - start;
   }
 

@@ -15,7 +15,7 @@ import jakarta.jms.MessageListener;
       @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "16")
     })
 public class SixteenSlots extends Step implements MessageListener {
-  @Resource(lookup = "java:global/step/replies")
+  @Resource(lookup = "java:global/step/sixteenNext")
   private Destination replies;
 
   @Override
