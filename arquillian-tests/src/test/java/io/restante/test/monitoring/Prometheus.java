@@ -26,11 +26,11 @@ final class Prometheus implements AutoCloseable {
   private final RestClient api;
 
   /**
-   * Starts the installed program, which has the version 2 in Debian 12 and 13. It scrapes each
-   * second.
+   * Starts the installed program, which has the version 2 in Debian 12 and 13. WildFly needs more
+   * than a second for a scrape while other servers start on the same cores.
    */
   Prometheus(Path directory, int managementPort) throws IOException {
-    this("prometheus", 1, "1s", directory, managementPort);
+    this("prometheus", 1, "3s", directory, managementPort);
   }
 
   /**
