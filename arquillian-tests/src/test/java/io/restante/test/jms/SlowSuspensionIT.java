@@ -1,6 +1,7 @@
 package io.restante.test.jms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.fixture.TestDomain;
@@ -23,6 +24,19 @@ import org.junit.jupiter.api.Test;
 @OnJmsServer
 class SlowSuspensionIT {
   private final OwnServer own = JmsServer.running();
+
+  @Test
+  void serverResumesAfterADeploymentWithAWrongActivation() {
+    try (Application refused = Application.on(own).bean("maxSession=many")) {
+      assertThatThrownBy(refused::deploy).hasMessageContaining("maxSession");
+    }
+    try (Application application = Application.on(own).bean().deploy()) {
+      application.manage("suspend");
+      application.manage("resume");
+
+      application.awaitState(application.send("resumed"), "ACKED");
+    }
+  }
 
   @Test
   void waitsEndWhileABeanStillWorks() throws Exception {

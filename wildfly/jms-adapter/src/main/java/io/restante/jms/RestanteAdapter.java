@@ -70,6 +70,10 @@ public final class RestanteAdapter implements ResourceAdapter {
     if (!(spec instanceof Activation activation)) {
       throw new NotSupportedException("The activation is not one of Restante.");
     }
+    if (activation.refusal().isPresent()) {
+      LOG.warnf("A refused message-driven bean stays inactive. %s", activation.refusal().get());
+      return;
+    }
     // A bean has one receiver, also if the server activates it twice.
     deactivate(spec);
     MdbReceiver receiver = new MdbReceiver(endpoints, activation, workers);

@@ -30,6 +30,7 @@ public final class Activation implements ActivationSpec {
 
   private final Map<String, String> values = new HashMap<>();
   private ResourceAdapter adapter;
+  private volatile String refusal;
 
   public void setDestinationLookup(String value) {
     put("destinationLookup", value);
@@ -104,8 +105,28 @@ public final class Activation implements ActivationSpec {
     put("connectionFactoryLookup", value);
   }
 
+  /**
+   * Throws only at the first call. WildFly keeps the MDB of a failed deployment, and activates it
+   * again when the server resumes. A second exception would fail that resume for all applications.
+   */
   @Override
   public void validate() throws InvalidPropertyException {
+    if (refusal == null) {
+      try {
+        requireValid();
+      } catch (InvalidPropertyException invalid) {
+        refusal = invalid.getMessage();
+        throw invalid;
+      }
+    }
+  }
+
+  /** Returns why {@link #validate} has refused the MDB, which then must not receive. */
+  public Optional<String> refusal() {
+    return Optional.ofNullable(refusal);
+  }
+
+  private void requireValid() throws InvalidPropertyException {
     if (destination() == null) {
       throw invalid(
           "destinationLookup", "is missing. Name the queue or topic in it, or in destination");
