@@ -170,6 +170,9 @@ class CallersTransaction {
         deferred.join(command);
       } else {
         queues.add(command.atCommit(), command);
+        if (owner != CommitPathChooser.Owner.NO_BEAN) {
+          queues.gatherUntil(CurrentWriter.batchEnd());
+        }
       }
       CommitPathChooser choice = deferred.alternativePath(CommitPathChooser.class, work::newChoice);
       choice.add(command, owner);

@@ -255,7 +255,8 @@ final class CommitPathChooser implements AlternativeCommitPath {
             .prepare(
                 commit,
                 deciding.decisions(),
-                new PreparedCommits.Writer(CurrentWriter.current(), owner == Owner.NO_BEAN),
+                new PreparedCommits.Writer(
+                    CurrentWriter.current(), owner == Owner.NO_BEAN, CurrentWriter.batchEnd()),
                 List.copyOf(writes));
     return open;
   }

@@ -51,6 +51,7 @@ final class ConsumerSource implements Source, LeaseOwner {
   private final String holder;
   private final Queue<ConsumerLeases.Lease> acknowledged = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean forgets = new AtomicBoolean();
+  private final DeliveryBatches batches = new DeliveryBatches();
   private final PinnedMessageBarrier pins;
   private volatile Boolean hasOneSlot;
   private volatile ResourceId resource;
@@ -342,9 +343,11 @@ final class ConsumerSource implements Source, LeaseOwner {
   /** Releases the messages if the receive has ended before they came. */
   private void onPage(List<OutboundDelivery> page, CompletableFuture<List<LeasedDelivery>> result) {
     List<LeasedDelivery> deliveries = new ArrayList<>();
+    DeliveryBatches.Batch batch = batches.add(page.size());
     for (OutboundDelivery message : page) {
       LeasedDelivery held =
-          new LeasedDelivery(this, services.transaction(), leases.add(message.token()), message);
+          new LeasedDelivery(
+              this, services.transaction(), leases.add(message.token()), message, batch.member());
       threads.watch(held);
       deliveries.add(held);
     }

@@ -1,5 +1,6 @@
 package io.restante.adapter;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -9,13 +10,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * writer is the MDB if it has one slot, and otherwise the delivery.
  */
 final class CurrentWriter {
-  private static final ThreadLocal<String> OF_DELIVERY = new ThreadLocal<>();
+  private static final ThreadLocal<OfDelivery> OF_DELIVERY = new ThreadLocal<>();
   private static final AtomicLong DELIVERIES = new AtomicLong();
+
+  private record OfDelivery(String writer, CompletableFuture<Void> batchEnd) {}
 
   private CurrentWriter() {}
 
-  static void beginDelivery(String source, boolean hasOneSlot) {
-    OF_DELIVERY.set(hasOneSlot ? "slot " + source : "delivery " + DELIVERIES.incrementAndGet());
+  static void beginDelivery(String source, boolean hasOneSlot, CompletableFuture<Void> batchEnd) {
+    String writer = hasOneSlot ? "slot " + source : "delivery " + DELIVERIES.incrementAndGet();
+    OF_DELIVERY.set(new OfDelivery(writer, batchEnd));
   }
 
   static void endDelivery() {
@@ -23,7 +27,13 @@ final class CurrentWriter {
   }
 
   static String current() {
-    String ofDelivery = OF_DELIVERY.get();
-    return ofDelivery == null ? "thread " + Thread.currentThread().getId() : ofDelivery;
+    OfDelivery ofDelivery = OF_DELIVERY.get();
+    return ofDelivery == null ? "thread " + Thread.currentThread().getId() : ofDelivery.writer();
+  }
+
+  /** Returns the end of the {@linkplain DeliveryBatches batch} of the current delivery. */
+  static CompletableFuture<Void> batchEnd() {
+    OfDelivery ofDelivery = OF_DELIVERY.get();
+    return ofDelivery == null ? CompletableFuture.completedFuture(null) : ofDelivery.batchEnd();
   }
 }

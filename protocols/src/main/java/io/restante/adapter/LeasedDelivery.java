@@ -38,6 +38,7 @@ final class LeasedDelivery implements Delivery {
   private final ConsumerSource source;
   private final CallersTransaction transaction;
   private final ConsumerLeases.Lease lease;
+  private final DeliveryBatches.Batch.Member inBatch;
   private final byte[] message;
   private final DatabaseOutages.ReceivedMessageId identity;
   private final AtomicBoolean settled = new AtomicBoolean();
@@ -52,12 +53,15 @@ final class LeasedDelivery implements Delivery {
       ConsumerSource source,
       CallersTransaction transaction,
       ConsumerLeases.Lease lease,
-      OutboundDelivery message) {
+      OutboundDelivery message,
+      DeliveryBatches.Batch.Member inBatch) {
     this.source = source;
     this.transaction = transaction;
     this.lease = lease;
     this.message = message.sections().array();
     this.identity = source.identify(message);
+    this.inBatch = inBatch;
+    var unused = done.whenComplete((nothing, failure) -> inBatch.settled());
   }
 
   /** Returns a stage that completes when the message is settled, or that has failed. */
@@ -101,7 +105,7 @@ final class LeasedDelivery implements Delivery {
       // The engine has released the message at its stop.
       throw AdapterErrors.of(ApplicationAccess.stopping());
     }
-    CurrentWriter.beginDelivery(source.address(), source.hasOneSlot());
+    CurrentWriter.beginDelivery(source.address(), source.hasOneSlot(), inBatch.begin());
     pause = source.pause();
     if (transaction.state() != CallersTransaction.State.NONE) {
       joined = true;

@@ -132,6 +132,27 @@ class CommitPathsIT extends OnH2 {
     assertReplies(texts.toArray(String[]::new));
   }
 
+  /** The messages wait before the MDB starts, so one receive leases all of them. */
+  @ParameterizedTest
+  @ValueSource(strings = {"row Shop x;", ""})
+  void hangingDeliveryDoesNotHoldBackTheOthersOfItsBatchInAChain(String row) {
+    RestQueue source = Ledger.queue(host, Map.of());
+    RestQueue next = Ledger.queue(host, Map.of());
+    Ledger.enqueue(source, "hanging", "open hanging");
+    // The next MDB runs the sent text, and "as" is a step without an effect.
+    Ledger.enqueue(
+        source, List.of("1", "2", "3", "4", "5"), id -> row + "send " + next.name() + " as");
+
+    Ledger chain = new Ledger(host, Map.of(source.name(), 8, next.name(), 1));
+
+    chain.awaitGate("hanging");
+    patiently().until(() -> source.counter("storedMessages") == 1);
+    patiently().until(() -> host.bean(next.name()).hasNonNull("lastCommit"));
+    Ledger.awaitEmpty(next);
+    chain.open("hanging");
+    Ledger.awaitEmpty(source);
+  }
+
   @Test
   void commitThatAlwaysFailsMakesADeadLetter() {
     RestQueue source = Ledger.queue(host, Map.of("maxAttempts", 3));

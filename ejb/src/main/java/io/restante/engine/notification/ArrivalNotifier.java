@@ -163,6 +163,15 @@ public class ArrivalNotifier implements ChangeListener {
         .anyMatch(waiter -> waiter.seen != Long.MAX_VALUE);
   }
 
+  /**
+   * Returns true if such a consumer waits although the resource may have messages, for example
+   * behind a leased message with their key, or at the limit of messages in flight.
+   */
+  public boolean isBlocked(ResourceId resource) {
+    return waitersOf(resource)
+        .anyMatch(waiter -> waiter.seen != Long.MAX_VALUE && !waiter.isDrained);
+  }
+
   /** Returns how many requests wait for a resource on this node. */
   public int waiters(ResourceId resource) {
     return waiting(resource.kind()).getOrDefault(resource, Set.of()).size();
@@ -268,6 +277,7 @@ public class ArrivalNotifier implements ChangeListener {
 
     private final AtomicReference<Instant> due = new AtomicReference<>(Instant.MAX);
     private volatile ResourceId topic;
+    private volatile boolean isDrained;
     private int seconds;
 
     private Waiter(ResourceId resource) {
@@ -308,6 +318,11 @@ public class ArrivalNotifier implements ChangeListener {
       Duration pause = LongPoll.pause(clock.instant(), nextDue, limit);
       boolean endsWhenDue = pause.compareTo(limit) < 0;
       return await(sequence, pause).thenApply(wasNotified -> wasNotified || endsWhenDue);
+    }
+
+    /** Notes whether the consumer has found no waiting message at all. Precedes the wait. */
+    public void setDrained(boolean drained) {
+      isDrained = drained;
     }
 
     /** Lets a wait for a group also end when its topic is changed or deleted. */

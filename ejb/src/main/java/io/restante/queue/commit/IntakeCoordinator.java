@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.engine.command.CommandBus;
 import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.installation.FeatureStore;
@@ -20,6 +21,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
 /**
@@ -91,14 +93,24 @@ class IntakeCoordinator {
 
   /**
    * Adds the work of a commit. In a busy queue it waits for more, unless a consumer waits for it.
+   *
+   * @param batchEnd until then, only a consumer that an acknowledgement may unblock counts
    */
-  void committed(IntakeTracker queue, IntakeTracker.FollowUpWork work) {
+  void committed(
+      IntakeTracker queue, IntakeTracker.FollowUpWork work, CompletableFuture<Void> batchEnd) {
     queue.add(work);
-    if (arrivals.isAwaited(queue.entry().resource())) {
+    ResourceId resource = queue.entry().resource();
+    if (!work.marks().isEmpty() && arrivals.isBlocked(resource)) {
       followUp(queue);
-    } else {
-      schedule(queue);
     }
+    var unused =
+        batchEnd.thenRun(
+            () -> {
+              if (arrivals.isAwaited(resource)) {
+                followUp(queue);
+              }
+            });
+    schedule(queue);
   }
 
   /** Starts a follow-up, if the queue has work for one. */

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -107,6 +108,14 @@ public class QueueWriteBuffer {
     deferred.bypass(BufferedWrites.class, BufferedWrites::new).add(write, locking);
   }
 
+  /**
+   * Notes that more commits follow the current transaction until a batch of deliveries ends. So
+   * waiting consumers get the messages of all of them together.
+   */
+  public void gatherUntil(CompletableFuture<Void> batchEnd) {
+    deferred.bypass(BufferedWrites.class, BufferedWrites::new).batchEnd = batchEnd;
+  }
+
   /** Returns the refusal of a transaction with more than {@link #MAX_BYTES}. */
   public static RestanteException tooLarge() {
     return new RestanteException(
@@ -121,6 +130,7 @@ public class QueueWriteBuffer {
   /** The writes of one transaction, by ascending queue. */
   private final class BufferedWrites implements LockBypass {
     private final Map<Long, TransactedQueueWrites> ofQueues = new ConcurrentSkipListMap<>();
+    private volatile CompletableFuture<Void> batchEnd = CompletableFuture.completedFuture(null);
     private long bytes;
 
     void add(DeferredQueueWrite write, Command<?> locking) {
@@ -150,7 +160,7 @@ public class QueueWriteBuffer {
 
     @Override
     public void afterCompletion(boolean isCommitted) {
-      ofQueues.values().forEach(writes -> writes.afterCompletion(isCommitted));
+      ofQueues.values().forEach(writes -> writes.afterCompletion(isCommitted, batchEnd));
     }
   }
 }

@@ -18,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Writes the sends and acknowledgements that one transaction has buffered for one queue, at its
@@ -161,10 +162,10 @@ final class TransactedQueueWrites {
   }
 
   /** If a commit with an unknown outcome has stored rows or marks, timers find them. */
-  synchronized void afterCompletion(boolean isCommitted) {
+  synchronized void afterCompletion(boolean isCommitted, CompletableFuture<Void> batchEnd) {
     ended = true;
     if (isCommitted && bypassesLock) {
-      parts.queues().committed(queue, new IntakeTracker.FollowUpWork(admitted, marks));
+      parts.queues().committed(queue, new IntakeTracker.FollowUpWork(admitted, marks), batchEnd);
     } else if (admitted.messages() > 0) {
       release();
     } else if (isCommitted && lacksGate) {

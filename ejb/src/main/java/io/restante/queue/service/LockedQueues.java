@@ -53,6 +53,9 @@ import java.util.function.Supplier;
  * and writes their changes. Later commands of the transaction see the changes of earlier ones.
  */
 public final class LockedQueues implements UnitOfWorkParticipant {
+  /** What 32 nodes may have in the intake of a queue together. */
+  private static final MessageVolume INTAKE_HEADROOM = new MessageVolume(32_000, 512 << 20);
+
   private final QueueStores stores;
   private final UnitOfWork work;
   private final MessageChangeSet changes;
@@ -114,6 +117,15 @@ public final class LockedQueues implements UnitOfWorkParticipant {
   public void expect(QueueEntry queue) {
     entries.put(queue.id(), queue);
     takingIn.add(queue.id());
+  }
+
+  /**
+   * Announces a send that only reserves room. The intake then matters only if the queue could be
+   * full. The transaction that stores the message drains the intake first.
+   */
+  void expectReservation(QueueEntry queue, long bytes) {
+    entries.put(queue.id(), queue);
+    expectRoom(queue.id(), bytes);
   }
 
   /** Announces ids of new messages. */
@@ -197,6 +209,7 @@ public final class LockedQueues implements UnitOfWorkParticipant {
       long id = queue.counters().queueId();
       queues.put(id, new LockedQueue(entries.get(id), queue, remembered(queue.counters()), shared));
     }
+    neededRooms.forEach(this::takeInIfNearlyFull);
     takingIn.forEach(id -> withGate(id).ifPresent(queue -> queue.admission().takeIn()));
     if (needsSent || !work.mayInsertUnchecked()) {
       findDuplicates();
@@ -206,6 +219,13 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     storedReceives.read();
     neededRooms.forEach(this::makeRoom);
     prepareReceivesAndSweeps();
+  }
+
+  private void takeInIfNearlyFull(long queueId, MessageVolume needed) {
+    MessageVolume all = needed.plus(INTAKE_HEADROOM);
+    withGate(queueId)
+        .filter(queue -> !queue.admission().hasRoom(all))
+        .ifPresent(queue -> takingIn.add(queueId));
   }
 
   private void readReplaceable() {

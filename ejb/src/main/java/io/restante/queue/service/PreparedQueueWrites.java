@@ -88,7 +88,12 @@ public class PreparedQueueWrites implements CommitPart.Reader {
   private record NewMessage(EnqueueCommand command, boolean hasChosenId) implements PendingWrite {
     @Override
     public void announce(UnitOfWork work) {
-      command.announce(work);
+      EnqueueCommand.Item item = command.items().get(0);
+      if (hasChosenId || item.terms().replacement() != null || item.lastValue() != null) {
+        command.announce(work);
+      } else {
+        LockedQueues.of(work).expectReservation(item.queue(), item.terms().bytes());
+      }
     }
 
     @Override

@@ -221,7 +221,9 @@ public class QueueService {
               if (attempt == null || attempt.hasMessages()) {
                 waiter.leave();
               }
-              poll.idleState().setEmpty(attempt != null && attempt.received().tookLast());
+              poll.idleState()
+                  .setEmpty(
+                      attempt != null && attempt.hasMessages() && attempt.received().isDrained());
             })
         .thenCompose(
             attempt -> {
@@ -247,6 +249,7 @@ public class QueueService {
       Poll poll, ArrivalNotifier.Waiter waiter, Attempt empty) {
     LongPoll time = poll.time();
     time.client().waits(waiter::complete);
+    waiter.setDrained(empty.received().isDrained());
     return time.repeatIfNotified(
         waiter.await(empty.received().arrivals(), time.left(), empty.received().nextDue()),
         () -> check(poll),

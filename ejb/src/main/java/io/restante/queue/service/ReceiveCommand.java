@@ -106,7 +106,7 @@ public record ReceiveCommand(
    *     or if the receive got messages
    * @param arrivals the number of arrivals of the queue, for {@link ArrivalNotifier}
    * @param maxLeaseSeconds the limit of the queue
-   * @param tookLast whether it has leased messages, and no more wait
+   * @param isDrained whether no message waits in the queue after this receive
    */
   public record Received(
       QueueEntry queue,
@@ -114,7 +114,7 @@ public record ReceiveCommand(
       Instant nextDue,
       long arrivals,
       int maxLeaseSeconds,
-      boolean tookLast) {
+      boolean isDrained) {
 
     public List<LeasedMessage> leased() {
       return page.leased();
@@ -209,14 +209,15 @@ public record ReceiveCommand(
     if (page.postponed()) {
       return new Received(current, page, null, 0, limit, false);
     }
+    boolean isDrained = locked.counters().waitingMessages() == 0;
     if (page.leased().isEmpty()) {
       Instant nextDue = waits ? next(locked, page, receives.isBlockedBySize()) : null;
-      return new Received(current, page, nextDue, locked.counters().arrivals(), limit, false);
+      return new Received(current, page, nextDue, locked.counters().arrivals(), limit, isDrained);
     }
     if (earlier.isEmpty()) {
       key().map(key -> stored(key, page, locked.now())).ifPresent(queues.storedReceives()::add);
     }
-    return new Received(current, page, null, 0, limit, locked.counters().waitingMessages() == 0);
+    return new Received(current, page, null, 0, limit, isDrained);
   }
 
   private QueueReceiveBatch.Page lease(LockedQueues queues, LockedQueue locked) {

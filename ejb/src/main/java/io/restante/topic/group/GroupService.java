@@ -251,6 +251,7 @@ public class GroupService {
         leave();
         return CompletableFuture.completedStage(true);
       }
+      group.setDrained(received.isDrained());
       CompletionStage<Boolean> changed =
           group.await(received.progress().arrivals(), limit, received.nextDue());
       ExcludedEventRange examined = received.examined();

@@ -10,6 +10,7 @@ import io.restante.engine.pipeline.RequestSize;
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.ReceiveRequest;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.group.store.GroupEntry;
@@ -53,6 +54,7 @@ record ReceiveEventsCommand(
    *     none
    * @param examined how far the group has examined the topic; null if new events are of no use,
    *     because earlier ones cannot be leased
+   * @param isDrained whether no acknowledgement can make another event available
    */
   record Received(
       EventReceive.Page page,
@@ -60,7 +62,8 @@ record ReceiveEventsCommand(
       Instant nextDue,
       ExcludedEventRange examined,
       int maxLeaseSeconds,
-      boolean hasSelector) {}
+      boolean hasSelector,
+      boolean isDrained) {}
 
   ReceiveEventsCommand withMemory(int bytes) {
     return new ReceiveEventsCommand(
@@ -110,6 +113,7 @@ record ReceiveEventsCommand(
           locked.now(),
           null,
           locked.settings().maxLeaseSeconds(),
+          false,
           false);
     }
     if (locked.selection().reads(hidden)) {
@@ -149,7 +153,8 @@ record ReceiveEventsCommand(
         nextDue,
         atEnd ? ExcludedEventRange.none(progress, locked.settings().filter()) : null,
         locked.settings().maxLeaseSeconds(),
-        locked.selection().hasSelector());
+        locked.selection().hasSelector(),
+        atEnd && locked.settings().ordering() == QueueOrdering.COMPETING);
   }
 
   /** Returns the deliveries of an earlier receive again. */

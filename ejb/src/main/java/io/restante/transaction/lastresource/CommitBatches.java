@@ -29,6 +29,9 @@ interface CommitBatches {
   /** Returns true if a consumer on this node waits for a resource. */
   boolean isAwaited(ResourceId resource);
 
+  /** Returns true if such a consumer may need the key or the room of a leased message. */
+  boolean isBlocked(ResourceId resource);
+
   /** Returns the commits from a time on, the oldest first. */
   List<PreparedCommit> commits(Instant from);
 

@@ -33,6 +33,9 @@ final class CommitFinisher {
    */
   private static final Duration LINGER_DELAY = Duration.ofMillis(40);
 
+  /** Longer than the time between two receives of a busy MDB, so that its finishes join them. */
+  private static final Duration MAX_BATCH_DELAY = Duration.ofMillis(100);
+
   /** After this many attempts behind an earlier commit, a commit waits for {@link #resume}. */
   private static final int QUICK_ATTEMPTS = 100;
 
@@ -46,6 +49,7 @@ final class CommitFinisher {
 
   /** When the commits of a resource begin. The most urgent one decides for all. */
   enum Urgency {
+    END_OF_BATCH,
     GATHER,
     NEXT_COMMAND,
     AT_ONCE
@@ -78,7 +82,8 @@ final class CommitFinisher {
   }
 
   /** Ends a commit. The stage fails if the commit is left to the recovery. */
-  CompletableFuture<Void> add(PreparedParts commit, CommitOutcome ending, boolean isUrgent) {
+  CompletableFuture<Void> add(
+      PreparedParts commit, CommitOutcome ending, PreparedCommits.Writer writer) {
     if (commit.rows() == 0) {
       return CompletableFuture.completedFuture(null);
     }
@@ -87,7 +92,12 @@ final class CommitFinisher {
     PendingFinish next =
         new PendingFinish(
             new EndCommitCommand(commit, ending, true, null), 0, new CompletableFuture<>());
+    List<ResourceId> resources = commit.resources();
+    boolean isUrgent =
+        writer.awaitsEnd() || !ending.finishes() || batches.isBlocked(next.resource());
     enter(next.resource(), List.of(next), isUrgent ? Urgency.AT_ONCE : urgencyOf(commit));
+    var unused =
+        writer.batchEnd().thenRun(() -> hurry(resources.get(0), urgencyAfterBatch(resources)));
     return next.end().whenComplete((nothing, failure) -> memory.add(-bytes));
   }
 
@@ -108,20 +118,20 @@ final class CommitFinisher {
         .forEach((resource, own) -> enter(resource, own, Urgency.AT_ONCE));
   }
 
-  /**
-   * A waiting consumer of the source may need a pinned key. Other senders may follow a key of a
-   * send.
-   */
-  private Urgency urgencyOf(PreparedParts commit) {
-    if (batches.isAwaited(commit.resources().get(0))) {
+  /** Other senders may follow the key of a send. */
+  private static Urgency urgencyOf(PreparedParts commit) {
+    boolean hasKey =
+        commit.parts().stream()
+            .anyMatch(part -> part instanceof CommitPart.Send send && send.claim().key() != null);
+    return hasKey ? Urgency.NEXT_COMMAND : Urgency.END_OF_BATCH;
+  }
+
+  /** If the consumer of the source waits, no receive will follow that the finish could join. */
+  private Urgency urgencyAfterBatch(List<ResourceId> resources) {
+    if (batches.isAwaited(resources.get(0))) {
       return Urgency.AT_ONCE;
     }
-    boolean isNeeded =
-        commit.resources().stream().skip(1).anyMatch(batches::isAwaited)
-            || commit.parts().stream()
-                .anyMatch(
-                    part -> part instanceof CommitPart.Send send && send.claim().key() != null);
-    return isNeeded ? Urgency.NEXT_COMMAND : Urgency.GATHER;
+    return resources.stream().anyMatch(batches::isAwaited) ? Urgency.NEXT_COMMAND : Urgency.GATHER;
   }
 
   /** The bus calls {@link #begin} under its lock. So no method calls the bus under this one. */
@@ -148,10 +158,10 @@ final class CommitFinisher {
   }
 
   private void schedule(ResourceId resource, Urgency urgency) {
-    if (urgency == Urgency.GATHER) {
+    if (urgency.compareTo(Urgency.NEXT_COMMAND) < 0) {
       PendingFinish first = firstOf(resource);
       batches.later(
-          LINGER_DELAY,
+          urgency == Urgency.GATHER ? LINGER_DELAY : MAX_BATCH_DELAY,
           () -> {
             if (first != null && !first.end().isDone()) {
               hurry(resource, Urgency.NEXT_COMMAND);

@@ -48,22 +48,17 @@ public final class InFlightCommit {
   private volatile boolean isAbandoned;
   private volatile CommitOutcome afterOutage = CommitOutcome.RELEASE;
 
-  /**
-   * @param isAwaited whether the application waits for the end
-   */
   InFlightCommit(
       PreparedCommit commit,
       CompletableFuture<PreparedParts> prepared,
       DecisionLookup decisions,
       CommitFinisher finisher,
-      boolean isAwaited) {
+      PreparedCommits.Writer writer) {
     this.commit = commit;
     this.prepared = prepared;
     decision =
         prepared.thenCompose(parts -> report).thenCompose(reported -> decide(reported, decisions));
-    end =
-        decision.thenCompose(
-            ending -> finisher.add(prepared.join(), ending, isAwaited || !ending.finishes()));
+    end = decision.thenCompose(ending -> finisher.add(prepared.join(), ending, writer));
   }
 
   public CompletionStage<PreparedParts> prepared() {

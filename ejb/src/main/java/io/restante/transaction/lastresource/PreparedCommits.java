@@ -68,8 +68,9 @@ public class PreparedCommits {
    * The thread or the slot whose commits keep their order.
    *
    * @param awaitsEnd whether it waits until its messages are stored
+   * @param batchEnd until then, more commits follow, and waiting consumers do not hurry the finish
    */
-  public record Writer(String name, boolean awaitsEnd) {}
+  public record Writer(String name, boolean awaitsEnd, CompletableFuture<Void> batchEnd) {}
 
   @PostConstruct
   void start() {
@@ -126,7 +127,7 @@ public class PreparedCommits {
                 Deadline.in(RESERVED_ID_TIMEOUT)),
             decisions,
             finisher,
-            writer.awaitsEnd());
+            writer);
     unfinished.add(open, writer.name());
     return open;
   }

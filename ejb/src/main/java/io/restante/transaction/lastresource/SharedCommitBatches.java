@@ -75,6 +75,11 @@ class SharedCommitBatches implements CommitBatches {
   }
 
   @Override
+  public boolean isBlocked(ResourceId resource) {
+    return arrivals.isBlocked(resource);
+  }
+
+  @Override
   public List<PreparedCommit> commits(Instant from) {
     return reader.commits(from, MAX_COMMITS);
   }

@@ -110,8 +110,17 @@ final class World {
                 keysInOrder.put(id, key);
                 return new PreparedParts(id, List.of(QUEUE), List.of(), 1, keysInOrder.size());
               });
+      CompletableFuture<Void> batchEnd = new CompletableFuture<>();
+      if (random.nextBoolean()) {
+        unlessDead(() -> batchEnd.complete(null));
+      }
       InFlightCommit opened =
-          new InFlightCommit(commit, preparation, this, finisher, random.nextBoolean());
+          new InFlightCommit(
+              commit,
+              preparation,
+              this,
+              finisher,
+              new PreparedCommits.Writer(id.text(), random.nextBoolean(), batchEnd));
       pending.add(() -> awaitPreparation(opened, preparation, isXa));
     }
 
@@ -198,6 +207,11 @@ final class World {
     @Override
     public void later(Duration delay, Runnable task) {
       unlessDead(task);
+    }
+
+    @Override
+    public boolean isBlocked(ResourceId resource) {
+      return random.nextInt(4) == 0;
     }
 
     @Override

@@ -42,8 +42,13 @@ public final class PrefetchBuffer<T> {
 
   /** Returns how many messages the consumer should have in advance. */
   public int target() {
+    return target(MIN_DELIVERIES_PER_PERIOD);
+  }
+
+  /** Returns the same for a consumer that counts as fast from another number of deliveries. */
+  public int target(int minDeliveries) {
     int pace = deliveries.last();
-    return pace < MIN_DELIVERIES_PER_PERIOD ? 0 : pace;
+    return pace < minDeliveries ? 0 : pace;
   }
 
   public int size() {

@@ -19,6 +19,12 @@ final class DeliverySlots {
   /** With this many bytes, the prefetch buffer asks for no more messages. */
   static final int MAX_PREFETCH_BYTES = 4 << 20;
 
+  /**
+   * With one slot and no prefetch, each delivery waits for a receive. On a slow machine, that alone
+   * would keep the MDB below the usual threshold for prefetching.
+   */
+  static final int MIN_DELIVERIES_OF_ONE_SLOT = 3;
+
   private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
 
   /** A bean pauses after this many postponed deliveries for each slot, without a success. */
@@ -163,7 +169,8 @@ final class DeliverySlots {
 
   /** Returns how many messages to lease in advance now. It waits until a receive is worth it. */
   synchronized int refill() {
-    int target = prefetchBuffer.target();
+    int target =
+        all == 1 ? prefetchBuffer.target(MIN_DELIVERIES_OF_ONE_SLOT) : prefetchBuffer.target();
     return prefetchBuffer.size() <= target / 4 && prefetchedBytes < MAX_PREFETCH_BYTES
         ? target - prefetchBuffer.size()
         : 0;

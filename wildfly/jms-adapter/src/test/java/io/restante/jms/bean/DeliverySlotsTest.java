@@ -20,9 +20,16 @@ class DeliverySlotsTest {
 
   @Test
   void slowBeanLeasesOnlyForItsFreeSlots() throws InterruptedException {
-    deliverInAPeriod(PrefetchBuffer.MIN_DELIVERIES_PER_PERIOD - 1);
+    deliverInAPeriod(DeliverySlots.MIN_DELIVERIES_OF_ONE_SLOT - 1);
 
     assertThat(demand().messages()).isOne();
+  }
+
+  @Test
+  void oneSlotPrefetchesBelowTheUsualThreshold() throws InterruptedException {
+    deliverInAPeriod(3);
+
+    assertThat(demand().messages()).isEqualTo(4);
   }
 
   @Test
