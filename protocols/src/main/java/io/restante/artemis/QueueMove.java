@@ -5,7 +5,6 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.time.Deadline;
 import io.restante.queue.OutgoingMessage;
-import io.restante.queue.message.QueueCounterRow;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -229,7 +228,9 @@ final class QueueMove {
     for (MoveTarget.Converted one : batch.values()) {
       bytes += one.bytes();
       if (!target.hasRoom(++messages, start.bytes() + bytes)) {
-        return Map.of(one.message().messageId(), QueueCounterRow.full());
+        return Map.of(
+            one.message().messageId(),
+            new RestanteException(ErrorCode.RESOURCE_EXHAUSTED, "The target would be full."));
       }
     }
     return Map.of();
