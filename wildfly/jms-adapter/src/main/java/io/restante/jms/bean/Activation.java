@@ -255,6 +255,7 @@ public final class Activation implements ActivationSpec {
   }
 
   private void put(String name, String value) {
+    refusal = null;
     if (value != null && !value.isBlank()) {
       values.put(name, value.strip());
     }
