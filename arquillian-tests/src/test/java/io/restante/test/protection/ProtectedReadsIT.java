@@ -39,6 +39,8 @@ class ProtectedReadsIT {
   /** The data of sagas are not protected. The others have such a field, but no content. */
   private static final Set<String> WITHOUT_PROTECTED_CONTENT =
       Set.of(
+          "MoveFailure",
+          "MoveStop",
           "OverviewFinding",
           "Problem",
           "RefusedMember",
