@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.server.Distribution;
 import io.restante.server.RunRestante;
+import io.restante.server.WildFlyServer;
 import io.restante.server.postgres.SystemPostgres;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.jms.readme.Booking;
@@ -118,6 +119,7 @@ class MoveGuideIT {
     assertThat(run(block("./mvnw") + block("from-artemis"))).contains("restante.yaml");
     launcher = start(block("bin/restante dev"), "run.log");
     patiently()
+        .atMost(WildFlyServer.START_LIMIT)
         .until(
             () -> read("run.log"), log -> !launcher.isAlive() || log.contains("Restante is ready"));
     assertThat(read("run.log")).contains("Restante is ready");
