@@ -7,6 +7,7 @@ import io.restante.test.fixture.RestLeases;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Together;
+import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.sql.Connection;
@@ -17,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,13 +52,13 @@ class DiskCost {
       before = sizes();
 
       Map<String, String> message = Map.of("queue", queue.name(), "payload", PAYLOAD);
-      send(domain, "messages", id -> RestQueue.message(id, message));
+      send(domain, "messages", ITEMS, id -> RestQueue.message(id, message));
       report("a message", ITEMS);
       repeat(ITEMS / BATCH, () -> finishBatch(queue));
       own.administerDatabase("OPTIMIZE TABLE restante.queue_body");
       report("its acknowledgement", ITEMS);
 
-      send(domain, "events", id -> topic.item(id, Map.of("payload", PAYLOAD)));
+      send(domain, "events", ITEMS, id -> topic.item(id, Map.of("payload", PAYLOAD)));
       report("an event", ITEMS);
 
       repeat(
@@ -64,14 +68,46 @@ class DiskCost {
 
       repeat(SINGLE_REQUESTS, () -> RestQueue.in(domain, Map.of()));
       report("an idle queue", SINGLE_REQUESTS);
+
+      measureMailboxes(domain);
     }
   }
 
+  private void measureMailboxes(TestDomain domain) throws SQLException {
+    List<String> devices = new CopyOnWriteArrayList<>();
+    send(
+        domain,
+        "devices",
+        SINGLE_REQUESTS,
+        name -> {
+          devices.add(name);
+          return Map.of("name", name, "issueToken", true, "submitTo", List.of("*"));
+        });
+    report("a device", SINGLE_REQUESTS);
+
+    AtomicInteger turn = new AtomicInteger();
+    Supplier<String> nextDevice = () -> devices.get(turn.getAndIncrement() % devices.size());
+    byte[] body = new byte[1024];
+    send(
+        domain,
+        "envelopes",
+        ITEMS,
+        id -> RestMailbox.envelope(id, body, Map.of("mailbox", nextDevice.get())));
+    report("an envelope", ITEMS);
+
+    repeat(
+        devices.size(),
+        () ->
+            assertThat(RestMailbox.ids(domain.mailboxNamed(nextDevice.get()).drain(BATCH)))
+                .hasSize(ITEMS / devices.size()));
+    report("its tombstone", ITEMS);
+  }
+
   private static void send(
-      TestDomain domain, String kind, Function<String, Map<String, Object>> item) {
+      TestDomain domain, String kind, int count, Function<String, Map<String, Object>> item) {
     String path = "/domains/%s/%s".formatted(domain.domain(), kind);
     repeat(
-        ITEMS / BATCH,
+        count / BATCH,
         () -> {
           List<?> items = Stream.generate(DiskCost::newId).limit(BATCH).map(item).toList();
           assertThat(RestTopic.statuses(domain.admin().post(path, Map.of("items", items))))
