@@ -145,9 +145,11 @@
     <restante.unit.test.jvms>1</restante.unit.test.jvms>
     <restante.test.soak>false</restante.test.soak>
     <!-- The tests are too short for the optimizing compiler, which would make them slower. Without nodelay, an answer
-         of the JDK's HTTP server, which the stubs use, can wait 40 ms for an acknowledgement of TCP. -->
+         of the JDK's HTTP server, which the stubs use, can wait 40 ms for an acknowledgement of TCP. ADR 25
+         explains the other options. -->
     <restante.test.jvm.options>
-      -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true
+      -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dsun.net.httpserver.nodelay=true
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
     </restante.test.jvm.options>
   </properties>
 
