@@ -32,6 +32,9 @@ final class TransactionSteps {
   private static final String NOT_OF_ACCESS =
       "!$0.sql.matches(\"(?s)select [pg]r?1_0[.].* from (principal|access_grant) .*\")";
 
+  /** Leaves out the loads of caches. An entry may be evicted at any time, so their steps vary. */
+  private static final String NOT_OF_CACHE = "!callerEquals(\"TrackedCache.get\", true, 1000)";
+
   private static final String FIRST =
       """
       RULE transaction begins %1$d
@@ -158,7 +161,7 @@ final class TransactionSteps {
               "ENTRY",
               "$0.sql.replaceAll(\"[^!-~]+\", \" \")",
               step,
-              NOT_OF_ACCESS,
+              NOT_OF_ACCESS + " AND " + NOT_OF_CACHE,
               atStatement));
     }
     text.append(
