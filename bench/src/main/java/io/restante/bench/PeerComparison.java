@@ -24,7 +24,7 @@ final class PeerComparison {
           new Named("step.mariadb1", "the same with one session"),
           new Named("amqp.step.clients1", "one remote client that waits for each answer"),
           new Named("amqp.step.clients64", "64 such clients"),
-          new Named("amqp.longStream", "a stream with 256 messages in flight"),
+          new Named("amqp.longStream", "one producer and one consumer; 256 messages in flight"),
           new Named("amqp.batches", "batches of 100, 8 clients"),
           new Named("amqp.manyQueues", "64 clients on 10,000 queues"));
 
