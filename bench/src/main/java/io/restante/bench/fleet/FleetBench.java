@@ -219,9 +219,7 @@ public final class FleetBench {
     List<URI> nodes = servers.scaleTo(2);
     connect(nodes.subList(0, 1), DEVICES);
     warmUp(name, () -> deliver(nodes.subList(1, 2), this::closed));
-    // Single requests run other code than full batches.
-    warmUp(name + ".paced", () -> deliver(nodes.subList(1, 2), this::paced));
-    figures.addMillis(name, deliver(nodes.subList(1, 2), this::paced));
+    measureLatency(name, () -> deliver(nodes.subList(1, 2), this::paced));
     figures.print(name + ".");
     checkBooks(name);
   }
@@ -278,8 +276,8 @@ public final class FleetBench {
             () -> costs.measure(name, ours),
             () -> costs.measureOther(name + ".artemis", artemis::cpu, theirs));
         figures.ratio(name + ".vsArtemis", name + ".restante", name + ".artemis");
-        figures.addMillis(name + ".artemis", peer.round(this::paced));
-        figures.addMillis(name + ".restante", deliver(streamNodes, this::paced));
+        measureLatency(name + ".artemis", () -> peer.round(this::paced));
+        measureLatency(name + ".restante", () -> deliver(streamNodes, this::paced));
         figures.print(name + ".");
       }
     }
@@ -353,6 +351,12 @@ public final class FleetBench {
     warmUp(name, load);
     form.alternate(() -> costs.measure(name, load));
     figures.print(name + ".");
+  }
+
+  /** Has its own warm-up, because single requests run other code than full batches. */
+  private void measureLatency(String name, Supplier<Load> paced) {
+    warmUp(name + ".paced", paced);
+    figures.addMillis(name, paced.get());
   }
 
   private void warmUp(String name, Supplier<Load> load) {
