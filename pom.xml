@@ -136,9 +136,9 @@
     <!-- The line that ./mvnw -Prun prints for a module. -->
     <restante.run.step>Building ${project.artifactId}</restante.run.step>
 
-    <!-- The tags of the integration tests that run, and of those that do not. CONTRIBUTING.md has the levels. -->
+    <!-- The tags of the integration tests that run, and of all tests that do not. CONTRIBUTING.md has the levels. -->
     <restante.test.tags/>
-    <restante.test.excluded>slow,system,soak</restante.test.excluded>
+    <restante.test.excluded>thorough,slow,system,soak</restante.test.excluded>
     <!-- The number of JVMs for the tests on a server. Each starts its own servers. -->
     <restante.test.jvms>2</restante.test.jvms>
     <!-- The number of JVMs for unit tests. A second one gains time only in a module with many tests. -->
@@ -642,6 +642,7 @@
           <version>3.5.4</version>
           <configuration>
             <skipTests>${skip.unit.tests}</skipTests>
+            <excludedGroups>${restante.test.excluded}</excludedGroups>
             <forkCount>${restante.unit.test.jvms}</forkCount>
             <argLine>${restante.test.jvm.options}</argLine>
           </configuration>
@@ -830,6 +831,8 @@
       <properties>
         <phase.checks>package</phase.checks>
         <restante.baselines>${maven.multiModuleProjectDirectory}/compatibility</restante.baselines>
+        <!-- The tests with the tag "thorough" run too. -->
+        <restante.test.excluded>slow,system,soak</restante.test.excluded>
       </properties>
       <build>
         <plugins>
@@ -1067,6 +1070,18 @@
         <restante.test.excluded/>
         <restante.test.jvms>1</restante.test.jvms>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A unit test that is named with -Dtest also runs with the tag "thorough". -->
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <restante.test.excluded>slow,system,soak</restante.test.excluded>
       </properties>
     </profile>
     <profile>

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -29,6 +30,7 @@ record LockedMailboxIT(TestDomain domain, RestQueue input) {
   private static final List<String> ORDERS = List.of("order-1", "order-2", "order-3");
 
   @Test
+  @Tag("thorough")
   void consumersOfTheQueueContinueWhileCommandsWaitForTheMailbox() throws SQLException {
     Workspace work = Workspace.in(domain);
     input.enqueueAll(ORDERS);

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ record RefusedMemberIT(TestDomain domain, RestQueue input, RestGroup group) {
     "envelopes, envelopes[1], 429, MAILBOX_FULL",
     "inbox, inbox, 429, RESOURCE_EXHAUSTED"
   })
+  @Tag("thorough")
   void lastRefusedMemberUndoesEverything(String kind, String member, int status, String code) {
     Workspace work = Workspace.in(domain);
     work.run(work.outputs("old")).expect(200);

@@ -9,6 +9,7 @@ import io.restante.test.access.ApiDocument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +52,7 @@ class ReleasedApiIT {
         SCHEMAS + "MailboxRequest | required | [\"owner\"] | new: PUT .*\\.owner is required",
         SCHEMAS + "MailboxRequest/properties/maxPendingCount | maximum | 9 | new: .* has maximum 9"
       })
+  @Tag("thorough")
   void plantedBreakIsFound(String pointer, String field, String value, String expected)
       throws IOException {
     JsonNode changed = document(Baseline.FORMAT_2);

@@ -110,6 +110,7 @@ class DefinitionsIT {
   }
 
   @Test
+  @Tag("thorough")
   void refusedChangeIsReportedWithItsLineAndPreventsDeletions() {
     ctl.ok("create queue old");
 
@@ -164,6 +165,7 @@ class DefinitionsIT {
   }
 
   @Test
+  @Tag("thorough")
   void pruneDeletesOnlyWhatIsEmpty() {
     file("""
         queues: {empty: , full: }

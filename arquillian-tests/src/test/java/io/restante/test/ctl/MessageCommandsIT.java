@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -199,6 +200,7 @@ class MessageCommandsIT {
   }
 
   @Test
+  @Tag("thorough")
   void deadLettersOfAQueueAreListedAndRedriven() {
     for (String id : List.of("a", "b", "c")) {
       ctl.ok("send hello 1 --id " + id);
@@ -246,6 +248,7 @@ class MessageCommandsIT {
   }
 
   @Test
+  @Tag("thorough")
   void expiryAndReplacementAreSetShownAndExported() {
     ctl.ok("create queue prices --set expiryQueue=missing");
     ctl.ok("send prices 1 --id old --replace-key lamp");

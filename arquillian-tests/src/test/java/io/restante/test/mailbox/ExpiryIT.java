@@ -134,6 +134,7 @@ record ExpiryIT(TestDomain domain, RestMailbox mailbox, TestPrincipal sender) {
   }
 
   @Test
+  @Tag("thorough")
   void timerDeletesExpiredEnvelopesAndUpdatesTheCounters() {
     submitBatches(mailbox, 6, 100);
     mailbox.submit("lasting", BODY).expect(201);

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A refused request changes neither rows nor counters nor sequences. */
@@ -18,6 +19,7 @@ class RefusalIT {
   private static final byte[] BODY = {1};
 
   @Test
+  @Tag("thorough")
   void refusedRequestsDoNotChangeTheMailbox() {
     TestDomain domain = TestDomain.newDomain();
     TestPrincipal sender = domain.sender();

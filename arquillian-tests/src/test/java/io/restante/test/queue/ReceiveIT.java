@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -91,6 +92,7 @@ record ReceiveIT(TestDomain domain, RestQueue queue) {
   }
 
   @Test
+  @Tag("thorough")
   void noMessageIsLeasedToADisconnectedConsumer() {
     for (boolean abruptly : List.of(true, false)) {
       RawHttp connection = poll();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rate limits of principals. */
@@ -195,6 +196,7 @@ class PrincipalRateIT {
   }
 
   @Test
+  @Tag("thorough")
   void metricsCountRefusalsByLimit() {
     TestPrincipal caller = fixture.principal();
     rates.limit("read", 1, 1);

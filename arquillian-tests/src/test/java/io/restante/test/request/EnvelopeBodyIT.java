@@ -8,6 +8,7 @@ import io.restante.test.mailbox.RestMailbox;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ class EnvelopeBodyIT {
   }
 
   @Test
+  @Tag("thorough")
   void mailboxCanAcceptBodiesOfFourMebibytes() {
     RestMailbox large = fixture.mailbox(Map.of("maxEnvelopeBytes", HIGHEST_LIMIT));
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A retention change while clients submit and acknowledge, and while envelopes expire. */
@@ -34,6 +35,7 @@ class RetentionTrafficIT {
   }
 
   @Test
+  @Tag("thorough")
   void removedAndAlreadyGoneEnvelopesAddUpToThePreview() {
     TestDomain fixture = TestDomain.newDomain();
     Changes changes = new Changes(fixture.admin());

@@ -19,6 +19,7 @@ import io.restante.test.topic.RestTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -162,6 +163,7 @@ record SagaIT(TestDomain domain, RestQueue queue) {
   }
 
   @Test
+  @Tag("thorough")
   void contentIsLimited() {
     RestSaga saga = saga();
     Refusals.requireInvalid(domain.admin().put(saga.path(), Map.of("data", 1)), "If-Match");

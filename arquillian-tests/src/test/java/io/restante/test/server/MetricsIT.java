@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class MetricsIT {
 
   @Test
+  @Tag("thorough")
   void pipelineCountsItsRequests() {
     TestDomain fixture = TestDomain.newDomain();
     double before = value("batch_requests_sum");

@@ -20,6 +20,7 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.asset.ByteArrayAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * An application's JDBC on {@code RestanteDS} gives the results of Connector/J with its defaults.
  */
 @ExtendWith(ArquillianExtension.class)
+@Tag("thorough")
 class PlainJdbcIT {
   private static final String EXPECTED = "plain-jdbc.properties";
 

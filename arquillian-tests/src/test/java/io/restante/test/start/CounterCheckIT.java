@@ -11,12 +11,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The hourly comparison of counters with rows, which the test triggers. */
 class CounterCheckIT {
 
   @Test
+  @Tag("thorough")
   void timerMarksInconsistentResourcesInAllDomains() throws SQLException {
     TestDomain domain = TestDomain.newDomain();
     RestMailbox inconsistent = domain.mailbox();

@@ -183,6 +183,7 @@ record SubqueuesIT(TestDomain domain, RestQueue queue) {
   }
 
   @Test
+  @Tag("thorough")
   void scheduleSendsBothFields() {
     Map<String, ?> item =
         Map.of("queue", queue.name(), "payload", 1, "priority", 7, "fairnessKey", "acme");

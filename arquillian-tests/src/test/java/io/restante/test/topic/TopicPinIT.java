@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -102,6 +103,7 @@ record TopicPinIT(RestGroup slow) {
   }
 
   @Test
+  @Tag("thorough")
   void metricAndLogWarnFromHalfOfThePinOn() {
     ServerLog log = ServerLog.fromNow();
     slow.publish("e1");

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,6 +42,7 @@ class SplitSearchTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("thorough")
   void readmeHasTheNumbersOfTheSearch(Scenario scenario) throws IOException {
     String row =
         Stream.of(Order.values())

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -59,6 +60,7 @@ class RandomEndpointTest extends PushWorkerCase {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("thorough")
   void goodMessagesArriveSoonAndNoneIsParked(int seed) {
     random = new Random(seed);
     rig.startNode(8);

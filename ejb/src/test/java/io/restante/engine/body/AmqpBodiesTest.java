@@ -28,6 +28,7 @@ import org.apache.qpid.proton.amqp.messaging.Footer;
 import org.apache.qpid.proton.amqp.messaging.Header;
 import org.apache.qpid.proton.amqp.messaging.MessageAnnotations;
 import org.apache.qpid.proton.amqp.messaging.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,6 +118,7 @@ class AmqpBodiesTest {
 
   /** Whatever the endpoint accepts, REST and receivers must be able to read later. */
   @Test
+  @Tag("thorough")
   void mutatedMessageIsRefusedOrCanBeDelivered() {
     Properties properties = new Properties();
     properties.setSubject("subject");

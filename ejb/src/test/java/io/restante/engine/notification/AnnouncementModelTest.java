@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +32,7 @@ class AnnouncementModelTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("thorough")
   void eachCommitNotifiesAllNodesWithinFiveSecondsOfTheLastFault(int seed) {
     Random random = new Random(seed);
     join();

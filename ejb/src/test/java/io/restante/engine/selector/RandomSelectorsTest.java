@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,6 +49,7 @@ class RandomSelectorsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("thorough")
   void resultIsThatOfAPlainEvaluation(long seed) {
     random = new Random(seed);
     Set<Truth> seen = EnumSet.noneOf(Truth.class);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,6 +31,7 @@ class TurnsModelTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("thorough")
   void receivesGetTheMessagesOfTheModelInItsOrder(int seed) {
     int limit = seed % 4;
     random = new Random(seed);

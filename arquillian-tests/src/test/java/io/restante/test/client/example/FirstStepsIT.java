@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ class FirstStepsIT {
       "src/test/java/io/restante/test/client/example/FirstSteps.java";
 
   @Test
+  @Tag("thorough")
   void compilesWithoutWarningsAndReceivesItsMessage(@TempDir Path classes) throws IOException {
     RestClient admin = RestClient.as(TestServer.adminToken());
     String version = admin.get("/whoami").text("version");

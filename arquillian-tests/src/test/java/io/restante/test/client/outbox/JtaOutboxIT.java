@@ -21,6 +21,7 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.dmr.ModelNode;
 import org.jboss.dmr.ValueExpression;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * An outbox in an application on WildFly. It reaches no server, so committed items stay pending.
  */
 @ExtendWith(ArquillianExtension.class)
+@Tag("thorough")
 class JtaOutboxIT {
   private static final String DATASOURCE = "java:jboss/datasources/ShopOutbox";
 

@@ -76,6 +76,7 @@ class SqliteOutboxIT extends OutboxContract {
   }
 
   @Test
+  @Tag("thorough")
   void theLargestEnvelopeHasItsOwnRequest() throws SQLException {
     RestMailbox mailbox = domain.mailbox(Map.of("maxEnvelopeBytes", 4 * MIB));
     Outbox outbox = outbox().start();

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Batches, throttles and typed payloads. */
@@ -111,6 +112,7 @@ class BatchWorkerIT extends WorkerCase {
   }
 
   @Test
+  @Tag("thorough")
   void lossOfOneLeaseAcknowledgesNoOtherMessageOfTheBatch() {
     queue.enqueueAll(ids(3));
     BlockingHandler<Batch<ReceivedMessage>> blocking = new BlockingHandler<>();

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The certificates of a peer and of its client. A peer that is not trusted never gets the token.
  */
+@Tag("thorough")
 class PeerTlsIT extends PeerCase {
   @TempDir private static Path directory;
   private static TestCertificate localhost;

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ class CronReferenceTest {
     "Pacific/Chatham, 2027",
     "Pacific/Apia, 2011"
   })
+  @Tag("thorough")
   void randomExpressionsEqualTheReferenceAroundEachClockChange(ZoneId zone, int year) {
     Instant start = Instant.parse(year + "-01-01T00:00:00Z");
     List<ZoneOffsetTransition> changes =
