@@ -1049,6 +1049,19 @@
       </build>
     </profile>
     <profile>
+      <!-- A unit test that is named with -Dtest also runs with the tag "thorough". The later profiles override this
+           one, so that -Dtest does not change which integration tests they run. -->
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <restante.test.excluded>slow,system,soak</restante.test.excluded>
+      </properties>
+    </profile>
+    <profile>
       <!-- ./mvnw -Psoak verify runs all tests but those with the tag "system", in their long forms. The next
            profile overrides this one, so that a slice of .ci/run has its named tests with any tag. -->
       <id>soak</id>
@@ -1070,18 +1083,6 @@
         <restante.test.excluded/>
         <restante.test.jvms>1</restante.test.jvms>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- A unit test that is named with -Dtest also runs with the tag "thorough". -->
-      <id>named-unit-test</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <restante.test.excluded>slow,system,soak</restante.test.excluded>
       </properties>
     </profile>
     <profile>
