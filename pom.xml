@@ -5,7 +5,7 @@
 
   <groupId>io.restante</groupId>
   <artifactId>restante</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Restante</name>
   <description>Durable messaging for Jakarta EE: one EAR on WildFly that holds envelopes until each is finalized.</description>
