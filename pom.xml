@@ -998,6 +998,25 @@
                   </parameter>
                 </configuration>
               </execution>
+              <execution>
+                <id>e6e9647f</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/e6e9647f/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring|junit)</includeModule>
+                    </includeModules>
+                  </parameter>
+                </configuration>
+              </execution>
               <!-- The module of the server and the EAR may be of different releases. -->
               <execution>
                 <id>915ec8f3-spi</id>
@@ -1031,6 +1050,28 @@
                   <oldVersion>
                     <file>
                       <path>${restante.baselines}/bc8a6412/jars/${project.artifactId}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includeModules>
+                      <includeModule>restante-adapter</includeModule>
+                    </includeModules>
+                    <includes>
+                      <include>io.restante.jms.spi</include>
+                    </includes>
+                  </parameter>
+                </configuration>
+              </execution>
+              <execution>
+                <id>e6e9647f-spi</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${restante.baselines}/e6e9647f/jars/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                   <parameter>

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("system")
 class WayBackIT {
-  private static final String EARLIER = "0.1.0-SNAPSHOT";
   private static final String DOWNGRADE =
       "/opt/restante/bin/restante downgrade --environment /etc/restante/environment --to ";
 
@@ -26,35 +25,37 @@ class WayBackIT {
   private boolean hasApplication;
 
   @ParameterizedTest
-  @CsvSource({"3, 448516b9", "4, 915ec8f3", "5, bc8a6412"})
+  @CsvSource({"3, 448516b9", "4, 915ec8f3", "5, bc8a6412", "6, e6e9647f"})
   void messagesAndApplicationOutlastAnUpgradeAndTheWayBack(int release, String commit)
       throws Exception {
     Path zip = Release.PROJECT.resolve(".ci/target/released/" + commit + ".zip");
     assumeTrue(Files.exists(zip), "Run .ci/released-zip " + commit + " first.");
+    String earlier = release < 6 ? "0.1.0-SNAPSHOT" : "0.%d.0".formatted(release);
     page = Page.read("install.md");
     machine = DebianMachine.boot(directory);
     try {
-      install(zip, Release.PROJECT.resolve("compatibility/" + commit + "/application.war"));
-      serve(EARLIER, "restantectl create queue orders; restantectl send orders '\"lamp\"'");
+      install(
+          zip, earlier, Release.PROJECT.resolve("compatibility/" + commit + "/application.war"));
+      serve(earlier, "restantectl create queue orders; restantectl send orders '\"lamp\"'");
 
       machine.run("VERSION=" + Release.VERSION + "\n" + page.script("Upgrade"));
       machine.run("RESTANTE_LOCAL_JMS=true");
       serve(Release.VERSION, "restantectl send orders '\"desk\"'");
 
       assertThat(machine.start(DOWNGRADE + release).awaitExit(2)).contains("as the user restante");
-      assertThat(machine.start(DOWNGRADE + "2").awaitExit(2)).contains("3, 4 or 5");
-      machine.run("RELEASE=%d VERSION=%s\n%s".formatted(release, EARLIER, page.script("Go back")));
-      assertThat(serve(EARLIER, "restantectl receive orders; restantectl receive orders"))
+      assertThat(machine.start(DOWNGRADE + "2").awaitExit(2)).contains("3, 4, 5 or 6");
+      machine.run("RELEASE=%d VERSION=%s\n%s".formatted(release, earlier, page.script("Go back")));
+      assertThat(serve(earlier, "restantectl receive orders; restantectl receive orders"))
           .contains("lamp", "desk");
     } finally {
       machine.halt();
     }
   }
 
-  private void install(Path zip, Path application) throws Exception {
-    Files.copy(zip, machine.file("/root/restante-server-" + EARLIER + ".zip"));
+  private void install(Path zip, String version, Path application) throws Exception {
+    Files.copy(zip, machine.file("/root/restante-server-" + version + ".zip"));
     machine.withoutOptimizingCompiler();
-    machine.run("VERSION=" + EARLIER);
+    machine.run("VERSION=" + version);
     machine.run(page.script("Installation"));
     machine.run(page.script("1. Create the database"));
     machine.run(page.script("2. Unpack the zip and create the server's user"));

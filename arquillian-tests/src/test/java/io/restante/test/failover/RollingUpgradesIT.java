@@ -94,7 +94,7 @@ class RollingUpgradesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"4842a87, 015", "448516b9, 024", "915ec8f3, 029", "bc8a6412, 034"})
+  @CsvSource({"4842a87, 015", "448516b9, 024", "915ec8f3, 029", "bc8a6412, 034", "e6e9647f, 040"})
   void noAnsweredWriteIsLost(String commit, String lastMigration) throws Exception {
     Path release = release(commit);
     for (int round = 1; round <= ROUNDS; round++) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @OnOwnServer
 @Tag("system")
 class PrintedSchemaIT {
+  private static final Baseline AT_MIGRATION_34 = new Baseline("bc8a6412");
   private static final String FEATURES = "SELECT name FROM feature ORDER BY name";
   private static final String HISTORY =
       "SELECT CONCAT_WS(' ', installed_rank, version, description, type, script, checksum, success)"
@@ -88,6 +89,15 @@ class PrintedSchemaIT {
   }
 
   @Test
+  void upgradeOfThePreviousReleaseEqualsThatOfANode() throws Exception {
+    restore(Baseline.PREVIOUS);
+
+    dba.applies("schema --from 040");
+
+    assertIsMigrated();
+  }
+
+  @Test
   void concurrentAndRepeatedRunsMigrateOnce() throws Exception {
     assertThat(Together.call(2, i -> dba.applies("schema")))
         .filteredOn(output -> output.contains("applied 0."))
@@ -102,7 +112,7 @@ class PrintedSchemaIT {
     String waiting =
         "SELECT COALESCE(MAX(id), 0) FROM information_schema.processlist"
             + " WHERE user = 'dba' AND state = 'Waiting for table metadata lock'";
-    restore(Baseline.PREVIOUS);
+    restore(AT_MIGRATION_34);
     try (Connection node = own.openDatabase()) {
       node.setAutoCommit(false);
       new Sql(node).number("SELECT COUNT(*) FROM queue_redrive");
@@ -121,7 +131,7 @@ class PrintedSchemaIT {
 
   @Test
   void migrationThatFailedOnANodeRunsAgain() throws Exception {
-    restore(Baseline.PREVIOUS);
+    restore(AT_MIGRATION_34);
     own.administerDatabase("UPDATE flyway_schema_history SET success = 0 WHERE version = '034'");
     assertThatThrownBy(migrationsOf("node")::check).hasMessageContaining("schema --from 033");
 
@@ -132,7 +142,7 @@ class PrintedSchemaIT {
 
   @Test
   void migrationRunsAgainAfterADeadlock() throws Exception {
-    restore(Baseline.PREVIOUS);
+    restore(AT_MIGRATION_34);
     own.administerDatabase(
         """
         CREATE TRIGGER one_deadlock BEFORE INSERT ON flyway_schema_history FOR EACH ROW
@@ -191,7 +201,7 @@ class PrintedSchemaIT {
   /** With a failed migration in the history, no node of the earlier release could start. */
   @Test
   void nodeWithoutRightsNamesTheCommandAndLeavesTheHistoryAlone() throws Exception {
-    restore(Baseline.PREVIOUS);
+    restore(AT_MIGRATION_34);
     List<Object> before = state();
     MigrationRunner node = migrationsOf("node");
 

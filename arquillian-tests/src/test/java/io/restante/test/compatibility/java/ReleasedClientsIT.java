@@ -46,7 +46,7 @@ class ReleasedClientsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412"})
+  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f"})
   void eachClientUsesAQueueWithExpiryMovesAndReplacement(String release) throws Exception {
     TestDomain domain = TestDomain.newDomain();
     RestQueue queue = RestQueue.named(domain, "orders");
@@ -75,7 +75,7 @@ class ReleasedClientsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412"})
+  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f"})
   void eachClientListsDevicesAndKeepsTheGrantsOfASignUpService(String release) throws Exception {
     TestDomain domain = TestDomain.newDomain();
     TestPrincipal signUp =
