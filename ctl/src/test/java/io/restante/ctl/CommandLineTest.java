@@ -139,9 +139,7 @@ class CommandLineTest {
 
     assertThat(run("send q --lines --file orders")).isEqualTo(2);
 
-    assertThat(err.toString(UTF_8))
-        .contains("orders:1:", "jq -c '{payload: .}'")
-        .doesNotContain("secret");
+    assertThat(err.toString(UTF_8)).contains("orders:1:", "--payloads").doesNotContain("secret");
   }
 
   @Test

@@ -62,6 +62,18 @@ class FilesInAndOutIT {
   }
 
   @Test
+  void plainPayloadsAreSentOnceByARepeatedCommand() {
+    ctl.ok("create queue plain");
+    Ctl lines = ctl.reading("{\"a\":1}\r\n[2]\r\n");
+
+    lines.ok("send plain --payloads --id run");
+
+    assertThat(lines.json("send plain --payloads --id run").path("duplicates").asInt())
+        .isEqualTo(2);
+    assertThat(ctl.ok("receive plain --max 9").lines()).containsExactly("{\"a\":1}", "[2]");
+  }
+
+  @Test
   void refusedLineStopsTheRestAndTheSameCommandContinues() {
     ctl.ok("set queue orders maxStoredMessages=2 maxDeadLetterMessages=2");
     Ctl lines =

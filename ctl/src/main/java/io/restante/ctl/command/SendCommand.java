@@ -8,6 +8,8 @@ import io.restante.client.json.JsonObject;
 import io.restante.content.Payloads;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.content.LineConverter;
+import io.restante.ctl.content.LineItems;
 import io.restante.ctl.content.LineSender;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Moments;
@@ -35,6 +37,7 @@ import picocli.CommandLine.Parameters;
       "  restantectl send orders --file order.json --id order-17 --header region=eu",
       "  restantectl send orders --file order.xml --content-type text/xml",
       "  restantectl send orders --lines --file orders.jsonl",
+      "  restantectl send topics/log --payloads --text --type line --file server.log",
       "  date | restantectl send hello --text -",
       "  restantectl send topics/prices --type price.changed --key lamp 12.50",
       "  restantectl send mailboxes/bob --file photo.jpg --type image/jpeg"
@@ -68,10 +71,15 @@ final class SendCommand implements Action {
   boolean lines;
 
   @Option(
+      names = "--payloads",
+      description = "Send each line of the input as a body. The other options apply to each line.")
+  boolean payloads;
+
+  @Option(
       names = "--id-prefix",
       paramLabel = "TEXT",
       description =
-          "With --lines: put this before each id, so that the target takes a known one again.")
+          "With --lines or --payloads: put this before each id, so that the target takes a known one again.")
   String idPrefix;
 
   @Option(names = "--text", description = "Send the body as a JSON string.")
@@ -140,25 +148,23 @@ final class SendCommand implements Action {
     if (body != null && file != null) {
       throw Failure.invalid("Give the body as an argument or with --file, but not both.");
     }
-    if (lines) {
-      return sendLines(session, to);
+    if (lines && !payloads) {
+      requireNoFieldOfAMessage();
+      return sendLines(session, to, new LineItems(to, session.terminal()));
+    }
+    requireOptionsOf(to.kind());
+    if (payloads) {
+      return sendLines(
+          session,
+          to,
+          (line, ids) ->
+              item(to.kind(), ids.apply(null), new Input("The line", line.getBytes(UTF_8))));
     }
     if (idPrefix != null) {
-      throw Failure.invalid("--id-prefix needs --lines. For one message, use --id.");
-    }
-    if (to.kind() != Kind.QUEUE) {
-      refuse("--priority or --fairness-key", "a topic or a mailbox", priority, fairnessKey);
-      refuse("--replace-key", "a topic or a mailbox", replaceKey);
-    }
-    if (noWake && to.kind() != Kind.MAILBOX) {
-      throw Failure.invalid("Only a send to a mailbox takes --no-wake.");
+      throw Failure.invalid("--id-prefix needs --lines or --payloads. For one message, use --id.");
     }
     Request request =
-        switch (to.kind()) {
-          case QUEUE -> to.post("/messages").body(message(session.terminal()));
-          case TOPIC -> to.post("/events").body(event(session.terminal()));
-          default -> to.post("/envelopes").body(envelope(session.terminal()));
-        };
+        to.post(LineSender.routeOf(to.kind())).body(item(to.kind(), id, input(session.terminal())));
     JsonObject receipt;
     try {
       receipt = session.api().call(request.withoutKey());
@@ -176,10 +182,17 @@ final class SendCommand implements Action {
     return ExitCode.OK;
   }
 
-  private ExitCode sendLines(Session session, Address to) {
+  private ExitCode sendLines(Session session, Address to, LineConverter items) {
+    if (hasBodyArgument()) {
+      throw Failure.invalid("Give the lines with --file or on the standard input.");
+    }
+    return new LineSender(session, to, id, Objects.requireNonNullElse(idPrefix, ""))
+        .send(Objects.requireNonNullElse(file, "-"), items);
+  }
+
+  private void requireNoFieldOfAMessage() {
     if (text
         || noWake
-        || (body != null && !body.equals("-"))
         || Stream.<Object>of(
                 contentType,
                 headers,
@@ -192,15 +205,48 @@ final class SendCommand implements Action {
                 expiresAt)
             .anyMatch(Objects::nonNull)) {
       throw Failure.invalid(
-          "--lines takes only --file, --id and --id-prefix. Each line has its own fields.");
+          "--lines takes only --file, --id and --id-prefix. Each line has its own fields."
+              + " If each line is a plain payload, add --payloads.");
     }
-    return new LineSender(session, to, id, Objects.requireNonNullElse(idPrefix, ""))
-        .send(Objects.requireNonNullElse(file, "-"));
   }
 
-  private JsonObject message(Terminal terminal) {
-    refuse("--type", "a queue", type);
-    return JsonObject.of("messageId", id)
+  private void requireOptionsOf(Kind kind) {
+    if (kind != Kind.QUEUE) {
+      refuse("--priority or --fairness-key", "a topic or a mailbox", priority, fairnessKey);
+      refuse("--replace-key", "a topic or a mailbox", replaceKey);
+    }
+    if (noWake && kind != Kind.MAILBOX) {
+      throw Failure.invalid("Only a send to a mailbox takes --no-wake.");
+    }
+    switch (kind) {
+      case QUEUE -> refuse("--type", "a queue", type);
+      case TOPIC -> {
+        refuse("--not-before or --expires-at", "a topic", notBefore, expiresAt);
+        if (type == null) {
+          throw Failure.invalid("An event needs a type, such as --type order.placed.");
+        }
+      }
+      default ->
+          refuse(
+              "--header, --key, --not-before or --expires-at",
+              "a mailbox",
+              headers,
+              key,
+              notBefore,
+              expiresAt);
+    }
+  }
+
+  private JsonObject item(Kind kind, String itemId, Input input) {
+    return switch (kind) {
+      case QUEUE -> message(itemId, input);
+      case TOPIC -> event(itemId, input);
+      default -> envelope(itemId, input);
+    };
+  }
+
+  private JsonObject message(String messageId, Input input) {
+    return JsonObject.of("messageId", messageId)
         .with("headers", headers)
         .with("orderingKey", key)
         .with("priority", priority)
@@ -209,38 +255,26 @@ final class SendCommand implements Action {
         .with("notBefore", Moments.future("--not-before", notBefore))
         .with("expiresAt", Moments.future("--expires-at", expiresAt))
         .with("contentType", contentType)
-        .withJson("payload", payload(terminal));
+        .withJson("payload", payload(input));
   }
 
-  private JsonObject event(Terminal terminal) {
-    refuse("--not-before or --expires-at", "a topic", notBefore, expiresAt);
-    if (type == null) {
-      throw Failure.invalid("An event needs a type, such as --type order.placed.");
-    }
-    return JsonObject.of("eventId", id)
+  private JsonObject event(String eventId, Input input) {
+    return JsonObject.of("eventId", eventId)
         .with("type", type)
         .with("headers", headers)
         .with("key", key)
         .with("contentType", contentType)
-        .withJson("payload", payload(terminal));
+        .withJson("payload", payload(input));
   }
 
-  private JsonObject envelope(Terminal terminal) {
-    refuse(
-        "--header, --key, --not-before or --expires-at",
-        "a mailbox",
-        headers,
-        key,
-        notBefore,
-        expiresAt);
-    return JsonObject.of("messageId", id)
+  private JsonObject envelope(String messageId, Input input) {
+    return JsonObject.of("messageId", messageId)
         .with("contentType", type == null ? contentType : type)
         .with("wake", noWake ? false : null)
-        .with("body", input(terminal).bytes());
+        .with("body", input.bytes());
   }
 
-  private String payload(Terminal terminal) {
-    Input input = input(terminal);
+  private String payload(Input input) {
     if (Payloads.requireType(contentType) != null) {
       return Payloads.ofBytes(contentType, input.bytes());
     }
@@ -251,18 +285,26 @@ final class SendCommand implements Action {
     if (fault.isPresent()) {
       throw Failure.invalid(
           "%s is not JSON: %s. %s --text for other text."
-              .formatted(
-                  input.name(),
-                  fault.get(),
-                  body == null || body.equals("-")
-                      ? "For a message in each line, use --lines. Use"
-                      : "Put JSON in single quotes, and use"));
+              .formatted(input.name(), fault.get(), adviceForText()));
     }
     return input.text();
   }
 
+  private String adviceForText() {
+    if (payloads) {
+      return "Use";
+    }
+    return hasBodyArgument()
+        ? "Put JSON in single quotes, and use"
+        : "For a message in each line, use --lines or --payloads. Use";
+  }
+
+  private boolean hasBodyArgument() {
+    return body != null && !body.equals("-");
+  }
+
   private Input input(Terminal terminal) {
-    if (body != null && !body.equals("-")) {
+    if (hasBodyArgument()) {
       return new Input("The body", body.getBytes(UTF_8));
     }
     if (body == null && file == null && terminal.hasPerson()) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * Converts the lines of {@code receive --json} and of saved dead letters to the items of a batch.
  */
-final class LineItems {
+public final class LineItems implements LineConverter {
 
   private static final Map<Kind, List<String>> FIELDS =
       Map.of(
@@ -41,34 +41,28 @@ final class LineItems {
           .sorted()
           .toList();
 
-  private static final String WRAP_PAYLOADS =
-      " If the lines are plain payloads, wrap each as {\"payload\":…}: jq -c '{payload: .}' FILE, or jq -Rc for lines of text.";
+  private static final String PLAIN_PAYLOADS = " If each line is a plain payload, add --payloads.";
 
   private final Address target;
   private final Terminal terminal;
   private final Set<String> leftOut = new HashSet<>();
 
-  LineItems(Address target, Terminal terminal) {
+  public LineItems(Address target, Terminal terminal) {
     this.target = target;
     this.terminal = terminal;
   }
 
-  /**
-   * Returns the item of a line.
-   *
-   * @param id returns the new id for that of the line, which may be null
-   */
-  JsonObject of(String text, UnaryOperator<String> id) {
+  @Override
+  public JsonObject itemOf(String text, UnaryOperator<String> id) {
     JsonObject line = parse(text);
     Content.requireComplete(line);
     JsonObject item =
         content(line)
-            .with(target.kind().word(), target.name())
             .with(target.kind() == Kind.TOPIC ? "eventId" : "messageId", id.apply(idOf(line)));
     for (String name : line.names()) {
       if (!KNOWN.contains(name) && !HISTORY.contains(name)) {
         throw Failure.invalid(
-            "There is no field " + name + ". " + Texts.suggestion(name, KNOWN) + WRAP_PAYLOADS);
+            "There is no field " + name + ". " + Texts.suggestion(name, KNOWN) + PLAIN_PAYLOADS);
       }
       if (!line.has(name) || OF_ALL.contains(name) || HISTORY.contains(name)) {
         continue;
@@ -93,7 +87,7 @@ final class LineItems {
           "Each line must be one JSON object"
               + Json.fault(text).map(": "::concat).orElse("")
               + "."
-              + WRAP_PAYLOADS);
+              + PLAIN_PAYLOADS);
     }
   }
 
@@ -106,7 +100,7 @@ final class LineItems {
     boolean hasPayload = line.names().contains("payload");
     if (hasPayload == line.has("body")) {
       throw Failure.invalid(
-          "A line needs either the field payload or, for an envelope, body." + WRAP_PAYLOADS);
+          "A line needs either the field payload or, for an envelope, body." + PLAIN_PAYLOADS);
     }
     String type = line.text("contentType");
     if (target.kind() == Kind.MAILBOX) {

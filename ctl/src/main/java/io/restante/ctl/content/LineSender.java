@@ -4,6 +4,7 @@ import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
@@ -20,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sends JSON Lines in their order, and holds only one batch. It stops at the first line that is
- * wrong or refused. Each line has an id, so the same command can continue after a failure.
+ * Sends lines in their order, and holds only one batch. It stops at the first line that is wrong or
+ * refused. Each line has an id, so the same command can continue after a failure.
  */
 public final class LineSender {
 
@@ -55,9 +56,18 @@ public final class LineSender {
     this.prefix = prefix;
   }
 
-  public ExitCode send(String file) {
+  /** Returns the end of the route for sends, below a resource or, for a batch, its domain. */
+  public static String routeOf(Kind kind) {
+    return switch (kind) {
+      case QUEUE -> "/messages";
+      case TOPIC -> "/events";
+      default -> "/envelopes";
+    };
+  }
+
+  public ExitCode send(String file, LineConverter items) {
     try (Lines lines = session.terminal().lines(file, LONGEST_LINE)) {
-      sendAll(lines);
+      sendAll(lines, items);
     } catch (RestanteClientException failure) {
       throw stopped(session.api().explain(failure));
     } catch (Failure failure) {
@@ -74,8 +84,7 @@ public final class LineSender {
     return ExitCode.OK;
   }
 
-  private void sendAll(Lines lines) {
-    LineItems items = new LineItems(target, session.terminal());
+  private void sendAll(Lines lines, LineConverter items) {
     for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
       if (line.get().isBlank()) {
         continue;
@@ -84,7 +93,8 @@ public final class LineSender {
         flush(lines);
       }
       try {
-        batch.put(lines.number(), items.of(line.get(), given -> idOf(given, lines.number())));
+        JsonObject item = items.itemOf(line.get(), given -> idOf(given, lines.number()));
+        batch.put(lines.number(), item.with(target.kind().word(), target.name()));
       } catch (RuntimeException wrong) {
         throw Failure.invalid(
             lines.place(lines.number())
@@ -105,16 +115,10 @@ public final class LineSender {
     if (batch.isEmpty()) {
       return;
     }
-    String route =
-        switch (target.kind()) {
-          case QUEUE -> "/messages";
-          case TOPIC -> "/events";
-          default -> "/envelopes";
-        };
     Request request =
         target
             .parent()
-            .post(route)
+            .post(routeOf(target.kind()))
             .body(JsonObject.of("items", List.copyOf(batch.values())).with("ordered", true));
     Iterator<Long> numbers = batch.keySet().iterator();
     for (JsonObject result : session.api().call(request.withoutKey()).objects("items")) {
