@@ -10,6 +10,9 @@ export const operator = new Signal(/** @type {Item | undefined} */ (undefined));
 /** The answer of `GET /operator`. */
 export const consoleSettings = new Signal(/** @type {Item} */ ({}));
 
+/** True while the installation is paused or restored. */
+export const installationIsStopped = new Signal(false);
+
 /** @returns {Item[]} */
 export function ownGrants() {
   return operator.value?.grants ?? [];

@@ -582,6 +582,7 @@ export const T = {
   hasExpired: "It has expired, and is removed or parked soon.",
   isDeadLetter: "It is a dead letter ({reason}), until you redrive or cancel it.",
   leasedBy: "{holder} has leased it until {time}.",
+  waitsForInstallation: "It waits until the installation is resumed.",
   nothingBlocks: "Nothing in the queue blocks it. It waits to be received.",
   overLimit: "The queue has reached its limit {limit}.",
   lastAttemptFailed: "The last attempt has failed with {reason}.",

@@ -1,6 +1,7 @@
 import { inDomain } from "../address.js";
 import { useData } from "../data.js";
 import { fill, html, rich } from "../html.js";
+import { installationIsStopped } from "../session.js";
 import { T } from "../text.js";
 import { stateText } from "./badge.js";
 import { Link, messagePath, Who } from "./links.js";
@@ -33,10 +34,11 @@ export function Obstacle(props) {
 function InTheQueue({ queue, message, failing, looksAtHead }) {
   const { why, until, head, limit } = message.notDeliverable ?? {};
   const first = useData(looksAtHead && head && inDomain(messagePath(queue, head))).data;
+  const stopped = installationIsStopped.use();
   const time = html`<${Time} of=${until} />`;
   switch (why) {
     case undefined:
-      return T.nothingBlocks;
+      return stopped ? T.waitsForInstallation : T.nothingBlocks;
     case "NOT_BEFORE":
       return message.attempts > 0 ? rich(T.retriedAt, { time }) : rich(T.delayedUntil, { time });
     case "LEASED":

@@ -343,6 +343,10 @@ class ResourceActionsIT extends BrowserCase {
     long event = DeadEvent.store();
     try {
       open("health").begin(tab.head(), "Pause installation").confirm("Pause installation");
+      RestQueue.named(domain, "waits").put(Map.of()).expect(201);
+      RestQueue.named(domain, "waits").enqueue("ready").expect(201);
+      tab.show(at("queues/waits?show=ready"), "It waits until the installation is resumed");
+      assertThat(tab.main()).not().containsText("Nothing in the queue blocks it");
       tab.show(at("queues"), "The installation is paused since").inspect("paused");
       tab.begin(tab.main(), "Resume installation")
           .says("Overdue schedules")

@@ -12,6 +12,7 @@ import io.restante.ctl.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -100,11 +101,11 @@ final class StatusCommand implements Action {
           lines,
           "MESSAGES=storedMessages LEASED=inFlightMessages DEAD=deadLetterMessages"
               + " ENVELOPES=pendingCount LAG=groupLag",
-          List.of(overview.object("totals")));
+          List.of(withAllDeadLetters(overview.object("totals"))));
       add(lines, "ATTENTION=reason resource count code since", overview.objects("attention"));
       overview.objects("attention").stream()
-          .filter(entry -> entry.has("code") && entry.text("code").startsWith("maxPending"))
-          .forEach(entry -> lines.addAll(List.of("", limitOfMailbox(entry))));
+          .flatMap(entry -> adviceFor(entry).stream())
+          .forEach(advice -> lines.addAll(List.of("", advice)));
       add(lines, "FINDING=reason resource count code since", overview.objects("findings"));
       overview
           .objects("findings")
@@ -114,7 +115,44 @@ final class StatusCommand implements Action {
     } else if (status.has("caller")) {
       lines.addAll(List.of("", "The domain does not exist, or you have no grant in it."));
     }
+    adviceForDispatch(caller.text("dispatch"))
+        .ifPresent(advice -> lines.addAll(List.of("", advice)));
     return lines;
+  }
+
+  private static JsonObject withAllDeadLetters(JsonObject totals) {
+    if (!totals.has("groupDeadLetters")) {
+      return totals;
+    }
+    long ofQueues = totals.has("deadLetterMessages") ? totals.number("deadLetterMessages") : 0;
+    return totals.with("deadLetterMessages", ofQueues + totals.number("groupDeadLetters"));
+  }
+
+  private static Optional<String> adviceForDispatch(String state) {
+    return switch (Objects.requireNonNullElse(state, "RUNNING")) {
+      case "PAUSED" ->
+          Optional.of(
+              "The installation is paused, so it delivers nothing. An administrator resumes it"
+                  + " with: restantectl resume installation");
+      case "RESTORED" ->
+          Optional.of(
+              "The database was restored, so the installation has stopped. Before an"
+                  + " administrator resumes it, see: restantectl restored --help");
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<String> adviceFor(JsonObject entry) {
+    if (entry.has("code") && entry.text("code").startsWith("maxPending")) {
+      return Optional.of(limitOfMailbox(entry));
+    }
+    if (entry.text("reason").equals("PAUSED")) {
+      String resource = entry.text("resource");
+      return Optional.of(
+          "%s is paused. Resume it with: restantectl resume queue %s"
+              .formatted(resource, resource.replaceFirst("^queues/", "")));
+    }
+    return Optional.empty();
   }
 
   private static String limitOfMailbox(JsonObject entry) {

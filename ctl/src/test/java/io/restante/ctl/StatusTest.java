@@ -1,0 +1,49 @@
+package io.restante.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.restante.client.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The totals and the advice of {@code restantectl status}. */
+class StatusTest extends StubbedNodeCase {
+  private static final JsonObject IDLE = JsonObject.of("totals", JsonObject.EMPTY);
+
+  @Test
+  void deadLettersOfQueuesAndGroupsAreSummed() {
+    JsonObject totals =
+        JsonObject.of("storedMessages", 9)
+            .with("inFlightMessages", 1)
+            .with("deadLetterMessages", 4)
+            .with("groupDeadLetters", 3);
+
+    assertThat(status("RUNNING", JsonObject.of("totals", totals)))
+        .containsPattern("MESSAGES +LEASED +DEAD .*\n9 +1 +7 ")
+        .doesNotContain("resume");
+  }
+
+  @Test
+  void pausedInstallationGetsTheCommandToResume() {
+    assertThat(status("PAUSED", IDLE)).contains("restantectl resume installation");
+  }
+
+  @Test
+  void restoredInstallationGetsTheCommandThatComesBeforeTheResume() {
+    assertThat(status("RESTORED", IDLE)).contains("restantectl restored --help");
+  }
+
+  @Test
+  void pausedQueueGetsTheCommandToResume() {
+    JsonObject paused =
+        JsonObject.of("reason", "PAUSED").with("resource", "queues/orders").with("count", 2);
+
+    assertThat(status("RUNNING", IDLE.with("attention", List.of(paused))))
+        .contains("restantectl resume queue orders");
+  }
+
+  private String status(String dispatch, JsonObject overview) {
+    answers.addAll(List.of(JsonObject.EMPTY, JsonObject.of("dispatch", dispatch), overview));
+    return restantectl("status", 0);
+  }
+}
