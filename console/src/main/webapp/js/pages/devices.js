@@ -1,6 +1,7 @@
 import { enrolDevice } from "../actions/devices.js";
 import { inDomain } from "../address.js";
 import { withQuery } from "../api.js";
+import { State } from "../components/badge.js";
 import { Filters, filterValues } from "../components/filters.js";
 import { DeviceLink, Link, Who } from "../components/links.js";
 import { Page } from "../components/page.js";
@@ -17,7 +18,9 @@ const OF_MAILBOX = [
   {
     label: T.device,
     style: "wide",
-    cell: ({ mailbox }) => html`<${Link} to=${`devices/${mailbox}`} text=${mailbox} />`,
+    cell: ({ mailbox, erasingSince }) => html`
+      <${Link} to=${`devices/${mailbox}`} text=${mailbox} />${erasingSince && html` <${State} of="ERASING" />`}
+    `,
   },
   numberColumn(T.envelopes, "pendingCount"),
   timeColumn(T.lastSeenDevice, "receiverSeenAt"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.Dispatch;
 import io.restante.test.harness.TestServer;
 import io.restante.test.proxy.Fault;
 import io.restante.test.proxy.FaultProxy;
@@ -71,6 +72,30 @@ class DeviceCommandsIT {
     ctl.ok("delete principal " + phone + " --erase --yes");
     assertThat(ctl.json("list principals --prefix " + phone).path("principals"))
         .allMatch(principal -> principal.has("erasingSince"));
+  }
+
+  /** A pause keeps the erasure from finishing. */
+  @Test
+  void listsShowAnErasureInProgress() {
+    ctl.ok("device enrol leaves");
+    ctl.ok("device enrol stays");
+    Dispatch.pause(domain.admin());
+    try {
+      ctl.ok("device erase leaves --yes");
+      String since = ctl.json("device show leaves").required("erasingSince").asText();
+
+      assertThat(ctl.ok("list devices").lines())
+          .satisfiesExactly(
+              heading -> assertThat(heading).endsWith("ERASING"),
+              leaves -> assertThat(leaves).startsWith("leaves").endsWith(since),
+              stays -> assertThat(stays).startsWith("stays").endsWith("-"));
+      assertThat(ctl.ok("list principals --prefix device:" + domain.domain() + ":leaves").lines())
+          .satisfiesExactly(
+              heading -> assertThat(heading).endsWith("ERASING"),
+              leaves -> assertThat(leaves).endsWith(since));
+    } finally {
+      Dispatch.resume(domain.admin());
+    }
   }
 
   @Test

@@ -337,7 +337,10 @@ final class ListCommand implements Action {
         "mailboxes",
         "mailbox PENDING=pendingCount BYTES=pendingBytes FULL%=fullPercent retention webhook"
             + " EXPIRED=expiredCount SEEN=receiverSeenAt");
-    all.put("devices", "DEVICE=mailbox PENDING=pendingCount SEEN=receiverSeenAt CREATED=createdAt");
+    all.put(
+        "devices",
+        "DEVICE=mailbox PENDING=pendingCount SEEN=receiverSeenAt CREATED=createdAt"
+            + " ERASING=erasingSince");
     all.put(
         "topics",
         "topic EVENTS=storedEvents BYTES=storedBytes"
@@ -347,7 +350,8 @@ final class ListCommand implements Action {
     all.put("collections", "collection RECORDS=recordCount BYTES=recordBytes FULL%=fullPercent");
     all.put("schedules", "schedule state cron every at ZONE=timeZone send REFUSAL=refusal.code");
     all.put("sagas", "saga state revision CHANGED=changedAt REFUSAL=refusal.code");
-    all.put("principals", "name kind ID=principalId subject DISABLED=disabledAt");
+    all.put(
+        "principals", "name kind ID=principalId subject DISABLED=disabledAt ERASING=erasingSince");
     all.put("grants", "domain capability resource");
     all.put(
         "tokens",

@@ -1,6 +1,7 @@
 package io.restante.mailbox.administration;
 
 import io.restante.mailbox.MailboxState;
+import java.time.Instant;
 
 /**
  * A mailbox in a list.
@@ -10,9 +11,15 @@ import io.restante.mailbox.MailboxState;
  * @param webhook null if the mailbox has none
  * @param nearLimit the name of a quota or share of which 90 % or more is used, or null
  * @param enrolled whether it is the mailbox of an enrolled device
+ * @param erasingSince when the erasure of that device began, or null
  */
 public record ListedMailbox(
-    MailboxState state, long fullPercent, Webhook webhook, String nearLimit, boolean enrolled) {
+    MailboxState state,
+    long fullPercent,
+    Webhook webhook,
+    String nearLimit,
+    boolean enrolled,
+    Instant erasingSince) {
   /** The result of the last calls of a webhook. */
   public enum Webhook {
     OK,

@@ -86,7 +86,9 @@ public class MailboxDescription
         + FULL_PERCENT
         + ", w.mailbox_id, w.failing_since, "
         + MailboxLimits.NEAR_LIMIT
-        + ", (SELECT 1 FROM device WHERE device.mailbox_id = r.id) IS NOT NULL";
+        + ", (SELECT 1 FROM device WHERE device.mailbox_id = r.id) IS NOT NULL"
+        + ", (SELECT principal.erasing_since FROM device JOIN principal"
+        + " ON principal.id = device.principal WHERE device.mailbox_id = r.id)";
   }
 
   @Override
@@ -126,7 +128,12 @@ public class MailboxDescription
             row.number(),
             receivers.lastSeen(row.number(), row.instant()));
     return new ListedMailbox(
-        state, row.number(), webhook(row.numberOrNull(), row.instant()), row.text(), row.flag());
+        state,
+        row.number(),
+        webhook(row.numberOrNull(), row.instant()),
+        row.text(),
+        row.flag(),
+        row.instant());
   }
 
   private static ListedMailbox.Webhook webhook(Long present, Instant failingSince) {

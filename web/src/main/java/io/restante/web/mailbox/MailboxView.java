@@ -18,6 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param webhook only in lists: the result of the last call; absent if there is no webhook
  * @param nearLimit only in lists: the quota or share of which 90 % or more is used
  * @param enrolled only in lists: true for the mailbox of an enrolled device, and otherwise absent
+ * @param erasingSince only in lists: when the erasure of that device began
  */
 @Schema(name = "Mailbox")
 public record MailboxView(
@@ -41,7 +42,8 @@ public record MailboxView(
     Long fullPercent,
     ListedMailbox.Webhook webhook,
     String nearLimit,
-    Boolean enrolled) {
+    Boolean enrolled,
+    Instant erasingSince) {
   public static MailboxView of(MailboxState state) {
     return of(state, null);
   }
@@ -73,7 +75,8 @@ public record MailboxView(
         listed == null ? null : listed.fullPercent(),
         listed == null ? null : listed.webhook(),
         listed == null ? null : listed.nearLimit(),
-        (listed != null && listed.enrolled()) ? true : null);
+        (listed != null && listed.enrolled()) ? true : null,
+        listed == null ? null : listed.erasingSince());
   }
 
   @Schema(deprecated = true, description = "The same as `encrypted`")
