@@ -4,6 +4,7 @@ import io.restante.access.service.AdministratorBootstrap;
 import io.restante.engine.encryption.EncryptionKeys;
 import io.restante.engine.notification.NotificationThreads;
 import io.restante.installation.RestoreDetector;
+import io.restante.mailbox.device.DeviceMailboxGuard;
 import io.restante.platform.change.ChangePoller;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.StartupGate;
@@ -72,6 +73,7 @@ public class NodeStart {
   @Inject private DueTimer due;
   @Inject private NotificationThreads notifications;
   @Inject private ChangePoller changes;
+  @Inject private DeviceMailboxGuard deviceMailboxes;
   @Resource private ManagedThreadFactory threads;
 
   /** The current run of the migrations, on a thread of its own. */
@@ -86,6 +88,7 @@ public class NodeStart {
       schema.configure();
       administrator.configure();
       restores.configure();
+      deviceMailboxes.prepare();
       attempt(timeForDeployment());
       return;
     } catch (TimeoutException e) {

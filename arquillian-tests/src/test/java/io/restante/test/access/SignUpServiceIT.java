@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
+import io.restante.test.harness.TestServer;
 import io.restante.test.idempotency.Replays;
 import io.restante.test.mailbox.RestDevice;
 import io.restante.test.mailbox.RestMailbox;
@@ -55,6 +57,40 @@ class SignUpServiceIT {
 
     assertThat(mailbox.pullAll(10)).hasSize(2).isEqualTo(pending);
     ann.as(domain.principalWith("device:enrol", "mailbox:manage")).put(plain).expect(200);
+  }
+
+  @Test
+  void settingKeepsTheServiceFromChangingTheMailboxOfAnEnrolledDevice() {
+    Map<String, ?> first = Map.of("mailbox", Map.of("maxPendingCount", 5));
+    Map<String, ?> receipts = Map.of("mailbox", Map.of("acknowledgements", "FINALIZED"));
+    Map<String, ?> batch =
+        Map.of(
+            "items",
+            List.of(
+                Map.of(
+                    "name",
+                    "ann",
+                    "submitTo",
+                    List.of("x"),
+                    "mailbox",
+                    Map.of("retention", "UNTIL_FINALIZED")),
+                Map.of("name", "bob", "mailbox", Map.of("acknowledgements", "FINALIZED"))));
+    try (LiveSettings settings = TestServer.settings()) {
+      settings.set("restante.mailbox.protect-enrolled", "true").apply();
+      JsonNode enrolled = ann.put(first).expect(201).json();
+
+      assertThat(ann.put(receipts).expect(403).text("detail")).contains("mailbox:manage");
+      Reply both = signUp.client().post("/domains/" + domain.domain() + "/devices", batch);
+
+      assertThat(both.json().path("items"))
+          .map(item -> item.path("status").asInt())
+          .containsExactly(403, 201);
+      assertThat(ann.get().json()).isEqualTo(enrolled);
+      ann.put(first).expect(200);
+      ann.put(Map.of("submitTo", List.of("bob"))).expect(200);
+      ann.as(domain.principalWith("device:enrol", "mailbox:manage")).put(receipts).expect(200);
+      assertThat(mailbox.get().text("acknowledgements")).isEqualTo("FINALIZED");
+    }
   }
 
   @Test

@@ -47,6 +47,7 @@ public class DeviceService {
   @Inject private DevicePrincipals principals;
   @Inject private MailboxStore mailboxes;
   @Inject private MailboxSetup setup;
+  @Inject private DeviceMailboxGuard guard;
   @Inject private ReceiverActivity receivers;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
@@ -157,14 +158,8 @@ public class DeviceService {
             "The mailbox of the device was deleted. Erase the device, and enrol it again.");
       }
       MailboxSettings wanted = settings(enrolment, mailbox.settings());
-      if (mailbox.settings().encrypted() && !wanted.encrypted()) {
-        access.requireAlso(
-            caller,
-            Capability.MAILBOX_MANAGE,
-            enrolment.access().address(),
-            "This would switch off the encryption of an enrolled device's mailbox.");
-      }
       if (!mailbox.has(wanted)) {
+        guard.requireChange(caller, enrolment.access().address(), mailbox, wanted);
         mailbox.requireConsistent();
         setup.change(caller, enrolment.access().address(), mailbox, wanted);
       }
