@@ -102,7 +102,7 @@ record ReturnToSourceIT(TestDomain domain, RestQueue source, RestQueue dead) {
   void requestThatCannotWorkIsRefused() {
     dead.enqueue("own", Map.of("headers", Map.of("restanteSource", source.resource()))).expect(201);
 
-    assertThat(redrive(dead, "own").expect(409).text()).contains("no copy");
+    assertThat(redrive(dead, "own").expect(409).text()).contains("deadLetterQueue", "expiryQueue");
     dead.startRedrive(Map.of("max", 1, "toSource", true, "to", source.name())).expect(400);
     dead.startRedrive(Map.of("max", 1, "toSource", true, "filter", Map.of("reason", "X")))
         .expect(400);

@@ -58,7 +58,8 @@ public class RedriveToSourceFactory {
     QueueMessage copy = messages.message(id).orElseThrow(NotFoundException::new);
     copy.requireMovable(redrive.expected());
     if (DeadLetterCopies.moves(copy) == 0) {
-      throw conflict("The message is no copy that a route has moved here. Leave out toSource.");
+      throw conflict(
+          "toSource returns only messages that came here by the deadLetterQueue or expiryQueue of another queue, and this message did not. Leave out toSource.");
     }
     RequestDecision<RedriveToSourceCommand.Send> send =
         new Sources(caller, queue).send(copy, redrive.notBefore());
