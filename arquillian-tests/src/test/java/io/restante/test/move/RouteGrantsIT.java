@@ -14,10 +14,52 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A change that sends more messages along a route needs the grants of this route. */
+/** A change that sends more messages along a route must show its caller no further content. */
 @Tag("slow")
 @ExtendWith(OwnResources.class)
 record RouteGrantsIT(TestDomain domain, RestQueue source, RestQueue target) {
+  @Test
+  void operatorWhoReadsNoQueuePausesAndChangesAQueueWithRoutes(RestQueue next) {
+    source.put(Map.of("expiryQueue", target.name(), "deadLetterQueue", "missing")).expect(200);
+    target.put(Map.of("expiryQueue", source.name())).expect(200);
+    forward(target, next);
+    source.enqueue("dead").expect(201);
+    source.parkAll();
+    RestQueue operator = source.as(domain.principalWith("queue:manage", "deadletter:redrive"));
+
+    post(operator, "/pause").expect(200);
+    Map<String, ?> later = source.withVersion("dead", Map.of("notBefore", "2999-01-01T00:00:00Z"));
+    operator.caller().post(source.path() + "/messages/dead/redrive", later).expect(200);
+    RestQueue manager = source.as(domain.principalWith("queue:manage"));
+    Map.of("maxAttempts", 1, "defaultTtlSeconds", 60, "maxMoves", 5, "expiryQueue", "")
+        .forEach((name, value) -> manager.put(Map.of(name, value)).expect(200));
+
+    assertThat(source.get().text("paused")).isEqualTo("true");
+    manager.put(Map.of("deadLetterQueue", target.name())).expect(403);
+  }
+
+  @Test
+  void furtherRoutesForwardsAndPushesAreFollowed(RestQueue next) {
+    RestQueue last = RestQueue.in(TestDomain.newDomain(), Map.of());
+    source.put(Map.of("expiryQueue", target.name())).expect(200);
+    target.put(Map.of("deadLetterQueue", next.name())).expect(200);
+    RestQueue readerOfLast =
+        source.as(
+            domain.principal(
+                domain.grant("queue:manage", source.resource()),
+                new TestDomain.Grant(last.domain(), "queue:read", last.resource())));
+    RestQueue operator = source.as(domain.principalWith("queue:manage"));
+    post(readerOfLast, "/pause").expect(200);
+
+    forward(next, last);
+    post(readerOfLast, "/pause").expect(403);
+    post(operator, "/pause").expect(200);
+
+    last.caller().put(last.path() + "/push", Map.of("url", "http://127.0.0.1:9/")).expect(201);
+    post(operator, "/pause").expect(403);
+    last.caller().delete(last.path() + "/push").expect(204);
+  }
+
   @Test
   void managerCannotSendMessagesToADeadLetterQueueThatItReads() {
     source.put(Map.of("deadLetterQueue", target.name())).expect(200);
@@ -33,8 +75,8 @@ record RouteGrantsIT(TestDomain domain, RestQueue source, RestQueue target) {
         .put(Map.of("maxAttempts", 9, "defaultTtlSeconds", 1, "deadLetterQueue", target.name()))
         .expect(200);
     post(manager, "/pause").expect(200);
-    source.as(domain.principalWith("queue:manage", "queue:consume")).put(expireAll).expect(403);
-    trusted().put(expireAll).expect(200);
+    source.as(domain.principalWith("queue:manage", "queue:read")).put(expireAll).expect(200);
+    trusted().put(Map.of("maxAttempts", 2)).expect(200);
     manager.put(Map.of("deadLetterQueue", "", "maxAttempts", 1)).expect(200);
   }
 
@@ -45,7 +87,7 @@ record RouteGrantsIT(TestDomain domain, RestQueue source, RestQueue target) {
     source.parkAll();
     RestQueue manager = manager();
     String forward = source.path() + "/forward";
-    source.caller().put(forward, Map.of("domain", next.domain(), "queue", next.name())).expect(201);
+    forward(source, next);
 
     post(manager, "/pause").expect(403);
     manager.caller().delete(forward).expect(403);
@@ -74,7 +116,7 @@ record RouteGrantsIT(TestDomain domain, RestQueue source, RestQueue target) {
   }
 
   @Test
-  void removalOfTheExpiryQueueNeedsTheGrantsOfTheDeadLetterQueue() {
+  void removalOfTheExpiryQueueShowsAConsumerNoDeadLetters() {
     source
         .put(
             Map.of(
@@ -101,10 +143,14 @@ record RouteGrantsIT(TestDomain domain, RestQueue source, RestQueue target) {
   }
 
   @Test
-  void removalOfAProtectionNeedsTheGrantsOfTheRoute() {
+  void removalOfAProtectionOpensNoRouteToAQueueThatTheCallerReads() {
     source.put(Map.of("deadLetterQueue", target.name())).expect(200);
     RestQueue manager =
-        source.as(domain.principalWith("queue:manage", "protected:read", "protected:write"));
+        source.as(
+            domain.principal(
+                domain.grant("queue:manage", source.resource()),
+                domain.grant("protected:read", source.resource()),
+                domain.grant("queue:read", target.resource())));
     manager.put(Map.of("protected", Map.of("fields", List.of("/card")))).expect(200);
 
     assertThat(manager.put(Map.of("protected", Map.of("fields", List.of()))).expect(403).text())
@@ -112,19 +158,36 @@ record RouteGrantsIT(TestDomain domain, RestQueue source, RestQueue target) {
   }
 
   @Test
-  void managerOfAGroupCannotSendMoreEventsToItsDeadLetterQueue(RestGroup group) {
+  void managerOfAGroupCannotSendProtectedPartsToAQueueWhereItReadsThem(RestGroup group) {
     group.put(Map.of("deadLetterQueue", target.name())).expect(200);
     group.publish("done");
     group.result("ack", group.take());
-    RestGroup manager = group.as(domain.principalWith("group:manage", "topic:read"));
+    RestGroup manager =
+        group.as(
+            domain.principal(
+                domain.grant("group:manage", "*"),
+                domain.grant("topic:read", "*"),
+                domain.grant("queue:read", target.resource()),
+                domain.grant("protected:read", target.resource())));
+    manager.put(Map.of("maxAttempts", 2)).expect(200);
+    group.topic().put(Map.of("protected", Map.of("fields", List.of("/card")))).expect(200);
 
-    assertThat(manager.put(Map.of("maxAttempts", 1)).expect(403).text()).contains("group:consume");
+    assertThat(manager.put(Map.of("maxAttempts", 1)).expect(403).text()).contains("protected:read");
     manager.replay(Map.of("positions", List.of(1))).expect(403);
     manager.seek("BEGINNING").expect(403);
 
     manager.put(Map.of("maxAttempts", 99)).expect(200);
     manager.seek("END").expect(200);
-    group.seek("BEGINNING").expect(200);
+    group
+        .as(domain.principalWith("group:manage", "topic:read", "queue:read"))
+        .seek("BEGINNING")
+        .expect(200);
+  }
+
+  private static void forward(RestQueue from, RestQueue to) {
+    from.caller()
+        .put(from.path() + "/forward", Map.of("domain", to.domain(), "queue", to.name()))
+        .expect(201);
   }
 
   private RestQueue manager() {

@@ -22,13 +22,14 @@ import java.util.Optional;
 
 /**
  * Configures the routes to dead-letter queues and expiry queues, and checks their grants. A route
- * runs in the name of one principal, so any other caller needs the same grants to send more
+ * runs in the name of one principal, so another caller must not gain content by sending more
  * messages along it.
  */
 @ApplicationScoped
 public class DeadLetterRouting {
   @Inject private DeadLetterRouteStore store;
   @Inject private RouteTargets targets;
+  @Inject private QueueOutlets.Reader outlets;
   @Inject private AccessControl access;
   @Inject private MixedVersionGuard wide;
 
@@ -67,7 +68,7 @@ public class DeadLetterRouting {
       current.ifPresent(store::delete);
       return;
     }
-    QueueAddress target = new QueueAddress(source.address().domain(), name);
+    QueueAddress target = queue(source, name);
     if (current.filter(route -> route.target().equals(name)).isEmpty()) {
       requireUsable(caller, source, DeadLetterRoute.setting(isOfExpired), target);
     } else if (current.get().runsAs().equals(caller)
@@ -81,19 +82,42 @@ public class DeadLetterRouting {
   }
 
   /**
-   * Requires the grants of a route.
+   * Requires that the caller can read no more content after an action has sent more messages along
+   * a route.
    *
    * @param target null if the source has no such route
    * @param action the subject of a sentence
    */
-  public void requireGrants(Caller caller, Source source, String target, String action) {
-    if (target != null) {
-      requireNeeds(
-          caller,
-          source,
-          new QueueAddress(source.address().domain(), target),
-          "%s may move more messages to the queue %s.".formatted(action, target));
+  public void requireNoDisclosure(Caller caller, Source source, String target, String action) {
+    if (target == null || !disclosure(caller, source).ofWaiting(queue(source, target))) {
+      return;
     }
+    String why =
+        "%s may move more messages to the queue %s, and you may be able to read them there or further on."
+            .formatted(action, target);
+    if (source.address() instanceof QueueAddress queue
+        && !access.allows(caller, Capability.QUEUE_READ, queue)) {
+      access.requireAlso(caller, Capability.QUEUE_CONSUME, queue, why);
+    }
+    // The caller reads the source, as each manager of a group does, but not its protected parts.
+    access.requireAlso(caller, Capability.PROTECTED_READ, source.content(), why);
+  }
+
+  /** Does the same for an action that also lets the dead letters of a queue take the route. */
+  public void requireNoDisclosureOfParked(
+      Caller caller, Source source, String target, String action) {
+    requireNoDisclosure(caller, source, target, action);
+    if (target != null && disclosure(caller, source).ofParked(queue(source, target))) {
+      requireRedriver(caller, source, action);
+    }
+  }
+
+  private RouteDisclosure disclosure(Caller caller, Source source) {
+    return new RouteDisclosure(source, (wanted, on) -> access.allows(caller, wanted, on), outlets);
+  }
+
+  private static QueueAddress queue(Source source, String name) {
+    return new QueueAddress(source.address().domain(), name);
   }
 
   /**
@@ -101,7 +125,7 @@ public class DeadLetterRouting {
    * task repeats it.
    */
   public QueueAddress requireOpen(DeadLetterRoute route, Source source) {
-    QueueAddress target = new QueueAddress(source.address().domain(), route.target());
+    QueueAddress target = queue(source, route.target());
     RequiredGrant missing = missingGrant(route.runsAs(), source, target).orElse(null);
     if (missing != null) {
       throw new RestanteException(
@@ -128,21 +152,18 @@ public class DeadLetterRouting {
     }
     Identifiers.requireNewName(setting, target.queue());
     wide.requireExpiryAndReplacement("deadLetterQueue and expiryQueue");
-    requireNeeds(caller, source, target, setting + " moves messages in your name.");
-    requireRedriver(caller, source, setting);
-    targets.protection(target).ifPresent(found -> requireProtection(source, target, found));
-  }
-
-  private void requireNeeds(Caller caller, Source source, QueueAddress target, String why) {
+    String why = setting + " moves messages in your name.";
     needs(source, target)
         .forEach(need -> access.requireAlso(caller, need.capability(), need.on(), why));
+    requireRedriver(caller, source, setting);
+    targets.protection(target).ifPresent(found -> requireProtection(source, target, found));
   }
 
   /**
    * Requires the grant to redrive if the source has dead letters. A consumer could have finished
    * the later messages itself, but not the parked ones.
    */
-  public void requireRedriver(Caller caller, Source source, String action) {
+  private void requireRedriver(Caller caller, Source source, String action) {
     if (store.hasDeadLetters(source.resource())) {
       access.requireAlso(
           caller,

@@ -11,12 +11,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 /**
- * Checks the grants for actions that may move more messages of a queue to its dead-letter queue or
+ * Checks the callers of actions that may move more messages of a queue to its dead-letter queue or
  * expiry queue. Such an action changes the policy, or holds messages back so that they may expire.
  * {@link DeadLetterRouting} has the reason for the check.
  */
 @ApplicationScoped
 public class QueueRoutes {
+  private static final String CHANGE = "This change";
+
   @Inject private DeadLetterRouting routes;
   @Inject private QueueStore queues;
 
@@ -27,7 +29,7 @@ public class QueueRoutes {
   }
 
   /**
-   * Requires the grants of the routes that get more messages after the change of a locked queue.
+   * Checks the routes that get more messages after the change of a locked queue.
    *
    * @param uncovers whether the change removes a protection, which may have stopped the routes
    */
@@ -35,21 +37,23 @@ public class QueueRoutes {
       Caller caller, DeadLetterRouting.Source queue, QueuePolicyChange change, boolean uncovers) {
     String dead = change.after().deadLetterQueue();
     String expired = QueuePolicyChange.expiryTarget(change.after());
-    boolean movesParked = uncovers || change.movesParked();
-    if (movesParked || change.failsMore()) {
-      routes.requireGrants(caller, queue, dead, "This change");
+    if (uncovers || change.movesParked()) {
+      routes.requireNoDisclosureOfParked(caller, queue, dead, CHANGE);
+      routes.requireNoDisclosureOfParked(caller, queue, expired, CHANGE);
+      return;
     }
-    if (movesParked || change.expiresMore()) {
-      routes.requireGrants(caller, queue, expired, "This change");
+    if (change.failsMore()) {
+      routes.requireNoDisclosure(caller, queue, dead, CHANGE);
     }
-    if (movesParked && (dead != null || expired != null)) {
-      routes.requireRedriver(caller, queue, "This change");
+    if (change.expiresMore()) {
+      routes.requireNoDisclosure(caller, queue, expired, CHANGE);
     }
   }
 
-  /** Requires the grants for an action that holds messages back, so that they may expire. */
+  /** Checks an action that holds messages back, so that they may expire. */
   public void requireForDelay(Caller caller, QueueEntry queue, QueuePolicy policy, String action) {
-    routes.requireGrants(caller, source(queue), QueuePolicyChange.expiryTarget(policy), action);
+    routes.requireNoDisclosure(
+        caller, source(queue), QueuePolicyChange.expiryTarget(policy), action);
   }
 
   /** Does the same with the policy that the caller's transaction reads. */

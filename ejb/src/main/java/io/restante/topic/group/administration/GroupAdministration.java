@@ -160,11 +160,11 @@ public class GroupAdministration {
     }
   }
 
-  /** Requires the grants of the route of a locked group, if it has one. */
+  /** Requires that the route of a locked group, if it has one, shows the caller no more content. */
   private void requireRoute(Caller caller, GroupAddress address, Group group, String action) {
     String target = group.settings().deadLetterQueue();
     if (target != null) {
-      routes.requireGrants(caller, source(address, group.id()), target, action);
+      routes.requireNoDisclosure(caller, source(address, group.id()), target, action);
     }
   }
 
