@@ -203,6 +203,11 @@ CREATE TABLE `feature` (
   PRIMARY KEY (`name`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `first_token` (
+  `token_hash` binary(32) NOT NULL,
+  PRIMARY KEY (`token_hash`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `idempotency_record` (
   `key_hash` binary(32) NOT NULL,
   `fingerprint` binary(32) NOT NULL,

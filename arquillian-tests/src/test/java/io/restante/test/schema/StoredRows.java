@@ -170,7 +170,7 @@ final class StoredRows {
           "resource = (SELECT CONCAT('mailboxes/', name) FROM mailbox WHERE id = %d)"
               .formatted(mailboxId);
       case "encryption_key_use" -> "table_name = 'envelope'";
-      case "feature", "change_counter", "change_log" -> "TRUE";
+      case "feature", "first_token", "change_counter", "change_log" -> "TRUE";
       case "amqp_client" -> "client_hash = UNHEX(SHA2('" + domain + "', 256))";
       case "installation" -> "slot = 1";
       case "lease_holder" -> "node_name = '" + domain + "'";

@@ -24,7 +24,6 @@ class AccessToken {
 
   @ManyToOne(fetch = FetchType.LAZY, optional = false)
   @JoinColumn(name = "principal", updatable = false)
-  @SuppressWarnings("UnusedVariable") // Only queries read it.
   private Principal principal;
 
   @Column(name = "token_hash", updatable = false)
@@ -67,6 +66,12 @@ class AccessToken {
     if (revokedAt == null) {
       revokedAt = now;
     }
+  }
+
+  boolean isUsable(Instant now) {
+    return revokedAt == null
+        && (expiresAt == null || expiresAt.isAfter(now))
+        && !principal.isDisabled();
   }
 
   long id() {

@@ -6,14 +6,16 @@ import io.restante.platform.database.TransactionRetry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /**
  * Creates the first administrator from {@code RESTANTE_ADMIN_TOKEN}, if it is set. There is no
  * default token. If two nodes start with the same token at the same time, they create one
- * administrator: the second transaction fails with a duplicate hash, and its retry finds the token.
+ * administrator: the second transaction waits for the first one, and then finds the token.
  */
 @ApplicationScoped
 public class AdministratorBootstrap {
+  private static final Logger LOG = Logger.getLogger(AdministratorBootstrap.class);
   private static final int MIN_LENGTH = 24;
 
   @Inject private SettingsReader settings;
@@ -33,9 +35,14 @@ public class AdministratorBootstrap {
     }
   }
 
-  /** Creates the administrator, unless the token exists. */
+  /** Creates the administrator, unless the token exists or has existed. */
   public void makeAdministrator() {
-    token.ifPresent(text -> retry.run(() -> principals.ensureAdministrator(text)));
+    if (token.isPresent() && !retry.call(() -> principals.ensureAdministrator(token.get()))) {
+      LOG.warn(
+          "The token in restante.admin.token gives no access: it is revoked or expired, or its"
+              + " principal was disabled or erased. Remove the setting. To create another"
+              + " administrator, start with a new token.");
+    }
   }
 
   private static boolean isStrong(String token) {

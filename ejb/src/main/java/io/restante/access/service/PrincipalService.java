@@ -35,6 +35,7 @@ public class PrincipalService {
   private static final int MAX_LABEL = 128;
 
   @Inject private PrincipalStore store;
+  @Inject private FirstTokenStore firstTokens;
   @Inject private DeviceStore devices;
   @Inject private AccessControl access;
   @Inject private MixedVersions versions;
@@ -102,6 +103,9 @@ public class PrincipalService {
    */
   public boolean eraseBatch(String principalId) {
     Principal principal = store.lock(principalId);
+    if (principal.state().kind() == PrincipalKind.OPERATOR) {
+      firstTokens.addOf(principal);
+    }
     if (store.deleteTokens(principal, BoundedSweep.BATCH_SIZE) == BoundedSweep.BATCH_SIZE) {
       return false;
     }
@@ -273,19 +277,27 @@ public class PrincipalService {
     changed(principalId);
   }
 
-  /** Creates an administrator with this token, unless the token exists. */
-  public void ensureAdministrator(String token) {
+  /**
+   * Creates an administrator with this token, unless the token exists or has existed. Locks the row
+   * in {@code first_token} first. A crash leaves this row with the administrator, or neither.
+   *
+   * @return false if the token gives no access any more
+   */
+  public boolean ensureAdministrator(String token) {
     byte[] hash = SecretToken.hash(token);
-    if (store.findToken(hash).isPresent()) {
-      return;
-    }
+    boolean isNew = firstTokens.add(hash);
+    Optional<AccessToken> stored = store.findToken(hash);
     Instant now = clock.instant();
+    if (stored.isPresent() || !isNew) {
+      return stored.filter(known -> known.isUsable(now)).isPresent();
+    }
     String id = newId();
     Principal principal = new Principal(id, "administrator-" + id, PrincipalKind.OPERATOR, now);
     store.add(principal);
     store.replaceGrants(principal, List.of(Grant.administrator()));
-    store.add(new AccessToken(newId(), principal, hash, "first start", now, null));
+    store.add(new AccessToken(newId(), principal, hash, FirstTokenStore.LABEL, now, null));
     audit.record(AuditEntry.of(null, "administrator.create").on("principals/" + id));
+    return true;
   }
 
   /** Returns the principal with a name, for an application on the server. */
