@@ -2,7 +2,9 @@ package io.restante.access;
 
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Spelling;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * An action that a grant allows on certain resources. Administrators grant capabilities to
@@ -98,12 +100,16 @@ public enum Capability {
     return Arrays.stream(values())
         .filter(capability -> capability.text.equals(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ValidationFailedException(
-                    field,
-                    "must be one of "
-                        + String.join(", ", Arrays.stream(values()).map(Capability::text).toList())
-                        + (text == null ? "" : ". It is " + Identifiers.quote(text))));
+        .orElseThrow(() -> unknown(field, text));
+  }
+
+  private static ValidationFailedException unknown(String field, String text) {
+    List<String> names = Arrays.stream(values()).map(Capability::text).toList();
+    String rule = "must be one of " + String.join(", ", names);
+    if (text != null) {
+      rule += ". It is " + Identifiers.quote(text);
+      rule += Spelling.meant(text, names).map(name -> ". Did you mean " + name + "?").orElse("");
+    }
+    return new ValidationFailedException(field, rule);
   }
 }
