@@ -110,6 +110,8 @@ class RefusedFormIT {
     Refusals.require(refused, 405, "NOT_ALLOWED");
     assertThat(refused.header("Allow"))
         .hasValueSatisfying(allow -> assertThat(allow).contains("POST"));
+    assertThat(refused.text("detail"))
+        .endsWith("Use one of these methods: " + refused.header("Allow").orElseThrow() + ".");
   }
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -32,6 +33,9 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
   static final String INTERNAL_ERROR =
       "Internal error. Report the request id to your administrator.";
 
+  private static final String NOT_ALLOWED =
+      "This path does not support the HTTP method of the request.";
+
   private static final Logger LOG = Logger.getLogger(ProblemMapper.class);
 
   @Context private HttpServletRequest request;
@@ -46,7 +50,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
       response.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
     }
     if (failure instanceof NotAllowedException e) {
-      response.header(HttpHeaders.ALLOW, e.getResponse().getHeaderString(HttpHeaders.ALLOW));
+      response.header(HttpHeaders.ALLOW, allowedMethods(e));
     }
     return response.build();
   }
@@ -95,6 +99,12 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     if (ours.isPresent()) {
       return ours;
     }
+    if (failure instanceof NotAllowedException e) {
+      return Optional.of(
+          new RestanteException(
+              ErrorCode.NOT_ALLOWED,
+              NOT_ALLOWED + " Use one of these methods: " + allowedMethods(e) + "."));
+    }
     if (failure instanceof ClientErrorException e) {
       return Optional.of(ofStatus(e.getResponse().getStatus()));
     }
@@ -111,9 +121,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
   public static RestanteException ofStatus(int status) {
     return switch (status) {
       case 404 -> new NotFoundException();
-      case 405 ->
-          new RestanteException(
-              ErrorCode.NOT_ALLOWED, "This path does not support the HTTP method of the request.");
+      case 405 -> new RestanteException(ErrorCode.NOT_ALLOWED, NOT_ALLOWED);
       case 406 ->
           new RestanteException(
               ErrorCode.NOT_ACCEPTABLE,
@@ -127,6 +135,14 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
               ErrorCode.VALIDATION_FAILED,
               "The request is malformed. Check its URL, parameters and headers.");
     };
+  }
+
+  private static String allowedMethods(NotAllowedException refusal) {
+    String header = refusal.getResponse().getHeaderString(HttpHeaders.ALLOW);
+    return Stream.of(header.split(","))
+        .map(String::strip)
+        .sorted()
+        .collect(Collectors.joining(", "));
   }
 
   private static RestanteException internal(Throwable failure, String requestId) {

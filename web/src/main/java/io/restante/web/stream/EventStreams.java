@@ -4,7 +4,6 @@ import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.notification.StreamEnd;
 import io.restante.engine.notification.StreamLimits;
 import io.restante.engine.notification.WaitingClient;
-import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.config.DedicatedExecutor;
 import io.restante.web.request.Authentication;
@@ -17,6 +16,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.HttpMethod;
+import jakarta.ws.rs.NotAllowedException;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
@@ -97,8 +97,7 @@ public class EventStreams {
   public void begin(
       HttpServletRequest http, SseEventSink sink, Sse sse, Supplier<Subscription> opening) {
     if (HttpMethod.HEAD.equals(http.getMethod())) {
-      throw new RestanteException(
-          ErrorCode.NOT_ALLOWED, "An event stream does not support HEAD. Send GET.");
+      throw new NotAllowedException(HttpMethod.GET, new String[] {HttpMethod.OPTIONS});
     }
     Subscription wanted = opening.get();
     new EventStream(services, wanted, new EventStream.Output(http, sink, sse)).start(wanted);

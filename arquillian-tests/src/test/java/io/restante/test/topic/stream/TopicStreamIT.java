@@ -180,7 +180,8 @@ class TopicStreamIT {
     Refusals.require(client.with("Last-Event-ID", "1").get(path), 410, "HISTORY_UNAVAILABLE");
     Refusals.requireInvalid(client.get(path + "?after=4"), "after");
     Refusals.requireInvalid(client.with("Last-Event-ID", "x").get(path), "Last-Event-ID");
-    client.send("HEAD", path, null).expect(405);
+    assertThat(client.send("HEAD", path, null).expect(405).header("Allow"))
+        .hasValue("GET, OPTIONS");
     assertThat(open("").awaitId(3).values("id")).containsExactly("3");
   }
 
