@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class UnauthenticatedIT {
 
   private static final String UNKNOWN = "rst_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
+
+  private static final Set<String> WITHOUT_TOKEN =
+      Set.of("no token", "an empty header", "only the scheme", "another scheme", "no scheme");
 
   private static Map<String, RestClient> callers;
   private static Map<String, String> parameters;
@@ -138,7 +142,7 @@ class UnauthenticatedIT {
   @ParameterizedTest
   @MethodSource("routes")
   void requestWithoutAValidTokenIsRefused(Route route) {
-    String expected = null;
+    Map<Boolean, String> expected = new HashMap<>();
     for (Map.Entry<String, RestClient> caller : callers.entrySet()) {
       Reply reply = ApiCalls.send(caller.getValue(), route, parameters);
 
@@ -146,10 +150,12 @@ class UnauthenticatedIT {
       Refusals.require(reply, 401, "UNAUTHENTICATED");
       assertThat(reply.header("WWW-Authenticate"))
           .hasValueSatisfying(challenge -> assertThat(challenge).startsWith("Bearer"));
-      if (expected == null) {
-        expected = Refusals.withoutRequestId(reply);
-      }
-      assertThat(Refusals.withoutRequestId(reply)).as(caller.getKey()).isEqualTo(expected);
+      boolean hasToken = !WITHOUT_TOKEN.contains(caller.getKey());
+      String answer = Refusals.withoutRequestId(reply);
+      assertThat(answer)
+          .as(caller.getKey())
+          .contains(hasToken ? "is unknown, revoked or expired" : "has no token")
+          .isEqualTo(expected.computeIfAbsent(hasToken, first -> answer));
     }
     assertThat(Rows.envelopes(mailbox.domain(), mailbox.name())).isEqualTo(1);
   }

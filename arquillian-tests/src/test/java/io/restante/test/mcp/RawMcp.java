@@ -18,7 +18,7 @@ public record RawMcp(RestClient client) {
       """;
 
   /** Switches the endpoint on until the result is closed. */
-  static LiveSettings enable(String mode) {
+  public static LiveSettings enable(String mode) {
     return TestServer.settings().set("restante.mcp", mode).apply();
   }
 
@@ -43,7 +43,7 @@ public record RawMcp(RestClient client) {
     return headers(method).post("/mcp", message(method, META));
   }
 
-  Reply send(String tool, String arguments) {
+  public Reply send(String tool, String arguments) {
     String params = "\"name\": \"%s\", \"arguments\": %s, %s".formatted(tool, arguments, META);
     return headers("tools/call").with("Mcp-Name", tool).post("/mcp", message("tools/call", params));
   }
@@ -57,7 +57,7 @@ public record RawMcp(RestClient client) {
    * Returns the arguments for a tool in a domain. Single quotes become double ones, and the values
    * replace the question marks.
    */
-  static String in(String domain, String fields, Object... values) {
+  public static String in(String domain, String fields, Object... values) {
     String text = fields;
     for (Object value : values) {
       text = text.replaceFirst("\\?", Matcher.quoteReplacement(value.toString()));

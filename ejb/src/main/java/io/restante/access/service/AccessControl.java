@@ -23,6 +23,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -215,6 +216,23 @@ public class AccessControl {
   public boolean allows(Caller caller, Capability wanted, String domain, String resource) {
     return policies.grants(caller).stream()
         .anyMatch(grant -> grant.allows(wanted, domain, resource));
+  }
+
+  /**
+   * Returns a check that fails if the caller has lost one of its current grants. The check does not
+   * know which grant a request needs, so its code is UNAVAILABLE: the repeated request finds out.
+   */
+  public Runnable grantsCheck(Caller caller) {
+    List<Grant> before = policies.grants(caller);
+    return () -> {
+      List<Grant> held = policies.grants(caller);
+      if (!held.equals(before) && !new HashSet<>(held).containsAll(before)) {
+        throw new RestanteException(
+            ErrorCode.UNAVAILABLE,
+            "Your grants have changed during the request. Repeat it.",
+            Duration.ofSeconds(1));
+      }
+    };
   }
 
   /** Returns a number that rises when this node changes a principal. */

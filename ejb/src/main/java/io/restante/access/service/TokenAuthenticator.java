@@ -61,9 +61,12 @@ public class TokenAuthenticator {
     return caller;
   }
 
-  /** Returns the caller of a token that was valid before. Does not count for a rate limit. */
-  public Optional<Caller> reauthenticate(String token) {
-    return access.authenticate(token).map(this::requireServed);
+  /**
+   * Returns true if a token is still valid for the caller that it has authenticated. The subject of
+   * a JWT may have moved to another principal since then. Does not count for a rate limit.
+   */
+  public boolean isStillValid(String token, Caller caller) {
+    return access.authenticate(token).filter(caller::equals).map(this::requireServed).isPresent();
   }
 
   /**

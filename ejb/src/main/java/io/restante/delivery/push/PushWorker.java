@@ -211,8 +211,9 @@ final class PushWorker {
   }
 
   /**
-   * Reads the push after the receive, so that no message goes to an earlier URL or is sent during a
-   * back-off. Begins the probe if one is due. Returns nothing if the messages must be released.
+   * Reads the push after the receive, so that no message goes to an earlier URL, or is sent during
+   * a back-off or without the grants. Begins the probe if one is due. Returns nothing if the
+   * messages must be released.
    */
   private Optional<StoredPush> confirm(StoredPush begun) {
     try {
@@ -221,7 +222,10 @@ final class PushWorker {
       follow(stored);
       Optional<StoredPush> unchanged =
           stored.filter(
-              read -> read.backOff().revision() == begun.backOff().revision() && !hasEnded());
+              read ->
+                  read.backOff().revision() == begun.backOff().revision()
+                      && !hasEnded()
+                      && source.mayConsume(begun.row().runsAs()));
       if (unchanged.isEmpty() || !needsProbe(begun)) {
         return unchanged.map(read -> begun.with(read.row()));
       }

@@ -1,6 +1,7 @@
 package io.restante.engine.notification;
 
 import io.restante.access.Caller;
+import io.restante.access.service.AccessRecheck;
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -60,15 +61,8 @@ public class LongPollRunner {
    * @param authentication fails if the caller's token is no longer valid
    */
   public <T> CompletionStage<T> run(Poll<T> poll, Duration wait, Runnable authentication) {
-    if (wait.isZero()) {
-      return read(poll);
-    }
-    return repeat(poll, begin(wait, new StreamClient(authentication)))
-        .thenApply(
-            result -> {
-              authentication.run();
-              return result;
-            });
+    WaitingClient client = new StreamClient(authentication);
+    return wait.isZero() ? readOnce(poll, client) : repeat(poll, begin(wait, client));
   }
 
   /**
@@ -78,15 +72,29 @@ public class LongPollRunner {
    * @param pollInterval see {@link ArrivalNotifier#idleWait}
    */
   public <T> CompletionStage<T> watch(Poll<T> poll, Duration pollInterval, WaitingClient client) {
-    return round(poll, begin(arrivals.idleWait(pollInterval), client), () -> read(poll));
+    return round(
+        poll, begin(arrivals.idleWait(pollInterval), client), () -> readOnce(poll, client));
   }
 
   private <T> CompletionStage<T> repeat(Poll<T> poll, LongPoll time) {
     return round(poll, time, () -> repeat(poll, time));
   }
 
-  private static <T> CompletionStage<T> read(Poll<T> poll) {
-    return poll.read(poll.resource()).thenApply(Attempt::result);
+  private static <T> CompletionStage<T> readOnce(Poll<T> poll, WaitingClient client) {
+    return read(poll, poll.resource(), client).thenApply(Attempt::result);
+  }
+
+  /** Reads, and checks the caller again before it gets content. */
+  private static <T> CompletionStage<Attempt<T>> read(
+      Poll<T> poll, ResourceId resource, WaitingClient client) {
+    return poll.read(resource)
+        .thenApply(
+            attempt -> {
+              if (attempt.found() && poll.caller().isPresent()) {
+                AccessRecheck.run(client::authenticate, poll::resource);
+              }
+              return attempt;
+            });
   }
 
   private <T> CompletionStage<T> round(
@@ -98,7 +106,7 @@ public class LongPollRunner {
             .orElseGet(() -> arrivals.listen(resource));
     time.client().waits(waiter::leave);
     return CompletableFuture.completedStage(resource)
-        .thenCompose(poll::read)
+        .thenCompose(same -> read(poll, resource, time.client()))
         .thenCompose(
             attempt ->
                 attempt.found() || !time.waits()

@@ -11,9 +11,7 @@ public interface WaitingClient {
    */
   boolean isThere();
 
-  /**
-   * Fails if the client's token became invalid while the request waited. Any thread may call this.
-   */
+  /** Fails if the client's token is no longer valid for its principal. Any thread may call this. */
   default void authenticate() {}
 
   /** Returns the holder of the next leases, if it is not the principal: see {@code HolderStore}. */

@@ -12,11 +12,17 @@ import io.restante.mailbox.store.Tombstone;
 import java.util.List;
 import java.util.Optional;
 
-/** A command that returns the oldest envelopes of a mailbox and commits them. */
+/**
+ * A command that returns the oldest envelopes of a mailbox and commits them.
+ *
+ * @param access refuses a caller whose access has ended while the command waited. It runs before
+ *     the commit, because a later refusal would lose the envelopes
+ */
 record DrainCommand(
     MailboxAddress address,
     long mailboxId,
     int limit,
+    Runnable access,
     Optional<ReplayOptions<List<PendingEnvelope>>> replay)
     implements MailboxCommand<List<PendingEnvelope>> {
   private static final int BYTES = 256;
@@ -34,6 +40,7 @@ record DrainCommand(
     if (oldest.isEmpty()) {
       return List.of();
     }
+    access.run();
     List<PendingEnvelope> taken = mailboxes.open(address, oldest);
     oldest.stream()
         .map(StoredEnvelope::head)

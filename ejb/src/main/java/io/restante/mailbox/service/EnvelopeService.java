@@ -2,6 +2,7 @@ package io.restante.mailbox.service;
 
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
+import io.restante.access.service.AccessRecheck;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandBus;
 import io.restante.engine.command.ItemOrder;
@@ -106,16 +107,30 @@ public class EnvelopeService {
   /**
    * Returns the oldest envelopes and commits them. The stored answer is encrypted, because it has
    * their bodies.
+   *
+   * @param authentication fails if the caller's token is no longer valid
    */
   public CompletionStage<WriteAnswer<List<PendingEnvelope>>> drain(
       Caller caller,
       MailboxAddress mailbox,
       int limit,
-      Optional<ReplayableRequest<List<PendingEnvelope>>> replay) {
+      Optional<ReplayableRequest<List<PendingEnvelope>>> replay,
+      Runnable authentication) {
+    Runnable access =
+        () -> AccessRecheck.run(authentication, () -> commands.checkReceiver(caller, mailbox));
     return onMailbox(
-        caller,
-        mailbox,
-        id -> new DrainCommand(mailbox, id, limit, replay.map(r -> ofReceiver(r, mailbox, true))));
+            caller,
+            mailbox,
+            id ->
+                new DrainCommand(
+                    mailbox, id, limit, access, replay.map(r -> ofReceiver(r, mailbox, true))))
+        .thenApply(
+            answer -> {
+              if (answer.replayed()) {
+                access.run();
+              }
+              return answer;
+            });
   }
 
   /**

@@ -97,6 +97,7 @@ public class MailboxesBean implements Mailboxes {
             mailbox,
             commands.admitReceiver(caller, mailbox),
             PullQuery.requireLimit(limit),
+            () -> commands.checkReceiver(caller, mailbox),
             Optional.empty()));
   }
 

@@ -105,12 +105,12 @@ public class QueueBrowsers {
     for (QueueMessage next : found.messages()) {
       if (taken.size() == limit.request().maxMessages() || !limit.fits(bytes, next.bytes())) {
         return new Page(
-            show(taken, hidden), next.sequence() - 1, taken.isEmpty() ? next.bytes() : 0);
+            show(taken, caller, queue), next.sequence() - 1, taken.isEmpty() ? next.bytes() : 0);
       }
       taken.add(next);
       bytes += next.bytes();
     }
-    return new Page(show(taken, hidden), found.end(), 0);
+    return new Page(show(taken, caller, queue), found.end(), 0);
   }
 
   private MessageListStore.SearchResult matches(Browser browser, long after, Protection hidden) {
@@ -140,9 +140,12 @@ public class QueueBrowsers {
             || (message.state() == MessageState.SCHEDULED && message.isDue(now)));
   }
 
-  private List<BrowsedMessage> show(List<QueueMessage> taken, Protection hidden) {
+  /** Checks the grants after the read of the bodies, which may have waited. */
+  private List<BrowsedMessage> show(List<QueueMessage> taken, Caller caller, QueueEntry queue) {
     Map<MessageKey, EncryptedBody> bodies =
         messages.bodies(taken.stream().map(QueueMessage::key).toList());
+    access.require(caller, Capability.QUEUE_READ, queue.address());
+    Protection hidden = protectedContent.hiddenFrom(caller, queue.address(), queue.protection());
     List<BrowsedMessage> shown = new ArrayList<>();
     for (QueueMessage message : taken) {
       Optional.ofNullable(bodies.get(message.key()))

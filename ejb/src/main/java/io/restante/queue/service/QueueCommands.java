@@ -63,6 +63,8 @@ public class QueueCommands {
   private static final DeliverySettlement EXPIRY =
       new DeliverySettlement("expired", null, ErrorCode.LEASE_EXPIRED.name());
 
+  private static final DeliverySettlement UNDELIVERED = DeliverySettlement.of("undelivered");
+
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
   @Inject private MixedVersionGuard wide;
@@ -198,6 +200,24 @@ public class QueueCommands {
     receives.note(queue, entry.resource());
   }
 
+  /** Requires that the caller of a receive that has run may still get its messages. */
+  void requireStillAllowed(ReceiveCommand command) {
+    access.require(
+        new Caller(command.principalId()), Capability.QUEUE_CONSUME, command.queue().address());
+    var unused = hiddenNow(command);
+  }
+
+  /** Returns a command that releases the messages of a receive that has run. */
+  SettleCommand release(ReceiveCommand command, ReceiveCommand.Received received) {
+    List<SettleCommand.Item> items =
+        received.leased().stream()
+            .map(LeasedMessage::message)
+            .map(message -> new DeliveryTokens.Content(message.key(), message.fence()))
+            .map(token -> new SettleCommand.Item(token, UNDELIVERED, null))
+            .toList();
+    return new SettleCommand(received.queue(), Settlement.RELEASE, false, items, Optional.empty());
+  }
+
   /** Returns a command that settles one delivery. */
   public ItemsCommand<MessageState> settle(
       Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {
@@ -263,17 +283,30 @@ public class QueueCommands {
   /** Returns the deliveries for the consumer, with their tokens. */
   public DeliveryPage<Delivery> deliveries(
       ReceiveCommand command, ReceiveCommand.Received received) {
+    Protection hidden = received.leased().isEmpty() ? Protection.NONE : hiddenNow(command);
     return DeliveryPage.of(
         received.leased().stream()
-            .map(leased -> delivery(received.queue(), command, leased))
+            .map(leased -> delivery(received.queue(), command, leased, hidden))
             .toList(),
         received.page().neededBytes(),
         command.request(),
         received.maxLeaseSeconds());
   }
 
-  private Delivery delivery(QueueEntry queue, ReceiveCommand receive, LeasedMessage leased) {
-    Protection hidden = receive.hidden();
+  /** The caller may have lost its grant for protected parts while the command waited. */
+  private Protection hiddenNow(ReceiveCommand command) {
+    QueueEntry queue = command.queue();
+    return command.hidden().isEmpty()
+        ? protectedContent.hiddenFrom(
+            new Caller(command.principalId()),
+            queue.address(),
+            queue.protection(),
+            command.request().complete())
+        : command.hidden();
+  }
+
+  private Delivery delivery(
+      QueueEntry queue, ReceiveCommand receive, LeasedMessage leased, Protection hidden) {
     MessageBody body =
         hidden.isEmpty() ? leased.body() : ContentRedactor.apply(hidden, leased.body());
     QueueMessage message = leased.message();

@@ -8,6 +8,7 @@ import io.restante.engine.idempotency.ReplayableRequest;
 import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.notification.LargeReceiveRetry;
+import io.restante.engine.notification.LeaseRecheck;
 import io.restante.engine.notification.LongPoll;
 import io.restante.engine.notification.LongPollRunner;
 import io.restante.engine.notification.WaitingClient;
@@ -78,7 +79,8 @@ public class QueueService {
    * Leases messages. If there are none, the request waits up to {@code wait}, without a thread or a
    * connection.
    *
-   * @param client must be connected and have a valid token before each lease
+   * @param client must be connected and have a valid token before each lease. If its access has
+   *     ended after the lease, the receive is refused
    */
   public CompletionStage<ReceivedPage> receive(
       Caller caller,
@@ -179,7 +181,19 @@ public class QueueService {
                 large.orAgain(
                     first,
                     client,
-                    memory -> run(forClient(again.get(), client, memory), ConsumerIdleState.NONE)));
+                    memory -> run(forClient(again.get(), client, memory), ConsumerIdleState.NONE)))
+        .thenCompose(attempt -> confirmAccess(attempt, client));
+  }
+
+  /** Releases the messages of a receive if the access of its caller has ended while it ran. */
+  private CompletionStage<Attempt> confirmAccess(Attempt attempt, WaitingClient client) {
+    return attempt.hasMessages()
+        ? LeaseRecheck.run(
+            attempt,
+            client,
+            () -> commands.requireStillAllowed(attempt.command()),
+            () -> bus.run(commands.release(attempt.command(), attempt.received())))
+        : CompletableFuture.completedStage(attempt);
   }
 
   public ReceivedPage page(Attempt attempt) {

@@ -21,6 +21,7 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.TopicAddress;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.group.store.UnfinishedEvent;
@@ -39,6 +40,8 @@ public class GroupCommands {
   private static final int MAX_ITEMS = 100;
 
   @Inject private LastReceiveTimes receives;
+  private static final DeliverySettlement UNDELIVERED = DeliverySettlement.of("undelivered");
+
   @Inject private AccessControl access;
   @Inject private TopicDirectory topics;
   @Inject private ProtectedContent protectedContent;
@@ -168,12 +171,13 @@ public class GroupCommands {
   /** Returns the deliveries of a receive, with their tokens. */
   DeliveryPage<EventDelivery> deliveries(
       ReceiveEventsCommand command, ReceiveEventsCommand.Received received) {
+    Protection hidden = received.page().leased().isEmpty() ? Protection.NONE : hiddenNow(command);
     List<EventDelivery> deliveries =
         received.page().leased().stream()
             .map(
                 leased ->
                     new EventDelivery(
-                        RedactedEvents.without(command.hidden(), leased.event()),
+                        RedactedEvents.without(hidden, leased.event()),
                         tokens.encrypt(
                             command.group(),
                             command.principalId(),
@@ -185,6 +189,41 @@ public class GroupCommands {
             .toList();
     return DeliveryPage.of(
         deliveries, received.page().neededBytes(), command.request(), received.maxLeaseSeconds());
+  }
+
+  /** Requires that the caller of a receive that has run may still get its events. */
+  void requireStillAllowed(ReceiveEventsCommand command) {
+    access.require(
+        new Caller(command.principalId()), Capability.GROUP_CONSUME, command.group().address());
+    var unused = hiddenNow(command);
+  }
+
+  /** Returns a command that releases the events of a receive that has run. */
+  SettleEventsCommand release(
+      ReceiveEventsCommand command, ReceiveEventsCommand.Received received) {
+    long generation = received.progress().generation();
+    List<SettleEventsCommand.Item> items =
+        received.page().leased().stream()
+            .map(leased -> leased.lease())
+            .map(
+                event ->
+                    new GroupDeliveryTokens.Content(event.position(), event.fence(), generation))
+            .map(token -> new SettleEventsCommand.Item(token, UNDELIVERED, null))
+            .toList();
+    return new SettleEventsCommand(
+        command.group(), Settlement.RELEASE, false, items, Optional.empty());
+  }
+
+  /** The caller may have lost its grant for protected parts while the command waited. */
+  private Protection hiddenNow(ReceiveEventsCommand command) {
+    TopicAddress topic = command.group().address().topic();
+    return command.hidden().isEmpty()
+        ? protectedContent.hiddenFrom(
+            new Caller(command.principalId()),
+            topic,
+            topics.require(topic).protection(),
+            command.request().complete())
+        : command.hidden();
   }
 
   private SettleEventsCommand.Item item(

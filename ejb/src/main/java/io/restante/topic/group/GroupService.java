@@ -9,6 +9,7 @@ import io.restante.engine.idempotency.ReplayableRequest;
 import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.notification.LargeReceiveRetry;
+import io.restante.engine.notification.LeaseRecheck;
 import io.restante.engine.notification.LongPoll;
 import io.restante.engine.notification.LongPollRunner;
 import io.restante.engine.notification.WaitingClient;
@@ -91,7 +92,8 @@ public class GroupService {
    * Leases events. If there are none, the request waits up to {@code wait}, without a thread or a
    * connection.
    *
-   * @param client must be connected and have a valid token before each lease
+   * @param client must be connected and have a valid token before each lease. If its access has
+   *     ended after the lease, the receive is refused
    */
   public CompletionStage<Deliveries> receive(
       Caller caller,
@@ -198,6 +200,7 @@ public class GroupService {
             attempt ->
                 large.orAgain(
                     attempt, poll.time().client(), memory -> run(checked.get().withMemory(memory))))
+        .thenCompose(attempt -> confirmAccess(attempt, poll.time().client()))
         .thenCompose(
             attempt -> {
               ReceiveEventsCommand command = attempt.command();
@@ -218,6 +221,17 @@ public class GroupService {
                   : poll.time().repeatIfNotified(arrival, () -> check(poll), round, answer);
             })
         .whenComplete((deliveries, failure) -> listeners.leave());
+  }
+
+  /** Releases the events of a receive if the access of its caller has ended while it ran. */
+  private CompletionStage<Attempt> confirmAccess(Attempt attempt, WaitingClient client) {
+    return attempt.hasMessages()
+        ? LeaseRecheck.run(
+            attempt,
+            client,
+            () -> commands.requireStillAllowed(attempt.command()),
+            () -> bus.run(commands.release(attempt.command(), attempt.received())))
+        : CompletableFuture.completedStage(attempt);
   }
 
   /** Runs the part of a round that needs no lock. */

@@ -1,6 +1,7 @@
 package io.restante.topic.stream;
 
 import io.restante.access.Caller;
+import io.restante.access.service.AccessRecheck;
 import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.notification.WaitingClient;
 import io.restante.error.NotFoundException;
@@ -71,7 +72,7 @@ public class TopicWatches {
      */
     public CompletionStage<Step> next(WaitingClient client) {
       if (!atEnd) {
-        return CompletableFuture.completedStage(read());
+        return CompletableFuture.completedStage(read(client));
       }
       CompletableFuture<EventPage> tail = shared.after(topic, query.after());
       Runnable endWait = () -> tail.complete(null);
@@ -85,18 +86,19 @@ public class TopicWatches {
               },
               endWait);
       return tail.whenComplete((page, failure) -> endChecks.run())
-          .thenApplyAsync(page -> page == null ? read() : share(page), executor);
+          .thenApplyAsync(page -> page == null ? read(client) : share(page, client), executor);
     }
 
-    private Step read() {
+    private Step read(WaitingClient client) {
       EventPage page = reader.page(topic, query, TopicTailCache.PAGE_BYTES);
       atEnd = !page.hasMore();
-      return advance(page.events(), page.position());
+      return advance(page.events(), page.position(), client);
     }
 
-    private Step share(EventPage page) {
+    private Step share(EventPage page, WaitingClient client) {
       atEnd = page.lastPosition() - page.position() <= MAX_SHARED_LAG;
-      return advance(page.events().stream().filter(this::matches).toList(), page.position());
+      return advance(
+          page.events().stream().filter(this::matches).toList(), page.position(), client);
     }
 
     private boolean matches(PublishedEvent event) {
@@ -104,7 +106,11 @@ public class TopicWatches {
           && (query.key() == null || query.key().equals(event.key()));
     }
 
-    private Step advance(List<PublishedEvent> events, long position) {
+    private Step advance(List<PublishedEvent> events, long position, WaitingClient client) {
+      if (!events.isEmpty()) {
+        AccessRecheck.run(
+            client::authenticate, () -> topics.requireReader(caller, topic.address()));
+      }
       TopicEntry current = requireSame(topics.requireReader(caller, topic.address()));
       query = query.continueAfter(position);
       return new Step(topics.shownTo(caller, current, events), position);

@@ -36,6 +36,14 @@ class PushWorkerChangesTest extends PushWorkerCase {
 
   @ParameterizedTest
   @EnumSource(Moment.class)
+  void lossOfAGrantBeforeACallSendsNothing(Moment moment) {
+    at(moment, () -> queue.granted = false);
+
+    requireUntouchedMessages();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Moment.class)
   void deletionBeforeACallSendsNothingAndCountsNoAttempt(Moment moment) {
     at(moment, () -> rig.store.deletePushOf(queue));
 

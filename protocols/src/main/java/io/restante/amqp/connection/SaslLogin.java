@@ -81,15 +81,15 @@ final class SaslLogin implements SaslListener {
   /**
    * Returns the caller after a check of its token. After the login, any thread may call this.
    *
-   * @throws RestanteException UNAUTHENTICATED if the token has ended; another code if it cannot be
-   *     checked
+   * @throws RestanteException UNAUTHENTICATED if the token has ended, or stands for another
+   *     principal now; another code if it cannot be checked
    */
   Caller check() {
     RestanteException refusal = lastFailure;
     if (refusal == null || shared.ticker().nanos() - checked >= FAILURE_CACHE_TTL.toNanos()) {
       try {
         refusal =
-            authenticator.reauthenticate(token).isPresent()
+            authenticator.isStillValid(token, caller)
                 ? null
                 : new RestanteException(
                     ErrorCode.UNAUTHENTICATED,

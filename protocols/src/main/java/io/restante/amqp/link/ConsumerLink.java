@@ -1,5 +1,6 @@
 package io.restante.amqp.link;
 
+import io.restante.access.service.AccessRecheck;
 import io.restante.amqp.ConnectionMemory;
 import io.restante.engine.notification.WaitingClient;
 import io.restante.engine.pipeline.RequestDecision;
@@ -344,6 +345,12 @@ final class ConsumerLink extends AmqpLink {
       return;
     }
     ended.count(page.result(), -1);
+    RestanteException refusal = page.result().isEmpty() ? null : refusalOf(this::confirmAccess);
+    if (refusal != null) {
+      page.result().forEach(this::giveBack);
+      onRefusal(refusal, lease);
+      return;
+    }
     exhausted = complete && demand.timeout().isZero() && page.result().isEmpty();
     for (OutboundDelivery message : page.result()) {
       requireSmallEnough(message);
@@ -355,13 +362,22 @@ final class ConsumerLink extends AmqpLink {
           && (ended.reserves || prefetchBuffer.size() > 0)) {
         prefetchBuffer.add(countPrefetched(message, 1));
       } else {
-        leases.release(leases.add(message.token()));
-        feed.rewind(message);
+        giveBack(message);
       }
     }
     if (!watchesPrefetchBuffer) {
       watchPrefetchBuffer();
     }
+  }
+
+  /** A page may have waited for the database, and then for the other links of the connection. */
+  private void confirmAccess() {
+    AccessRecheck.run(peer::caller, () -> peer.shared().feeds().requireGrant(peer.owner(), feed));
+  }
+
+  private void giveBack(OutboundDelivery message) {
+    leases.release(leases.add(message.token()));
+    feed.rewind(message);
   }
 
   private void onRefusal(RestanteException refusal, Optional<Duration> lease) {

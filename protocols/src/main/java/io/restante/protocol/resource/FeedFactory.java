@@ -112,10 +112,7 @@ public class FeedFactory {
    * row.
    */
   public void require(Caller caller, MessageFeed feed) {
-    // This check reads no message, so the use of an admin grant needs no audit.
-    if (!allows(caller, feed)) {
-      access.require(caller, feed.capability(), feed.address());
-    }
+    requireGrant(caller, feed);
     if (feed.address() instanceof QueueAddress queue) {
       queueDirectory.require(queue);
     } else if (feed.address() instanceof TopicAddress topic) {
@@ -124,6 +121,14 @@ public class FeedFactory {
       groupDirectory.require(group);
     } else {
       envelopes.requireReceiver(caller, (MailboxAddress) feed.address());
+    }
+  }
+
+  /** Requires that the caller still has its grant. */
+  public void requireGrant(Caller caller, MessageFeed feed) {
+    // This check reads no message, so the use of an admin grant needs no audit.
+    if (!allows(caller, feed)) {
+      access.require(caller, feed.capability(), feed.address());
     }
   }
 

@@ -201,11 +201,15 @@ public abstract class NodeCase {
   private final class FakeLogins extends TokenAuthenticator {
     @Override
     public Optional<Caller> authenticate(String address, Optional<String> token) {
-      return token.flatMap(this::reauthenticate);
+      return token.flatMap(this::owner);
     }
 
     @Override
-    public Optional<Caller> reauthenticate(String token) {
+    public boolean isStillValid(String token, Caller caller) {
+      return owner(token).filter(caller::equals).isPresent();
+    }
+
+    private Optional<Caller> owner(String token) {
       if (loginsFail) {
         throw new RestanteException(ErrorCode.UNAVAILABLE, "The database is unavailable.");
       }

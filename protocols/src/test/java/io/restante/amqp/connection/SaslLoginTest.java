@@ -9,6 +9,7 @@ import static io.restante.amqp.peer.Frames.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.amqp.peer.Frames;
+import io.restante.protocol.resource.Commands;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -109,6 +110,51 @@ class SaslLoginTest extends NodeCase {
 
     assertThat(peer.closeCondition()).isEqualTo("amqp:unauthorized-access");
     assertThat(queue.states()).containsExactly("READY");
+  }
+
+  @Test
+  void pageOfAStalledReceiveIsReleasedIfItsTokenWasRevoked() {
+    MemoryPeer peer = stallAfterLease();
+
+    tokens.remove(TOKEN);
+    commands.resume();
+
+    assertThat(peer.messageIds()).isEmpty();
+    assertThat(peer.hasEnded()).isTrue();
+    assertThat(queue.states()).containsExactly("READY");
+  }
+
+  @Test
+  void pageOfAStalledReceiveIsNotTransferredIfItsGrantHasEnded() {
+    MemoryPeer peer = stallAfterLease();
+
+    queue.revokeGrant();
+    commands.resume();
+
+    assertThat(peer.messageIds()).isEmpty();
+    assertThat(peer.hasEnded()).isFalse();
+  }
+
+  @Test
+  void pageIsDeliveredLaterIfItsTokenCannotBeChecked() {
+    MemoryPeer peer = stallAfterLease();
+
+    loginsFail = true;
+    commands.resume();
+    assertThat(peer.messageIds()).isEmpty();
+
+    loginsFail = false;
+    peer.stayFor(Duration.ofSeconds(3));
+    assertThat(peer.messageIds()).containsExactly("m1");
+  }
+
+  private MemoryPeer stallAfterLease() {
+    queue.add(1);
+    MemoryPeer peer = open();
+    commands.hold(Commands.Kind.RECEIVE);
+    peer.receiveFrom(0, queue.path(), 1);
+    commands.only(Commands.Kind.RECEIVE).commit();
+    return peer;
   }
 
   @Test

@@ -90,6 +90,13 @@ public final class FakeServices {
       }
 
       @Override
+      public void requireGrant(Caller caller, MessageFeed feed) {
+        if (!allows(caller, feed)) {
+          throw new NotFoundException();
+        }
+      }
+
+      @Override
       public void require(Caller caller, MessageFeed feed) {
         find(feed.address());
       }

@@ -16,6 +16,7 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.ErasureRequest;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Authentication;
 import io.restante.web.request.Limited;
 import io.restante.web.request.Preconditions;
 import io.restante.web.request.QueryNumbers;
@@ -62,6 +63,7 @@ public class PrincipalResource {
   @Inject private ErasureService erasures;
   @Inject private Writes writes;
   @Inject private LongLists lists;
+  @Inject private Authentication authentication;
 
   @POST
   @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
@@ -116,7 +118,8 @@ public class PrincipalResource {
           lists.of(
               (after, batch) -> principals.list(caller, after, batch),
               PrincipalState::principalId,
-              PrincipalView::of);
+              PrincipalView::of,
+              authentication.accessCheck(http));
       return new PrincipalView.Page(all, null, null, null);
     }
     PrincipalFilter filter =
@@ -288,7 +291,8 @@ public class PrincipalResource {
         lists.of(
             (after, batch) -> principals.tokens(caller, principal, after, batch),
             TokenState::tokenId,
-            PrincipalView.Token::of));
+            PrincipalView.Token::of,
+            authentication.accessCheck(http)));
   }
 
   @POST

@@ -35,9 +35,11 @@ public class LongLists {
    * Returns a list for the response of the current request. Reads the first batch at once, so that
    * the response can be a refusal.
    *
+   * @param access runs after each later batch, and fails if the caller's access has ended
    * @throws RestanteException OVERLOADED if the list is long, and too many others are being sent
    */
-  public <T, V> Iterable<V> of(Batches<T> source, Function<T, String> key, Function<T, V> view) {
+  public <T, V> Iterable<V> of(
+      Batches<T> source, Function<T, String> key, Function<T, V> view, Runnable access) {
     List<T> first = source.read(null, BATCH);
     if (first.size() < BATCH) {
       return first.stream().map(view).toList();
@@ -59,7 +61,7 @@ public class LongLists {
           @Override
           public boolean hasNext() {
             if (!batch.hasNext()) {
-              batch = readWhenSent(exchange, source, last).iterator();
+              batch = readWhenSent(exchange, source, last, access).iterator();
             }
             return batch.hasNext();
           }
@@ -75,11 +77,13 @@ public class LongLists {
 
   /** A failure closes the connection, so that no client takes a part of the list for all of it. */
   private static <T> List<T> readWhenSent(
-      HttpServerExchange exchange, Batches<T> source, String after) {
+      HttpServerExchange exchange, Batches<T> source, String after, Runnable access) {
     try {
       // The response has a time limit, after which it closes itself.
       DepartingResponse.sent(exchange).toCompletableFuture().join();
-      return source.read(after, BATCH);
+      List<T> batch = source.read(after, BATCH);
+      access.run();
+      return batch;
     } catch (RuntimeException failure) {
       if (exchange.isResponseStarted()) {
         IoUtils.safeClose(exchange.getConnection());

@@ -11,6 +11,7 @@ import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Authentication;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,6 +45,7 @@ public class DomainResource {
   @Inject private DomainService domains;
   @Inject private Writes writes;
   @Inject private LongLists lists;
+  @Inject private Authentication authentication;
 
   @PUT
   @Path("{domain}")
@@ -98,6 +100,7 @@ public class DomainResource {
         lists.of(
             (after, batch) -> domains.list(RequestFacts.of(http).caller(), after, batch),
             DomainState::name,
-            DomainView::of));
+            DomainView::of,
+            authentication.accessCheck(http)));
   }
 }

@@ -1,6 +1,7 @@
 package io.restante.web.mailbox;
 
 import io.restante.access.Caller;
+import io.restante.access.service.AccessRecheck;
 import io.restante.engine.resource.CursorCodec;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxAddress;
@@ -10,6 +11,7 @@ import io.restante.mailbox.service.EnvelopeService;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;
+import io.restante.web.request.ChecksAfterRead;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,7 +21,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,7 @@ public class EnvelopeResource {
   @Inject private Authentication authentication;
 
   @GET
+  @ChecksAfterRead
   @Extension(name = OpenApiRefusals.ALSO, value = "STORAGE_DAMAGED OVERLOADED")
   @Operation(
       operationId = "pullEnvelopes",
@@ -83,19 +85,20 @@ public class EnvelopeResource {
             ? QueryNumbers.parse("after", after, 0, 0, Long.MAX_VALUE)
             : cursors.decrypt(list, cursor);
     PullQuery query = new PullQuery(address, position, limit(limit), sender);
+    Runnable token = authentication.tokenCheck(call.http());
     if (!content) {
       if (waitSeconds != null) {
         throw new ValidationFailedException("waitSeconds", "must be absent if content is false");
       }
       EnvelopeInspection.Page page = inspection.page(caller, query);
+      AccessRecheck.run(token, () -> inspection.require(caller, address));
       return CompletableFuture.completedStage(
           EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));
     }
     Duration wait =
         Duration.ofSeconds(QueryNumbers.parse("waitSeconds", waitSeconds, 0, 0, MAX_WAIT_SECONDS));
-    String authorization = call.header(HttpHeaders.AUTHORIZATION);
     return envelopes
-        .pull(caller, query, wait, () -> authentication.caller(authorization))
+        .pull(caller, query, wait, token)
         .thenApply(page -> EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));
   }
 

@@ -12,6 +12,7 @@ import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
+import io.restante.web.request.Authentication;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -44,6 +45,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class FinalizeResource {
   @Inject private EnvelopeService envelopes;
   @Inject private Idempotency idempotency;
+  @Inject private Authentication authentication;
 
   @POST
   @Path("acknowledgements")
@@ -132,7 +134,8 @@ public class FinalizeResource {
             max,
             idempotency
                 .key(call.facts(), new Drain(max))
-                .map(key -> new ReplayableRequest<>(key, renderer)))
+                .map(key -> new ReplayableRequest<>(key, renderer)),
+            authentication.tokenCheck(call.http()))
         .thenApply(answer -> Responses.of(answer, renderer::render));
   }
 

@@ -5,6 +5,8 @@ import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.access.service.AccessControl;
 import io.restante.platform.http.McpSettings;
 import io.restante.web.json.UnreadJson;
+import io.restante.web.request.Authentication;
+import io.restante.web.request.ReadCheckFilter;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
@@ -24,6 +26,7 @@ class Toolbox {
   @Inject private McpSettings settings;
   @Inject private RequestRateLimiter limits;
   @Inject private AccessControl access;
+  @Inject private Authentication authentication;
   @Inject private Instance<Object> beans;
 
   private List<Tool> all;
@@ -55,8 +58,18 @@ class Toolbox {
   CompletionStage<ToolResult> call(Tool tool, UnreadJson arguments, HttpExchange http) {
     String requestId = http.facts().requestId();
     try {
+      RouteCall call = admit(tool.signature(), arguments, http);
+      Runnable afterRead =
+          ReadCheckFilter.covers(call.route().method())
+              ? authentication.accessCheck(http.request())
+              : () -> {};
       return tool.handler()
-          .apply(admit(tool.signature(), arguments, http))
+          .apply(call)
+          .thenApply(
+              result -> {
+                afterRead.run();
+                return result;
+              })
           .exceptionally(failure -> ToolResult.refused(failure, requestId));
     } catch (RuntimeException failure) {
       return CompletableFuture.completedStage(ToolResult.refused(failure, requestId));

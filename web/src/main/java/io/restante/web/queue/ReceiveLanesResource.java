@@ -11,6 +11,7 @@ import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.service.QueueService;
 import io.restante.web.call.Call;
 import io.restante.web.error.ProblemMapper;
+import io.restante.web.request.Authentication;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,6 +42,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class ReceiveLanesResource {
   @Inject private QueueService queues;
   @Inject private Receives receives;
+  @Inject private Authentication authentication;
 
   @POST
   @Limited(RateLimit.READ)
@@ -53,10 +55,23 @@ public class ReceiveLanesResource {
   public CompletionStage<DeliveryView.Lanes> receive(
       @BeanParam Call call, ReceiveLanesRequest request) {
     requireNoKey(call.facts());
-    return next(
-        new Lanes(
-            call.facts(), request.toAsked(call.domain()), receives.client(Duration.ZERO, null)),
-        List.of());
+    Lanes lanes = new Lanes(call.facts(), request.toAsked(call.domain()), receives.client(call));
+    Runnable access = authentication.accessCheck(call.http());
+    return next(lanes, List.of())
+        .thenApply(
+            outcomes -> {
+              if (hasWaitedWithMessages(outcomes.lanes())) {
+                access.run();
+              }
+              return outcomes;
+            });
+  }
+
+  /** Each lane checks its caller, but its messages then wait for the later lanes. */
+  private static boolean hasWaitedWithMessages(List<DeliveryView.Lane> lanes) {
+    return lanes.stream()
+        .limit(Math.max(0, lanes.size() - 1))
+        .anyMatch(lane -> lane.deliveries() != null && !lane.deliveries().isEmpty());
   }
 
   /**

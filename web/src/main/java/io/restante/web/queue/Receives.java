@@ -12,7 +12,6 @@ import io.restante.web.request.ClientPresence;
 import io.restante.web.request.Items;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +67,7 @@ public class Receives {
             ? CompletableFuture.completedStage(tokens == null ? null : List.of())
             : settlements.acknowledge(call.facts(), tokens, body.requestId(), settler);
     return receiver
-        .receive(wait, client(wait, call.header(HttpHeaders.AUTHORIZATION)))
+        .receive(wait, client(call))
         .handle(
             (page, failure) ->
                 acks.thenApply(
@@ -93,28 +92,24 @@ public class Receives {
   }
 
   /** Returns the client of the current request. */
-  Client client(Duration wait, String authorization) {
-    return new Client(wait, authorization);
+  Client client(Call call) {
+    return new Client(authentication.tokenCheck(call.http()));
   }
 
   /** The client of one request. */
-  final class Client implements WaitingClient {
+  static final class Client implements WaitingClient {
     private final ClientPresence presence = ClientPresence.current();
     private final CompletionStage<Void> answered = SlowClients.whenAnswered();
-    private final Duration wait;
-    private final String authorization;
+    private final Runnable tokenCheck;
     private volatile boolean holdsMemory;
 
-    private Client(Duration wait, String authorization) {
-      this.wait = wait;
-      this.authorization = authorization;
+    private Client(Runnable tokenCheck) {
+      this.tokenCheck = tokenCheck;
     }
 
     @Override
     public void authenticate() {
-      if (!wait.isZero()) {
-        authentication.caller(authorization);
-      }
+      tokenCheck.run();
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.restante.web.request;
 import io.restante.access.Caller;
 import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.ratelimit.RequestRateLimiter;
+import io.restante.access.service.AccessControl;
+import io.restante.access.service.AccessRecheck;
 import io.restante.access.service.ScrapeAccess;
 import io.restante.access.service.TokenAuthenticator;
 import io.restante.error.ErrorCode;
@@ -10,6 +12,7 @@ import io.restante.error.RestanteException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.core.HttpHeaders;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -20,6 +23,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class Authentication {
   @Inject private TokenAuthenticator authenticator;
+  @Inject private AccessControl access;
   @Inject private ScrapeAccess scrapes;
   @Inject private RequestRateLimiter limits;
 
@@ -34,26 +38,40 @@ public class Authentication {
   Caller caller(String address, String authorization) {
     return authenticator
         .authenticate(address, TokenAuthenticator.bearer(authorization))
-        .orElseThrow(Authentication::unauthenticated);
+        .orElseThrow(() -> unauthenticated(authorization));
   }
 
   /**
-   * Returns the caller of a request that has waited. Does not count for a rate limit.
-   *
-   * @param authorization the value of the header, or null
-   * @throws RestanteException UNAUTHENTICATED if the header has no valid token
+   * Returns a check that fails with UNAUTHENTICATED unless the token of a request is still valid
+   * for its caller. Any thread may run the check. It does not count for a rate limit.
    */
-  public Caller caller(String authorization) {
-    return TokenAuthenticator.bearer(authorization)
-        .flatMap(authenticator::reauthenticate)
-        .orElseThrow(Authentication::unauthenticated);
+  public Runnable tokenCheck(HttpServletRequest request) {
+    String authorization = request.getHeader(HttpHeaders.AUTHORIZATION);
+    Caller caller = RequestFacts.of(request).caller();
+    return () -> {
+      if (TokenAuthenticator.bearer(authorization)
+          .filter(token -> authenticator.isStillValid(token, caller))
+          .isEmpty()) {
+        throw unauthenticated(authorization);
+      }
+    };
+  }
+
+  /**
+   * Returns a check for the end of a read that begins now. It does the same as {@link #tokenCheck},
+   * and also fails if the caller has lost a grant: see {@link AccessControl#grantsCheck}.
+   */
+  public Runnable accessCheck(HttpServletRequest request) {
+    Runnable token = tokenCheck(request);
+    Runnable grants = access.grantsCheck(RequestFacts.of(request).caller());
+    return () -> AccessRecheck.run(token, grants);
   }
 
   /** Returns the caller of a {@link ScrapeRoute}, which has the grant for metrics. */
   Caller scraper(String address, String authorization) {
     return scrapes
         .authorize(address, TokenAuthenticator.bearer(authorization))
-        .orElseThrow(Authentication::unauthenticated);
+        .orElseThrow(() -> unauthenticated(authorization));
   }
 
   /** Returns when the token in this value of the header must be checked again, if ever. */
@@ -70,9 +88,11 @@ public class Authentication {
     limits.take(RateLimit.UNAUTHENTICATED, RequestFacts.address(request));
   }
 
-  private static RestanteException unauthenticated() {
+  private static RestanteException unauthenticated(String authorization) {
     return new RestanteException(
         ErrorCode.UNAUTHENTICATED,
-        "The request has no valid token. Send one in the header 'Authorization: Bearer <token>'.");
+        TokenAuthenticator.bearer(authorization).filter(token -> !token.isEmpty()).isPresent()
+            ? "The token is unknown, revoked or expired. Send another one."
+            : "The request has no token. Send one in the header 'Authorization: Bearer <token>'.");
   }
 }

@@ -59,7 +59,7 @@ final class EventStream implements OpenStreams.Member {
   private final String requestId;
   private final String authorization;
   private final Supplier<CompletionStage<Void>> sent = SlowClients.whenSent();
-  private final StreamClient client = new StreamClient(this::authenticate);
+  private final StreamClient client;
   private final ClientPresence presence = ClientPresence.current();
   private final AtomicBoolean ended = new AtomicBoolean();
   private long lastHeartbeat = System.nanoTime();
@@ -94,6 +94,7 @@ final class EventStream implements OpenStreams.Member {
     this.key = new OpenStreams.Key(facts.caller().principalId(), wanted.address());
     this.requestId = facts.requestId();
     this.authorization = http.getHeader(HttpHeaders.AUTHORIZATION);
+    this.client = new StreamClient(services.authentication().tokenCheck(http));
   }
 
   /** Takes a place within the limits, and begins the response. */
@@ -132,10 +133,6 @@ final class EventStream implements OpenStreams.Member {
       probe.complete(null);
       return isGone;
     }
-  }
-
-  private void authenticate() {
-    services.authentication().caller(authorization);
   }
 
   private void readTokenExpiry() {
@@ -197,7 +194,7 @@ final class EventStream implements OpenStreams.Member {
         .thenAccept(
             page -> {
               if (client.isThere()) {
-                authenticate();
+                client.authenticate();
                 readTokenExpiry();
                 send(page);
               }

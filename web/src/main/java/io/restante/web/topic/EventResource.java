@@ -8,6 +8,7 @@ import io.restante.topic.service.TopicService;
 import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;
+import io.restante.web.request.ChecksAfterRead;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.topic.cloudevents.CloudEvent;
 import io.restante.web.topic.cloudevents.CloudEventPage;
@@ -44,6 +45,7 @@ public class EventResource {
   @Inject private Authentication authentication;
 
   @GET
+  @ChecksAfterRead
   @Produces({MediaType.APPLICATION_JSON, CloudEvent.BATCH})
   @Extension(
       name = OpenApiRefusals.ALSO,
@@ -89,13 +91,12 @@ public class EventResource {
                 call.domain(), address.resource(), topics.requireReader(caller, address).id());
     EventQuery query = parameters.query(cursor -> cursors.decrypt(list, cursor));
     Duration wait = parameters.waiting();
-    String authorization = call.header(HttpHeaders.AUTHORIZATION);
     boolean cloudEvents = CloudEventPage.isPreferred(headers);
     String path =
         "%s/v1/domains/%s/%s/events?"
             .formatted(call.http().getContextPath(), call.domain(), address.resource());
     return topics
-        .read(caller, address, query, wait, () -> authentication.caller(authorization))
+        .read(caller, address, query, wait, authentication.tokenCheck(call.http()))
         .thenApply(
             page -> {
               String next = cursors.encrypt(list, page.position());
