@@ -110,18 +110,20 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
         call(
             user,
             caller -> {
-              TransactedOperation prepared =
-                  services
-                      .sends()
-                      .prepare(
-                          caller,
-                          addressOf(target),
-                          target.kind().isTemporary(),
-                          message,
-                          publisher);
+              Supplier<TransactedOperation> factory =
+                  () ->
+                      services
+                          .sends()
+                          .prepare(
+                              caller,
+                              addressOf(target),
+                              target.kind().isTemporary(),
+                              message,
+                              publisher);
+              TransactedOperation prepared = factory.get();
               if (state == CallersTransaction.State.NONE) {
                 services.transaction().awaitEarlierCommits(prepared);
-                services.sends().store(prepared);
+                services.sends().store(prepared, factory);
               }
               return prepared;
             });

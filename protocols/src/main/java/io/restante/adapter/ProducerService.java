@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * Serves the JMS producers of applications: validates and encrypts their messages, and stores those
@@ -80,8 +81,25 @@ class ProducerService {
     }
   }
 
-  /** Stores a message in a shared batch. Its id lets the command run again. */
-  void store(TransactedOperation command) {
+  /**
+   * Stores a message in a shared batch.
+   *
+   * @param again prepares it once more if its target was deleted, because a new one may have the
+   *     name
+   */
+  void store(TransactedOperation command, Supplier<TransactedOperation> again) {
+    try {
+      store(command);
+    } catch (ItemRefusal refusal) {
+      if (refusal.code() != ErrorCode.NOT_FOUND) {
+        throw refusal;
+      }
+      store(again.get());
+    }
+  }
+
+  /** The id of the message lets the command run again. */
+  private void store(TransactedOperation command) {
     Deadline deadline = Deadline.in(RETRY_TIMEOUT);
     RestanteException doubt = null;
     while (true) {

@@ -87,6 +87,14 @@ public interface Command<T> {
     return true;
   }
 
+  /**
+   * Returns the command that runs in the caller's transaction in place of this one, which has
+   * announced its rows to the unit of work. See {@link RebuildableCommand}.
+   */
+  default Optional<Command<T>> rebuilt(UnitOfWork work) {
+    return Optional.empty();
+  }
+
   /** Returns how the answer is kept for retries, or nothing if the request has no key. */
   default Optional<ReplayOptions<T>> replay() {
     return Optional.empty();

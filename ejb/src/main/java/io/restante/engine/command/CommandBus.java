@@ -1,14 +1,18 @@
 package io.restante.engine.command;
 
 import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.pipeline.WritePipeline;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.RestanteException;
+import io.restante.platform.config.DedicatedExecutor;
 import io.restante.platform.dispatch.DispatchGate;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Accepts the commands of remote callers, and answers after their commit. {@link CommandWorkers}
@@ -32,6 +37,7 @@ public class CommandBus {
   private volatile WritePipeline<Command<?>, WriteAnswer<?>> ofLarge;
 
   @Inject private DispatchGate gate;
+  @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
   void open(
       Map<ResourceKind, WritePipeline<Command<?>, WriteAnswer<?>>> started,
@@ -64,6 +70,53 @@ public class CommandBus {
     Runnable submission = () -> submitted.complete(submit(resource.kind(), command));
     lingering.follow(resource, command.phase(), idleState, submission);
     return submitted.thenCompose(Function.identity()).thenApply(answer -> (WriteAnswer<T>) answer);
+  }
+
+  /**
+   * Builds and runs a command. If one of its resources was deleted, builds and runs it once more,
+   * because a new resource may have the name.
+   *
+   * @param factory checks the grants, looks the names up, and returns the command
+   */
+  public <T> CompletionStage<WriteAnswer<T>> buildAndRun(Supplier<? extends Command<T>> factory) {
+    return runUnlessDeleted(factory.get(), ConsumerIdleState.NONE, () -> run(factory.get()));
+  }
+
+  /** Does the same for items. If the factory refuses all of them, no transaction runs. */
+  public <T> CompletionStage<WriteAnswer<List<RequestDecision<T>>>> buildAndRunItems(
+      Supplier<? extends ItemsCommand<T>> factory) {
+    return unlessRefused(
+        factory.get(),
+        first ->
+            runUnlessDeleted(
+                first, ConsumerIdleState.NONE, () -> unlessRefused(factory.get(), this::run)));
+  }
+
+  private static <T> CompletionStage<WriteAnswer<List<RequestDecision<T>>>> unlessRefused(
+      ItemsCommand<T> command,
+      Function<ItemsCommand<T>, CompletionStage<WriteAnswer<List<RequestDecision<T>>>>> run) {
+    return command.resources().isEmpty()
+        ? CompletableFuture.completedStage(WriteAnswer.fresh(command.refusals(), null))
+        : run.apply(command);
+  }
+
+  /**
+   * Runs a command, unless one of its resources was deleted. Then the command changes and stores
+   * nothing, and the caches forget the resource.
+   *
+   * @param instead answers in this case, on a thread that may read from the database
+   */
+  public <T> CompletionStage<WriteAnswer<T>> runUnlessDeleted(
+      Command<T> command,
+      ConsumerIdleState idleState,
+      Supplier<CompletionStage<WriteAnswer<T>>> instead) {
+    return run(new UnlessDeletedCommand<>(command), idleState)
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof UnlessDeletedCommand.DeletedResourceException
+                    ? CompletableFuture.completedStage(instead)
+                        .thenComposeAsync(Supplier::get, executor)
+                    : CompletableFuture.failedStage(failure));
   }
 
   /**

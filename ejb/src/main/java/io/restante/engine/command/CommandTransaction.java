@@ -13,6 +13,7 @@ import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.change.ChangeTracker;
 import io.restante.platform.database.AfterCommitAction;
 import io.restante.platform.dispatch.DispatchGate;
 import jakarta.annotation.Resource;
@@ -51,6 +52,7 @@ public class CommandTransaction {
   @Inject private ArrivalNotifier arrivals;
   @Inject private Clock clock;
   @Inject private DispatchGate gate;
+  @Inject private ChangeTracker caches;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
@@ -81,13 +83,23 @@ public class CommandTransaction {
     return decisions;
   }
 
-  /** Runs one command in the caller's transaction, or in a new one if the caller has none. */
+  /**
+   * Runs one command in the caller's transaction, or in a new one if the caller has none. A {@link
+   * RebuildableCommand} locks a new resource after those of its first run. This can break the order
+   * of locks, but only in a transaction that would otherwise fail with NOT_FOUND.
+   */
   public <T> T runWithCaller(Command<T> command) {
     Optional<RestanteException> refusal = command.refusalIn(gate.state());
     if (refusal.isPresent()) {
       throw refusal.get();
     }
     UnitOfWork work = open(List.of(command), true, UnitOfWork.RunMode.WITH_CALLER);
+    Optional<Command<T>> rebuilt = command.rebuilt(work);
+    if (rebuilt.isPresent()) {
+      // The reads may have applied due transitions.
+      write(work);
+      return runWithCaller(rebuilt.get());
+    }
     T outcome = command.execute(work);
     write(work);
     return outcome;
@@ -123,8 +135,10 @@ public class CommandTransaction {
       List<? extends Command<?>> commands, boolean waiting, UnitOfWork.RunMode run) {
     UnitOfWork work = new UnitOfWork(factories, prepared, run);
     commands.forEach(command -> command.announce(work));
-    work.lock(resources(commands), waiting);
+    List<ResourceId> resources = resources(commands);
+    work.lock(resources, waiting);
     work.read(clock.instant());
+    resources.stream().filter(work::isDeleted).forEach(deleted -> caches.evict(deleted.change()));
     work.open(outbox.lockOpen(work.announcedEvents()));
     return work;
   }

@@ -5,6 +5,7 @@ import io.restante.engine.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Commands of a caller's transaction that share one unit of work, and so their statements. They run
@@ -45,6 +46,18 @@ final class JoinedCommands implements Command<Void> {
   @Override
   public void announce(UnitOfWork work) {
     commands.forEach(command -> command.announce(work));
+  }
+
+  @Override
+  public Optional<Command<Void>> rebuilt(UnitOfWork work) {
+    JoinedCommands current = new JoinedCommands();
+    boolean hasChanged = false;
+    for (Command<?> command : commands) {
+      Optional<? extends Command<?>> rebuilt = command.rebuilt(work);
+      hasChanged |= rebuilt.isPresent();
+      current.add(rebuilt.isPresent() ? rebuilt.get() : command);
+    }
+    return hasChanged ? Optional.of(current) : Optional.empty();
   }
 
   @Override

@@ -203,6 +203,12 @@ public final class UnitOfWork {
     return resources.stream().filter(lockedByOthers::contains).min(ResourceId.LOCK_ORDER);
   }
 
+  /** Returns true if a resource that this unit of work was to lock does not exist any more. */
+  boolean isDeleted(ResourceId resource) {
+    return participants.get(resource.kind()).lacks(resource.id())
+        && !lockedByOthers.contains(resource);
+  }
+
   void write() {
     prepared.write();
     participants.values().forEach(UnitOfWorkParticipant::write);

@@ -40,6 +40,14 @@ public interface UnitOfWorkParticipant {
   void read();
 
   /**
+   * Returns true if {@link #lock} has left a resource out. Call it after {@link #read}. Only the
+   * kinds whose ids are cached need to answer.
+   */
+  default boolean lacks(long id) {
+    return false;
+  }
+
+  /**
    * Reads the earlier rows with the ids of announced new ones, if {@link #read} has left them out.
    * See {@link UnitOfWork#mayInsertUnchecked}.
    *

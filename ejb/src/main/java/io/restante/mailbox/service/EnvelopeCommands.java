@@ -27,6 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
  * The factory of commands for envelopes. It does everything that needs no lock: it checks grants
@@ -79,6 +83,12 @@ public class EnvelopeCommands {
    * is room.
    */
   public void requireAcceptable(Caller caller, Submission submission) {
+    MailboxAddress address = submission.mailbox();
+    directory.withEntry(
+        address, () -> requireSubmitter(caller, address), entry -> acceptable(caller, submission));
+  }
+
+  private SubmitCommand.Item acceptable(Caller caller, Submission submission) {
     SubmitCommand.Item item =
         item(caller, RequestDecision.of(submission), new HashMap<>(), new HashMap<>());
     if (item.refusal() != null) {
@@ -87,17 +97,45 @@ public class EnvelopeCommands {
     Mailbox mailbox = store.read(item.mailboxId()).orElseThrow(NotFoundException::new);
     mailbox.requireAcceptable(submission, config);
     mailbox.requireCanFit(item.body().length());
+    return item;
   }
 
   /** Requires that the caller may receive from the mailbox. Returns the id of the mailbox. */
   long requireReceiver(Caller caller, MailboxAddress mailbox) {
+    return receiverEntry(caller, mailbox, directory::require).id();
+  }
+
+  /** Does the same without the cache, for a stream or a link that keeps the id. */
+  long requireReceiverOfCurrent(Caller caller, MailboxAddress mailbox) {
+    return receiverEntry(caller, mailbox, directory::requireCurrent).id();
+  }
+
+  /** Reads for a receiver, with the id of the mailbox. See {@link MailboxDirectory#withEntry}. */
+  <T> T read(Caller caller, MailboxAddress mailbox, LongFunction<T> read, Predicate<T> isEmpty) {
+    return directory.withEntry(
+        mailbox,
+        () -> receiverEntry(caller, mailbox, directory::require),
+        entry -> read.apply(entry.id()),
+        isEmpty);
+  }
+
+  <T> CompletionStage<T> readAsync(
+      Caller caller, MailboxAddress mailbox, LongFunction<CompletionStage<T>> read) {
+    return directory.withEntryAsync(
+        mailbox,
+        () -> receiverEntry(caller, mailbox, directory::require),
+        entry -> read.apply(entry.id()));
+  }
+
+  private MailboxEntry receiverEntry(
+      Caller caller, MailboxAddress mailbox, Function<MailboxAddress, MailboxEntry> lookup) {
     access.require(caller, Capability.MAILBOX_RECEIVE, mailbox);
-    long id = directory.require(mailbox).id();
+    MailboxEntry entry = lookup.apply(mailbox);
     // If the look-up has taken as long as an erasure, it has found the mailbox of a new device.
     if (!access.allows(caller, Capability.MAILBOX_RECEIVE, mailbox)) {
       throw new NotFoundException();
     }
-    return id;
+    return entry;
   }
 
   /** Does the same for a request that finalizes, and notes that the receiver is alive. */

@@ -1,8 +1,10 @@
 package io.restante.mailbox.service;
 
+import io.restante.access.Caller;
 import io.restante.engine.body.PageMemory;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.EnvelopePage;
+import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.StoredEnvelope;
@@ -39,9 +41,18 @@ public class EnvelopeReader {
               + " FROM mailbox m WHERE m.id = ?");
 
   @PersistenceContext private EntityManager entities;
+  @Inject private EnvelopeCommands commands;
   @Inject private EnvelopePages pages;
   @Inject private PendingEnvelopeStore pending;
   @Inject private Clock clock;
+
+  /**
+   * Checks a receiver, and returns its page. A second lookup must happen within this bean, because
+   * a refusal that leaves the bean marks the caller's transaction for rollback.
+   */
+  public EnvelopePage page(Caller caller, PullQuery query) {
+    return commands.read(caller, query.mailbox(), id -> page(id, query), page -> false);
+  }
 
   /** Returns a page of the pending envelopes. */
   public EnvelopePage page(long mailboxId, PullQuery query) {
@@ -76,6 +87,11 @@ public class EnvelopeReader {
             rows,
             PageMemory.UNMETERED_BYTES / rows),
         clock.instant());
+  }
+
+  /** Checks a receiver, and counts its envelopes. */
+  public long count(Caller caller, MailboxAddress mailbox, String sender) {
+    return commands.read(caller, mailbox, id -> count(id, sender), count -> count == 0);
   }
 
   /**

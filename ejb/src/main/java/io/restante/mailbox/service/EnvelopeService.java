@@ -29,7 +29,6 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import org.jboss.logging.MDC;
@@ -59,18 +58,16 @@ public class EnvelopeService {
       List<RequestDecision<Submission>> submissions,
       ItemOrder order,
       Optional<ReplayableRequest<List<RequestDecision<SubmitReceipt>>>> replay) {
-    SubmitCommand command =
-        commands
-            .submit(
-                caller,
-                (String) MDC.get(AuditEntry.REQUEST_ID),
-                submissions,
-                replay.map(r -> r.on(resource(submissions), false)))
-            .inOrder(order);
-    if (command.resources().isEmpty()) {
-      return CompletableFuture.completedStage(WriteAnswer.fresh(command.refusals(), null));
-    }
-    return bus.run(command);
+    String requestId = (String) MDC.get(AuditEntry.REQUEST_ID);
+    return bus.buildAndRunItems(
+        () ->
+            commands
+                .submit(
+                    caller,
+                    requestId,
+                    submissions,
+                    replay.map(r -> r.on(resource(submissions), false)))
+                .inOrder(order));
   }
 
   /** Commits envelopes. Returns one result for each identity, in their order. */
@@ -153,7 +150,21 @@ public class EnvelopeService {
     return commands.requireReceiver(caller, mailbox);
   }
 
-  /** Does the same for a link that waits, and notes that the receiver is alive. */
+  /** Does the same without the cache, for a link that keeps the id. */
+  public long requireReceiverOfCurrent(Caller caller, MailboxAddress mailbox) {
+    return commands.requireReceiverOfCurrent(caller, mailbox);
+  }
+
+  /**
+   * Checks a receiver, and runs its read with the id of the mailbox. If that mailbox was deleted,
+   * looks the name up again, and repeats the read.
+   */
+  public <T> CompletionStage<T> asReceiver(
+      Caller caller, MailboxAddress mailbox, LongFunction<CompletionStage<T>> read) {
+    return commands.readAsync(caller, mailbox, read);
+  }
+
+  /** Does {@link #requireReceiver} for a link that waits, and notes that the receiver is alive. */
   public long requireWaitingReceiver(Caller caller, MailboxAddress mailbox) {
     long id = commands.requireReceiver(caller, mailbox);
     receivers.noteWaiting(id);
@@ -161,7 +172,7 @@ public class EnvelopeService {
   }
 
   public long count(Caller caller, MailboxAddress mailbox, String sender) {
-    return reader.count(commands.requireReceiver(caller, mailbox), sender);
+    return reader.count(caller, mailbox, sender);
   }
 
   /** A pull that is repeated until the page has envelopes. */
@@ -197,7 +208,7 @@ public class EnvelopeService {
 
   private <T> CompletionStage<WriteAnswer<T>> onMailbox(
       Caller caller, MailboxAddress mailbox, LongFunction<Command<T>> command) {
-    return bus.run(command.apply(commands.admitReceiver(caller, mailbox)));
+    return bus.buildAndRun(() -> command.apply(commands.admitReceiver(caller, mailbox)));
   }
 
   /** Lets the erasure of the mailbox delete the stored answer, whichever principal has received. */

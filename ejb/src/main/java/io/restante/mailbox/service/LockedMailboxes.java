@@ -119,6 +119,11 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   }
 
   @Override
+  public boolean lacks(long id) {
+    return !mailboxes.containsKey(id);
+  }
+
+  @Override
   public void read() {
     long share = PageByteLimit.PULL.limit() / Math.max(1, finalizing.size());
     EnvelopeStore.LookupResult found =

@@ -78,7 +78,8 @@ public class MailWatchService {
     private Watch(Caller caller, MailboxAddress address) {
       this.caller = caller;
       this.address = address;
-      this.mailbox = ResourceKind.MAILBOX.resource(commands.requireReceiver(caller, address));
+      this.mailbox =
+          ResourceKind.MAILBOX.resource(commands.requireReceiverOfCurrent(caller, address));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.command.RebuildableCommand;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.mailbox.AcknowledgeResult;
@@ -27,6 +28,7 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jboss.logging.MDC;
 
 /**
@@ -48,60 +50,61 @@ public class MailboxesBean implements Mailboxes {
 
   @Override
   public SubmitReceipt submit(Caller caller, Submission submission) {
-    SubmitCommand command =
-        commands.submit(
-            caller,
-            (String) MDC.get(AuditEntry.REQUEST_ID),
-            List.of(RequestDecision.of(submission)),
-            Optional.empty());
-    RequestDecision<SubmitReceipt> decision = run(command).get(0);
-    if (decision.refusal() != null) {
-      throw decision.refusal();
-    }
-    return decision.result();
+    String requestId = (String) MDC.get(AuditEntry.REQUEST_ID);
+    return run(() -> commands.submit(caller, requestId, List.of(RequestDecision.of(submission))))
+        .get(0)
+        .require();
   }
 
   @Override
   public EnvelopePage pull(Caller caller, PullQuery query) {
-    return reader.page(commands.requireReceiver(caller, query.mailbox()), query);
+    return reader.page(caller, query);
   }
 
   @Override
   public long count(Caller caller, MailboxAddress mailbox, String sender) {
-    return reader.count(commands.requireReceiver(caller, mailbox), sender);
+    return reader.count(caller, mailbox, sender);
   }
 
   @Override
   public List<AcknowledgeResult> acknowledge(
       Caller caller, MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
     return run(
-        new AcknowledgeCommand(
-            mailbox,
-            commands.admitReceiver(caller, mailbox),
-            commands.requireItems(identities),
-            Optional.empty()));
+        () ->
+            new AcknowledgeCommand(
+                mailbox,
+                commands.admitReceiver(caller, mailbox),
+                commands.requireItems(identities),
+                Optional.empty()));
   }
 
   @Override
   public DiscardReceipt discard(
       Caller caller, MailboxAddress mailbox, EnvelopeIdentity identity, DiscardReason reason) {
     return run(
-        new DiscardCommand(
-            mailbox, commands.admitReceiver(caller, mailbox), identity, reason, Optional.empty()));
+        () ->
+            new DiscardCommand(
+                mailbox,
+                commands.admitReceiver(caller, mailbox),
+                identity,
+                reason,
+                Optional.empty()));
   }
 
   @Override
   public List<PendingEnvelope> drain(Caller caller, MailboxAddress mailbox, int limit) {
     return run(
-        new DrainCommand(
-            mailbox,
-            commands.admitReceiver(caller, mailbox),
-            PullQuery.requireLimit(limit),
-            () -> commands.checkReceiver(caller, mailbox),
-            Optional.empty()));
+        () ->
+            new DrainCommand(
+                mailbox,
+                commands.admitReceiver(caller, mailbox),
+                PullQuery.requireLimit(limit),
+                () -> commands.checkReceiver(caller, mailbox),
+                Optional.empty()));
   }
 
-  private <T> T run(Command<T> command) {
+  private <T> T run(Supplier<Command<T>> factory) {
+    Command<T> command = RebuildableCommand.of(factory);
     return retry.call(() -> transaction.runWithCaller(command));
   }
 }

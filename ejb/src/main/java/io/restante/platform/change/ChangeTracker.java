@@ -117,6 +117,11 @@ public class ChangeTracker {
     changes.forEach(this::report);
   }
 
+  /** Evicts a change that this node has found before it has read the log. Notifies no listener. */
+  public void evict(Change change) {
+    evictions.evict(change, now());
+  }
+
   void report(Change change) {
     if (change.equals(Change.ALL)) {
       allEvicted.set(true);

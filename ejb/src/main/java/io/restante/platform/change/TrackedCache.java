@@ -59,6 +59,11 @@ public final class TrackedCache<K, V> {
     if (known != null && isValid(known)) {
       return Optional.ofNullable(known.value);
     }
+    return load(key);
+  }
+
+  /** Loads the value of a key, and replaces its entry. */
+  public Optional<V> load(K key) {
     long began = tracker.now();
     Optional<V> found = source.load(key);
     if (found.isPresent() || source.cachesAbsence()) {

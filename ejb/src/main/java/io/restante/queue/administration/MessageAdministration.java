@@ -12,6 +12,7 @@ import io.restante.engine.body.MessageBody;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.AllOrNothingCommand;
 import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.command.RebuildableCommand;
 import io.restante.engine.failure.FailureDetailStore;
 import io.restante.engine.failure.FailureKey;
 import io.restante.engine.resource.HolderStore;
@@ -202,7 +203,8 @@ public class MessageAdministration {
    */
   public MessageDetails change(Caller caller, MessageChange change) {
     return transaction
-        .runWithCaller(new AllOrNothingCommand<>(commands.change(caller, change)))
+        .runWithCaller(
+            RebuildableCommand.of(() -> new AllOrNothingCommand<>(commands.change(caller, change))))
         .get(0);
   }
 

@@ -3,9 +3,12 @@ package io.restante.queue.bean;
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
 import io.restante.engine.body.JsonText;
-import io.restante.engine.command.AllOrNothingCommand;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.command.DelegatingCommand;
+import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.command.RebuildableCommand;
+import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
@@ -36,6 +39,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -62,7 +66,7 @@ public class QueuesBean implements Queues {
   @Override
   public EnqueueReceipt enqueue(Caller caller, OutgoingMessage message) {
     JsonText.requirePayload(message.payload(), message.amqp());
-    return only(run(commands.enqueue(caller, List.of(RequestDecision.of(message)))));
+    return only(run(() -> commands.enqueue(caller, List.of(RequestDecision.of(message)))));
   }
 
   @Override
@@ -102,14 +106,17 @@ public class QueuesBean implements Queues {
     if (request.selector() != null) {
       return selected.receiveWithCaller(caller, queue, request);
     }
-    ReceiveCommand command = commands.receive(caller, queue, request, false);
-    return commands.deliveries(command, run(command));
+    // The command that has run knows the protection of its queue.
+    AtomicReference<ReceiveCommand> last = new AtomicReference<>();
+    ReceiveCommand.Received received =
+        run(() -> last.updateAndGet(earlier -> commands.receive(caller, queue, request, false)));
+    return commands.deliveries(last.get(), received);
   }
 
   @Override
   public MessageState settle(
       Caller caller, QueueAddress queue, Settlement settlement, DeliverySettlement delivery) {
-    return only(run(commands.settle(caller, queue, settlement, delivery)));
+    return only(run(() -> commands.settle(caller, queue, settlement, delivery)));
   }
 
   @Override
@@ -127,11 +134,24 @@ public class QueuesBean implements Queues {
   private void add(Supplier<DeferredQueueWrite> checked) {
     DeferredQueueWrite write = retry.call(checked);
     if (!context.getRollbackOnly()) {
-      atCommit.add(write, new AllOrNothingCommand<>(write.command()));
+      atCommit.add(
+          write,
+          new RebuildableCommand<>(
+              new Locking(write.command()), () -> new Locking(checked.get().command())));
     }
   }
 
-  private <T> T run(Command<T> command) {
+  /** The command that takes the lock of the queue, and throws the refusal of a write. */
+  private record Locking(ItemsCommand<?> command) implements DelegatingCommand<Void> {
+    @Override
+    public Void execute(UnitOfWork work) {
+      command.execute(work).forEach(RequestDecision::require);
+      return null;
+    }
+  }
+
+  private <T> T run(Supplier<? extends Command<T>> factory) {
+    Command<T> command = RebuildableCommand.of(factory);
     return retry.call(() -> transaction.runWithCaller(command));
   }
 

@@ -149,7 +149,11 @@ public class QueueWriteBuffer {
     public List<Command<?>> beforeLocks() {
       RowLock.requireFreshReads(entities);
       List<Command<?>> locking = new ArrayList<>();
-      ofQueues.values().forEach(writes -> locking.addAll(writes.beforeLocks()));
+      // The writes to a deleted queue go to its successor, and later ones must not overtake them.
+      boolean hasSuccessor =
+          ofQueues.values().stream().map(TransactedQueueWrites::address).distinct().count()
+              < ofQueues.size();
+      ofQueues.values().forEach(writes -> locking.addAll(writes.beforeLocks(hasSuccessor)));
       return locking;
     }
 

@@ -6,6 +6,7 @@ import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.queue.QueueAddress;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.intake.IntakeRow;
 import io.restante.queue.message.AcknowledgementMark;
@@ -42,6 +43,10 @@ final class TransactedQueueWrites {
     this.entry = entry;
   }
 
+  QueueAddress address() {
+    return entry.address();
+  }
+
   void add(DeferredQueueWrite write, Command<?> locking) {
     if (write instanceof DeferredQueueWrite.Send send) {
       sends.add(send);
@@ -55,9 +60,10 @@ final class TransactedQueueWrites {
    * Inserts the messages into the intake, if they may go there. Otherwise, returns the commands
    * that take the lock. These also report each refusal.
    */
-  List<Command<?>> beforeLocks() {
+  List<Command<?>> beforeLocks(boolean mustLock) {
     queue = parts.queues().of(entry);
-    bypassesLock = mayBypass() && parts.queues().snapshot(queue).filter(this::bypass).isPresent();
+    bypassesLock =
+        !mustLock && mayBypass() && parts.queues().snapshot(queue).filter(this::bypass).isPresent();
     parts.writes().get(!bypassesLock).increment(commands.size());
     return bypassesLock ? List.of() : commands;
   }

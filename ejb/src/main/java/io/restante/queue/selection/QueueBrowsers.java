@@ -78,7 +78,8 @@ public class QueueBrowsers {
 
   /** Opens a browser, and audits that. */
   public Browser open(Caller caller, QueueAddress address, Selector selector) {
-    QueueEntry queue = require(caller, address);
+    access.require(caller, Capability.QUEUE_READ, address);
+    QueueEntry queue = directory.requireCurrent(address);
     if (intake.backlog(queue.id(), clock.instant()).isPresent()) {
       // The messages that applications have committed have no sequence before a command takes them
       // in.
@@ -94,7 +95,9 @@ public class QueueBrowsers {
    * empty before the end. A damaged message is left out.
    */
   public Page page(Caller caller, Browser browser, long after, PageLimit limit) {
-    QueueEntry queue = require(caller, browser.queue().address());
+    QueueAddress address = browser.queue().address();
+    access.require(caller, Capability.QUEUE_READ, address);
+    QueueEntry queue = directory.require(address);
     if (queue.id() != browser.queue().id()) {
       throw new NotFoundException();
     }
@@ -154,10 +157,5 @@ public class QueueBrowsers {
           .ifPresent(body -> shown.add(new BrowsedMessage(message, body, !hidden.isEmpty())));
     }
     return shown;
-  }
-
-  private QueueEntry require(Caller caller, QueueAddress queue) {
-    access.require(caller, Capability.QUEUE_READ, queue);
-    return directory.require(queue);
   }
 }

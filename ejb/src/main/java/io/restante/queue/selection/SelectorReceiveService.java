@@ -19,6 +19,7 @@ import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.message.SelectorCandidates;
 import io.restante.queue.service.QueueCommands;
+import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.service.QueueService;
 import io.restante.queue.service.ReceiveCommand;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,6 +40,7 @@ public class SelectorReceiveService {
   private static final Duration DROPPED_MATCHES_DELAY = Duration.ofSeconds(10);
 
   @Inject private QueueCommands commands;
+  @Inject private QueueDirectory directory;
   @Inject private QueueService queues;
   @Inject private MessageSearch search;
   @Inject private SelectorCursorCodec cursors;
@@ -76,11 +78,24 @@ public class SelectorReceiveService {
   /** Leases messages for a consumer that keeps its search state. */
   public CompletionStage<ReceivedPage> receive(
       SelectorRequest asked, Duration wait, WaitingClient client) {
-    return new Poll(asked, wait, client).round();
+    Poll poll = new Poll(asked, wait, client);
+    return directory.withEntryAsync(
+        asked.queue(),
+        () -> commands.requireConsumer(asked.caller(), asked.queue()),
+        entry -> poll.round());
   }
 
   /** Leases messages in the caller's transaction. The search does not see its sends. */
   public DeliveryPage<Delivery> receiveWithCaller(
+      Caller caller, QueueAddress queue, ReceiveRequest request) {
+    // The search finds a deleted queue first, and outside the caller's transaction.
+    return directory.withEntry(
+        queue,
+        () -> commands.requireConsumer(caller, queue),
+        entry -> searchAndLeaseWithCaller(caller, queue, request));
+  }
+
+  private DeliveryPage<Delivery> searchAndLeaseWithCaller(
       Caller caller, QueueAddress queue, ReceiveRequest request) {
     SelectorRequest asked =
         new SelectorRequest(caller, queue, request, cursors.read(caller, queue, request));

@@ -205,6 +205,11 @@ public final class LockedQueues implements UnitOfWorkParticipant {
   }
 
   @Override
+  public boolean lacks(long id) {
+    return !queues.containsKey(id);
+  }
+
+  @Override
   public void read() {
     QueueTransactionContext shared =
         new QueueTransactionContext(

@@ -37,8 +37,11 @@ public class MessageChangeCommands {
   public ItemsCommand<MessageDetails> change(Caller caller, MessageChange change) {
     QueueEntry queue;
     if (change.action() == MessageChange.Action.REDRIVE) {
-      queue = requireRedriver(caller, change.queue(), null);
-      if (change.notBefore() != null) {
+      boolean isDelayed = change.notBefore() != null;
+      queue =
+          requireRedriverOf(
+              caller, change.queue(), isDelayed ? directory::requireCurrent : directory::require);
+      if (isDelayed) {
         routes.requireForDelay(caller, queue, reader.policy(queue), "A delayed redrive");
       }
     } else {
@@ -75,14 +78,13 @@ public class MessageChangeCommands {
   }
 
   /**
-   * Requires the grants for a redrive, and that its queues exist. Returns the source.
+   * Requires the grants for a redrive, and that its queues exist. Returns the source. Looks the
+   * queues up without the cache, because jobs and moves read rows before they run a command.
    *
    * @param to null if the messages return to their own queue
    */
   public QueueEntry requireRedriver(Caller caller, QueueAddress queue, QueueAddress to) {
-    access.require(caller, Capability.DEADLETTER_REDRIVE, queue);
-    QueueEntry source = directory.require(queue);
-    protectedContent.requireRedriver(caller, queue, source.protection());
+    QueueEntry source = requireRedriverOf(caller, queue, directory::requireCurrent);
     if (queue.equals(to)) {
       throw new ValidationFailedException(
           "to", "must be another queue. Leave it out to redrive to this one");
@@ -91,11 +93,19 @@ public class MessageChangeCommands {
       access.require(caller, Capability.QUEUE_CONSUME, queue);
       try {
         access.require(caller, Capability.QUEUE_ENQUEUE, to);
-        directory.require(to);
+        directory.requireCurrent(to);
       } catch (RestanteException refusal) {
         throw RedriveToQueue.refusedBy(to, refusal);
       }
     }
+    return source;
+  }
+
+  private QueueEntry requireRedriverOf(
+      Caller caller, QueueAddress queue, Function<QueueAddress, QueueEntry> lookup) {
+    access.require(caller, Capability.DEADLETTER_REDRIVE, queue);
+    QueueEntry source = lookup.apply(queue);
+    protectedContent.requireRedriver(caller, queue, source.protection());
     return source;
   }
 

@@ -101,12 +101,22 @@ public class QueueCommands {
    * room.
    */
   public void requireAcceptable(Caller caller, OutgoingMessage message, String defaultKey) {
+    QueueAddress address = message.queue();
+    directory.withEntry(
+        address,
+        () -> requireProducer(caller, address),
+        entry -> acceptable(caller, message, defaultKey));
+  }
+
+  private EnqueueCommand.Item acceptable(
+      Caller caller, OutgoingMessage message, String defaultKey) {
     EnqueueCommand.Item item = item(caller, RequestDecision.of(message), new HashMap<>());
     if (item.refusal() != null) {
       throw item.refusal();
     }
     QueuePolicy policy = store.read(item.queue()).orElseThrow(NotFoundException::new).policy();
     item.terms().forQueue(policy, defaultKey).require(policy, clock.instant());
+    return item;
   }
 
   /**
@@ -327,7 +337,7 @@ public class QueueCommands {
   }
 
   /** Requires that the caller may consume from the queue. */
-  QueueEntry requireConsumer(Caller caller, QueueAddress queue) {
+  public QueueEntry requireConsumer(Caller caller, QueueAddress queue) {
     access.require(caller, Capability.QUEUE_CONSUME, queue);
     return directory.require(queue);
   }

@@ -66,13 +66,11 @@ public class QueueService {
       List<RequestDecision<OutgoingMessage>> messages,
       ItemOrder order,
       Optional<ReplayableRequest<List<RequestDecision<EnqueueReceipt>>>> replay) {
-    EnqueueCommand command =
-        commands
-            .enqueue(caller, messages, replay.map(r -> r.on(resource(messages), false)))
-            .inOrder(order);
-    return command.resources().isEmpty()
-        ? CompletableFuture.completedStage(WriteAnswer.fresh(command.refusals(), null))
-        : bus.run(command);
+    return bus.buildAndRunItems(
+        () ->
+            commands
+                .enqueue(caller, messages, replay.map(r -> r.on(resource(messages), false)))
+                .inOrder(order));
   }
 
   /**
@@ -89,12 +87,14 @@ public class QueueService {
       Duration wait,
       WaitingClient client,
       ConsumerIdleState idleState) {
-    return poll(new Poll(caller, queue, request, polls.begin(wait, client), idleState));
+    Poll poll = new Poll(caller, queue, request, polls.begin(wait, client), idleState);
+    return directory.withEntryAsync(
+        queue, () -> commands.requireConsumer(caller, queue), entry -> poll(poll));
   }
 
   /** Returns the policy of a queue. The caller checks the grant. */
   public QueuePolicy policy(QueueAddress queue) {
-    return reader.policy(directory.require(queue));
+    return directory.withEntry(queue, () -> directory.require(queue), reader::policy);
   }
 
   /** Settles deliveries. Each has its own result. */
@@ -106,8 +106,13 @@ public class QueueService {
       Optional<ReplayableRequest<List<RequestDecision<MessageState>>>> replay,
       ConsumerIdleState idleState) {
     return settle(
-        commands.settle(
-            caller, queue, settlement, deliveries, replay.map(r -> r.on(queue.resource(), false))),
+        () ->
+            commands.settle(
+                caller,
+                queue,
+                settlement,
+                deliveries,
+                replay.map(r -> r.on(queue.resource(), false))),
         idleState,
         MAX_BUSY_RETRIES);
   }
@@ -116,14 +121,15 @@ public class QueueService {
   public CompletionStage<?> postpone(
       Caller caller, QueueAddress queue, DeliverySettlement delivery) {
     return settle(
-        commands
-            .settle(
-                caller,
-                queue,
-                Settlement.RELEASE,
-                List.of(RequestDecision.of(delivery)),
-                Optional.empty())
-            .postponing(),
+        () ->
+            commands
+                .settle(
+                    caller,
+                    queue,
+                    Settlement.RELEASE,
+                    List.of(RequestDecision.of(delivery)),
+                    Optional.empty())
+                .postponing(),
         ConsumerIdleState.NONE,
         MAX_BUSY_RETRIES);
   }
@@ -133,13 +139,14 @@ public class QueueService {
    * outside the pipeline. So it delays no other request of the queue.
    */
   private CompletionStage<WriteAnswer<List<RequestDecision<MessageState>>>> settle(
-      SettleCommand command, ConsumerIdleState idleState, int repetitions) {
-    return bus.run(command, idleState)
+      Supplier<SettleCommand> factory, ConsumerIdleState idleState, int repetitions) {
+    SettleCommand command = factory.get();
+    return bus.runUnlessDeleted(command, idleState, () -> bus.run(factory.get()))
         .exceptionallyCompose(
             failure ->
                 repetitions > 0 && failure.getCause() instanceof MessageBusyException
                     ? CompletableFuture.supplyAsync(() -> repetitions - 1, BUSY_RETRY_EXECUTOR)
-                        .thenCompose(left -> settle(command, ConsumerIdleState.NONE, left))
+                        .thenCompose(left -> settle(() -> command, ConsumerIdleState.NONE, left))
                     : CompletableFuture.failedStage(failure));
   }
 

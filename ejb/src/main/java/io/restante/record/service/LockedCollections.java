@@ -99,6 +99,11 @@ final class LockedCollections implements UnitOfWorkParticipant {
   }
 
   @Override
+  public boolean lacks(long id) {
+    return !collections.containsKey(id);
+  }
+
+  @Override
   public void read() {
     announcedSizes.keySet().retainAll(collections.keySet());
     announcedSizes.forEach(this::makeRoom);

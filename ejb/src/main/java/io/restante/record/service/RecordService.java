@@ -29,6 +29,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The operations on records. Before a write, it does everything that needs no lock: it checks the
@@ -68,7 +70,8 @@ public class RecordService {
       RecordChange change,
       Optional<ReplayableRequest<List<RequestDecision<UpsertResult<Long>>>>> replay) {
     String resource = change.record().collection().resource();
-    return bus.run(command(caller, change, replay.map(how -> how.on(resource, false))));
+    return bus.buildAndRun(
+        () -> command(caller, change, replay.map(how -> how.on(resource, false))));
   }
 
   /**
@@ -102,7 +105,12 @@ public class RecordService {
   }
 
   public Optional<StoredRecord> get(Caller caller, RecordAddress record) {
-    CachedCollection collection = require(caller, Capability.RECORD_READ, record.collection());
+    return read(
+        caller, record.collection(), found -> get(caller, record, found), Optional::isEmpty);
+  }
+
+  private Optional<StoredRecord> get(
+      Caller caller, RecordAddress record, CachedCollection collection) {
     Protection hidden =
         protectedContent.hiddenFrom(caller, record.collection(), collection.protection());
     return reader
@@ -124,7 +132,23 @@ public class RecordService {
 
   /** Returns records without their values, in the order of their keys. */
   public Page list(Caller caller, Query query) {
-    long id = require(caller, Capability.RECORD_READ, query.collection()).id();
+    return read(
+        caller,
+        query.collection(),
+        found -> page(found.id(), query),
+        page -> page.records().isEmpty());
+  }
+
+  private <T> T read(
+      Caller caller,
+      CollectionAddress address,
+      Function<CachedCollection, T> read,
+      Predicate<T> isEmpty) {
+    return directory.withEntry(
+        address, () -> require(caller, Capability.RECORD_READ, address), read, isEmpty);
+  }
+
+  private Page page(long id, Query query) {
     String list = "records " + id + " " + query.prefix();
     String after = query.cursor() == null ? "" : cursors.decryptText(list, query.cursor());
     List<RecordRow> rows =

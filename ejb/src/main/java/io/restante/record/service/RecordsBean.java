@@ -3,7 +3,9 @@ package io.restante.record.service;
 import io.restante.access.Caller;
 import io.restante.engine.body.JsonText;
 import io.restante.engine.command.AllOrNothingCommand;
+import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.command.RebuildableCommand;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
@@ -18,6 +20,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -54,8 +57,8 @@ public class RecordsBean implements Records {
   }
 
   private UpsertResult<Long> run(Caller caller, RecordChange change) {
-    AllOrNothingCommand<UpsertResult<Long>> command =
-        new AllOrNothingCommand<>(records.command(caller, change));
+    Command<List<UpsertResult<Long>>> command =
+        RebuildableCommand.of(() -> new AllOrNothingCommand<>(records.command(caller, change)));
     return retry.call(() -> transaction.runWithCaller(command)).get(0);
   }
 }

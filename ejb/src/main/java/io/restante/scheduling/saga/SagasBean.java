@@ -8,6 +8,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.engine.body.JsonText;
 import io.restante.engine.command.AllOrNothingCommand;
 import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.command.RebuildableCommand;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
@@ -96,7 +97,10 @@ public class SagasBean implements Sagas {
         .call(
             () ->
                 transaction.runWithCaller(
-                    new AllOrNothingCommand<>(commands.of(caller, request, Optional.empty()))))
+                    RebuildableCommand.of(
+                        () ->
+                            new AllOrNothingCommand<>(
+                                commands.of(caller, request, Optional.empty())))))
         .get(0);
   }
 }

@@ -11,6 +11,7 @@ import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.notification.LastReceiveTimes;
 import io.restante.engine.pipeline.RequestDecision;
+import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.platform.list.ListChunks;
@@ -28,6 +29,7 @@ import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.group.store.UnfinishedEventStore;
 import io.restante.topic.store.RedactedEvents;
 import io.restante.topic.store.TopicDirectory;
+import io.restante.topic.store.TopicEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -66,27 +68,38 @@ public class GroupCommands {
     if (deliveries.size() > MAX_ITEMS) {
       throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
     }
-    GroupEntry group = requireConsumer(caller, address);
-    return new SettleEventsCommand(
-        group,
-        settlement,
-        false,
-        deliveries.stream().map(delivery -> item(caller, group, delivery)).toList(),
-        replay);
+    return directory.withEntry(
+        address,
+        () -> requireConsumer(caller, address),
+        group ->
+            new SettleEventsCommand(
+                group,
+                settlement,
+                false,
+                deliveries.stream().map(delivery -> item(caller, group, delivery)).toList(),
+                replay),
+        // The tokens of a new group are not valid for the id of a deleted one.
+        command ->
+            command.refusals().stream()
+                .map(RequestDecision::refusal)
+                .anyMatch(refusal -> refusal != null && refusal.code() == ErrorCode.TOKEN_INVALID));
   }
 
   /** Returns a command for all deliveries of a page token. */
   SettleEventsCommand settlePage(
       Caller caller, GroupAddress address, Settlement settlement, DeliverySettlement page) {
-    GroupEntry group = requireConsumer(caller, address);
-    return new SettleEventsCommand(
-        group,
-        settlement,
-        false,
-        tokens.decryptPage(group, caller.principalId(), page.token()).stream()
-            .map(token -> new SettleEventsCommand.Item(token, page, null))
-            .toList(),
-        Optional.empty());
+    return directory.withEntry(
+        address,
+        () -> requireConsumer(caller, address),
+        group ->
+            new SettleEventsCommand(
+                group,
+                settlement,
+                false,
+                tokens.decryptPage(group, caller.principalId(), page.token()).stream()
+                    .map(token -> new SettleEventsCommand.Item(token, page, null))
+                    .toList(),
+                Optional.empty()));
   }
 
   /**
@@ -108,9 +121,8 @@ public class GroupCommands {
       throw new ValidationFailedException(
           "selector", "must be absent for a group. Set its filter.selector instead");
     }
-    Protection protection = topics.require(address.topic()).protection();
     Protection hidden =
-        protectedContent.hiddenFrom(caller, address.topic(), protection, request.complete());
+        protectedContent.hiddenFrom(caller, address.topic(), protection(group), request.complete());
     return new ReceiveEventsCommand(
         group,
         caller.principalId(),
@@ -126,7 +138,7 @@ public class GroupCommands {
   /** Throws if {@link #receive} would refuse a waiting caller now. Audits nothing. */
   void checkWaiting(Caller caller, GroupAddress address, ReceiveRequest request) {
     GroupEntry group = directory.require(address);
-    Protection protection = topics.require(address.topic()).protection();
+    Protection protection = protection(group);
     if (!access.allows(caller, Capability.GROUP_CONSUME, address)
         || (request.complete() && !protectedContent.mayRead(caller, address.topic(), protection))) {
       throw new NotFoundException();
@@ -221,7 +233,7 @@ public class GroupCommands {
         ? protectedContent.hiddenFrom(
             new Caller(command.principalId()),
             topic,
-            topics.require(topic).protection(),
+            protection(command.group()),
             command.request().complete())
         : command.hidden();
   }
@@ -237,7 +249,14 @@ public class GroupCommands {
     return new SettleEventsCommand.Item(token.result(), wanted.result(), token.refusal());
   }
 
-  private GroupEntry requireConsumer(Caller caller, GroupAddress group) {
+  /** The cache may have a new group, and still the deleted topic that had the name of its topic. */
+  private Protection protection(GroupEntry group) {
+    TopicAddress address = group.address().topic();
+    TopicEntry cached = topics.require(address);
+    return (cached.id() == group.topicId() ? cached : topics.requireCurrent(address)).protection();
+  }
+
+  GroupEntry requireConsumer(Caller caller, GroupAddress group) {
     access.require(caller, Capability.GROUP_CONSUME, group);
     return directory.require(group);
   }

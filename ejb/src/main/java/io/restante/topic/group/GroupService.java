@@ -5,6 +5,7 @@ import io.restante.engine.body.PageLimit;
 import io.restante.engine.command.AllOrNothingCommand;
 import io.restante.engine.command.CommandBus;
 import io.restante.engine.command.CommandTransaction;
+import io.restante.engine.command.RebuildableCommand;
 import io.restante.engine.idempotency.ReplayableRequest;
 import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.engine.notification.ArrivalNotifier;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
@@ -101,14 +103,15 @@ public class GroupService {
       ReceiveRequest request,
       Duration wait,
       WaitingClient client) {
-    return poll(
+    Poll poll =
         new Poll(
             caller,
             group,
             request,
             polls.begin(wait, client),
-            Deadline.in(wait.plus(Selector.SEARCH_TIMEOUT))),
-        null);
+            Deadline.in(wait.plus(Selector.SEARCH_TIMEOUT)));
+    return directory.withEntryAsync(
+        group, () -> commands.requireConsumer(caller, group), entry -> poll(poll, null));
   }
 
   /** Settles deliveries. Each has its own result. */
@@ -118,23 +121,29 @@ public class GroupService {
       Settlement settlement,
       List<RequestDecision<DeliverySettlement>> deliveries,
       Optional<ReplayableRequest<List<RequestDecision<MessageState>>>> replay) {
-    return bus.run(
-        commands.settle(
-            caller, group, settlement, deliveries, replay.map(r -> r.on(group.resource(), false))));
+    return bus.buildAndRun(
+        () ->
+            commands.settle(
+                caller,
+                group,
+                settlement,
+                deliveries,
+                replay.map(r -> r.on(group.resource(), false))));
   }
 
   /** Ends a failed attempt that does not count. The next one follows after the given delay. */
   public CompletionStage<?> postpone(
       Caller caller, GroupAddress group, DeliverySettlement delivery) {
-    return bus.run(
-        commands
-            .settle(
-                caller,
-                group,
-                Settlement.RELEASE,
-                List.of(RequestDecision.of(delivery)),
-                Optional.empty())
-            .postponing());
+    return bus.buildAndRun(
+        () ->
+            commands
+                .settle(
+                    caller,
+                    group,
+                    Settlement.RELEASE,
+                    List.of(RequestDecision.of(delivery)),
+                    Optional.empty())
+                .postponing());
   }
 
   /** Settles the deliveries of a page token that the caller still holds. Returns their number. */
@@ -144,15 +153,16 @@ public class GroupService {
       Settlement settlement,
       DeliverySettlement page,
       Optional<ReplayableRequest<Integer>> replay) {
-    return bus.run(
-        new SettlePageCommand(
-            commands.settlePage(caller, group, settlement, page),
-            replay.map(r -> r.on(group.resource(), false))));
+    return bus.buildAndRun(
+        () ->
+            new SettlePageCommand(
+                commands.settlePage(caller, group, settlement, page),
+                replay.map(r -> r.on(group.resource(), false))));
   }
 
   /** Returns the settings of a group. The caller checks the grant. */
   public GroupSettings settings(GroupAddress group) {
-    return reader.settings(directory.require(group));
+    return directory.withEntry(group, () -> directory.require(group), reader::settings);
   }
 
   public boolean exists(GroupAddress group) {
@@ -162,9 +172,15 @@ public class GroupService {
   /** Leases events in the caller's transaction. */
   public DeliveryPage<EventDelivery> receiveWithCaller(
       Caller caller, GroupAddress group, ReceiveRequest request) {
-    ReceiveEventsCommand command =
-        commands.receive(caller, group, request, false, () -> true, null);
-    return commands.deliveries(command, transaction.runWithCaller(command));
+    // The command that has run knows its group, for which the tokens are encrypted.
+    AtomicReference<ReceiveEventsCommand> last = new AtomicReference<>();
+    Supplier<ReceiveEventsCommand> factory =
+        () ->
+            last.updateAndGet(
+                earlier -> commands.receive(caller, group, request, false, () -> true, null));
+    ReceiveEventsCommand.Received received =
+        transaction.runWithCaller(RebuildableCommand.of(factory));
+    return commands.deliveries(last.get(), received);
   }
 
   /** Settles a delivery in the caller's transaction. */

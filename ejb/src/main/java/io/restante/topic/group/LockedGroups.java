@@ -74,6 +74,11 @@ public final class LockedGroups implements UnitOfWorkParticipant {
   }
 
   @Override
+  public boolean lacks(long id) {
+    return !groups.containsKey(id);
+  }
+
+  @Override
   public void read() {
     locked.forEach(
         group ->

@@ -95,7 +95,10 @@ public class LatestReader {
    *     STORAGE_DAMAGED
    */
   public Page page(Caller caller, TopicAddress address, String cursor, int limit) {
-    TopicEntry entry = commands.requireReader(caller, address);
+    return commands.read(caller, address, entry -> readPage(caller, entry, cursor, limit));
+  }
+
+  private Page readPage(Caller caller, TopicEntry entry, String cursor, int limit) {
     TopicCounters topic = counters(entry);
     CursorPosition place = place(topic, cursor);
     PartialPage part = latest(topic.topicId(), place, Long.MAX_VALUE, limit);
@@ -112,7 +115,10 @@ public class LatestReader {
    *     {@link #page}
    */
   public Page pageWithRetained(Caller caller, TopicAddress address, String cursor, int limit) {
-    TopicEntry entry = commands.requireReader(caller, address);
+    return commands.read(caller, address, entry -> readWithRetained(caller, entry, cursor, limit));
+  }
+
+  private Page readWithRetained(Caller caller, TopicEntry entry, String cursor, int limit) {
     TopicCounters topic = counters(entry);
     CursorPosition place = place(topic, cursor);
     long lastRemoved = topic.firstPosition() - 1;

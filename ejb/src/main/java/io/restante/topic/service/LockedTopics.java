@@ -100,6 +100,11 @@ public final class LockedTopics implements UnitOfWorkParticipant {
   }
 
   @Override
+  public boolean lacks(long id) {
+    return !topics.containsKey(id);
+  }
+
+  @Override
   public void read() {
     locked.forEach(topic -> topics.put(topic.counters().topicId(), new LockedTopic(topic)));
     if (!work.mayInsertUnchecked()) {

@@ -31,6 +31,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The factory of commands for topics. It does everything that needs no lock: it checks grants,
@@ -96,14 +98,37 @@ public class TopicCommands {
    * room.
    */
   public void requireAcceptable(Caller caller, OutgoingEvent event) {
-    EventDraft draft = draft(caller, event, new HashMap<>()).require();
+    TopicAddress address = event.topic();
+    directory.withEntry(
+        address, () -> requireProducer(caller, address), entry -> acceptable(caller, event, entry));
+  }
+
+  private EventDraft acceptable(Caller caller, OutgoingEvent event, TopicEntry topic) {
+    EventDraft draft = draft(caller, event, topic);
     store.topic(draft.topic().id()).orElseThrow(NotFoundException::new).requireSize(draft.bytes());
+    return draft;
   }
 
   /** Requires that the caller may read the topic. */
   TopicEntry requireReader(Caller caller, TopicAddress topic) {
     access.require(caller, Capability.TOPIC_READ, topic);
     return directory.require(topic);
+  }
+
+  /** Does the same without the cache, for a stream or a link that keeps the id. */
+  TopicEntry requireReaderOfCurrent(Caller caller, TopicAddress topic) {
+    access.require(caller, Capability.TOPIC_READ, topic);
+    return directory.requireCurrent(topic);
+  }
+
+  /** Checks a reader, and runs its read. See {@link TopicDirectory#withEntry}. */
+  <T> T read(Caller caller, TopicAddress topic, Function<TopicEntry, T> read) {
+    return directory.withEntry(topic, () -> requireReader(caller, topic), read);
+  }
+
+  <T> CompletionStage<T> readAsync(
+      Caller caller, TopicAddress topic, Function<TopicEntry, CompletionStage<T>> read) {
+    return directory.withEntryAsync(topic, () -> requireReader(caller, topic), read);
   }
 
   TopicEntry checkReader(Caller caller, TopicAddress topic) {

@@ -1,5 +1,6 @@
 package io.restante.topic.service;
 
+import io.restante.access.Caller;
 import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.body.PageMemory;
 import io.restante.engine.pipeline.RequestDecision;
@@ -9,11 +10,13 @@ import io.restante.error.RestanteException;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
+import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
 import io.restante.topic.store.TopicCounters;
+import io.restante.topic.store.TopicDirectory;
 import io.restante.topic.store.TopicEntry;
 import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
@@ -46,6 +49,8 @@ import java.util.function.Predicate;
 public class TopicReader {
   private static final int MAX_ATTEMPTS = 3;
 
+  @Inject private TopicCommands commands;
+  @Inject private TopicDirectory directory;
   @Inject private TopicStore topics;
   @Inject private EventStore events;
   @Inject private EventEncryption encryption;
@@ -59,6 +64,15 @@ public class TopicReader {
    */
   public EventPage page(TopicEntry entry, EventQuery query) {
     return page(entry, query, PageMemory.MAX_PAGE_BYTES);
+  }
+
+  /**
+   * Checks a reader, and returns its page. A second lookup must happen within this bean, because a
+   * refusal that leaves the bean marks the caller's transaction for rollback.
+   */
+  public EventPage page(Caller caller, TopicAddress topic, EventQuery query) {
+    return commands.read(
+        caller, topic, entry -> commands.shownTo(caller, entry, page(entry, query)));
   }
 
   /** Returns a page that has at most {@code maxBytes}, or a single larger event. */
@@ -81,8 +95,11 @@ public class TopicReader {
     return counters(entry.id()).nextPosition() - 1;
   }
 
-  public TopicSettings settings(TopicEntry entry) {
-    return topics.topic(entry.id()).orElseThrow(NotFoundException::new).settings();
+  public TopicSettings settings(TopicAddress address) {
+    return directory.withEntry(
+        address,
+        () -> directory.require(address),
+        entry -> topics.topic(entry.id()).orElseThrow(NotFoundException::new).settings());
   }
 
   /**

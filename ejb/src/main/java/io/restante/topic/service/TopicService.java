@@ -3,7 +3,6 @@ package io.restante.topic.service;
 import io.restante.access.Caller;
 import io.restante.engine.command.CommandBus;
 import io.restante.engine.command.ItemOrder;
-import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayableRequest;
 import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.engine.notification.LongPollRunner;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** The operations on events for remote callers. A publish is answered after its commit. */
 @ApplicationScoped
@@ -43,11 +43,10 @@ public class TopicService {
       List<RequestDecision<OutgoingEvent>> events,
       ItemOrder order,
       Optional<ReplayableRequest<List<RequestDecision<PublishReceipt>>>> replay) {
-    ItemsCommand<PublishReceipt> command =
-        commands.publish(caller, events, order, replay.map(how -> how.on(resource(events), false)));
-    return command.resources().isEmpty()
-        ? CompletableFuture.completedStage(WriteAnswer.fresh(command.refusals(), null))
-        : bus.run(command);
+    return bus.buildAndRunItems(
+        () ->
+            commands.publish(
+                caller, events, order, replay.map(how -> how.on(resource(events), false))));
   }
 
   /**
@@ -62,8 +61,10 @@ public class TopicService {
   }
 
   public PublishedEvent event(Caller caller, TopicAddress topic, long position) {
-    TopicEntry entry = commands.requireReader(caller, topic);
-    return shownTo(caller, entry, List.of(reader.event(entry, position))).get(0);
+    return commands.read(
+        caller,
+        topic,
+        entry -> shownTo(caller, entry, List.of(reader.event(entry, position))).get(0));
   }
 
   /** Returns events without the protected parts that the caller must not get. */
@@ -82,7 +83,21 @@ public class TopicService {
     return commands.requireReader(caller, topic);
   }
 
-  /** Does the same for a caller that waits. Audits nothing. */
+  /** Does the same without the cache, for a stream or a link that keeps the id. */
+  public TopicEntry requireReaderOfCurrent(Caller caller, TopicAddress topic) {
+    return commands.requireReaderOfCurrent(caller, topic);
+  }
+
+  /**
+   * Checks a reader, and runs its read with the entry of the topic. If that topic was deleted,
+   * looks the name up again, and repeats the read.
+   */
+  public <T> CompletionStage<T> asReader(
+      Caller caller, TopicAddress topic, Function<TopicEntry, CompletionStage<T>> read) {
+    return commands.readAsync(caller, topic, read);
+  }
+
+  /** Does {@link #requireReader} for a caller that waits. Audits nothing. */
   public TopicEntry checkReader(Caller caller, TopicAddress topic) {
     return commands.checkReader(caller, topic);
   }

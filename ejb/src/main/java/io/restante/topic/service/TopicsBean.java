@@ -3,8 +3,10 @@ package io.restante.topic.service;
 import io.restante.access.Caller;
 import io.restante.engine.body.JsonText;
 import io.restante.engine.command.AllOrNothingCommand;
+import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.command.DeferredCommands;
+import io.restante.engine.command.RebuildableCommand;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
@@ -24,7 +26,6 @@ import io.restante.topic.PublishReceipt;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.Topics;
 import io.restante.topic.group.GroupService;
-import io.restante.topic.store.TopicEntry;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -54,7 +55,7 @@ public class TopicsBean implements Topics {
 
   @Override
   public List<PublishReceipt> publish(Caller caller, List<OutgoingEvent> events) {
-    AllOrNothingCommand<PublishReceipt> command = command(caller, events);
+    Command<List<PublishReceipt>> command = RebuildableCommand.of(() -> command(caller, events));
     return events.isEmpty() ? List.of() : retry.call(() -> transaction.runWithCaller(command));
   }
 
@@ -62,17 +63,15 @@ public class TopicsBean implements Topics {
   @TransactionAttribute(TransactionAttributeType.MANDATORY)
   public void publishAtCommit(Caller caller, List<OutgoingEvent> events) {
     if (!events.isEmpty()) {
-      deferred.add(command(caller, events));
+      // The caller may change its list before the commit.
+      List<OutgoingEvent> copy = List.copyOf(events);
+      deferred.add(RebuildableCommand.of(() -> command(caller, copy)));
     }
   }
 
   @Override
   public EventPage read(Caller caller, TopicAddress topic, EventQuery query) {
-    return retry.call(
-        () -> {
-          TopicEntry entry = commands.requireReader(caller, topic);
-          return commands.shownTo(caller, entry, reader.page(entry, query));
-        });
+    return retry.call(() -> reader.page(caller, topic, query));
   }
 
   @Override

@@ -39,7 +39,7 @@ public class TopicWatches {
 
   /** Begins to follow a topic. Fails if a read with this query would fail. */
   public Watch open(Caller caller, TopicAddress address, EventQuery query) {
-    TopicEntry topic = topics.requireReader(caller, address);
+    TopicEntry topic = topics.requireReaderOfCurrent(caller, address);
     // After the stream has begun, its status cannot show a refusal.
     reader.page(topic, new EventQuery(query.after(), null, query.type(), query.key(), 1, null));
     return new Watch(caller, topic, query);

@@ -3,6 +3,7 @@ package io.restante.transaction.atomic;
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.engine.command.CommandBus;
+import io.restante.engine.command.ConsumerIdleState;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayableRequest;
 import io.restante.engine.idempotency.WriteAnswer;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jboss.logging.MDC;
 
 /** Runs atomic commands. The caller needs the grants of all members. */
@@ -53,6 +55,25 @@ public class AtomicService {
   public CompletionStage<WriteAnswer<AtomicResult>> run(
       Caller caller, AtomicMembers members, Optional<ReplayableRequest<AtomicResult>> replay) {
     String requestId = (String) MDC.get(AuditEntry.REQUEST_ID);
+    return buildAndRun(
+        caller,
+        requestId,
+        members,
+        replay,
+        first ->
+            bus.runUnlessDeleted(
+                first,
+                ConsumerIdleState.NONE,
+                () -> buildAndRun(caller, requestId, members, replay, bus::run)));
+  }
+
+  /** Checks the members, and looks their resources up. Runs the command unless one is refused. */
+  private CompletionStage<WriteAnswer<AtomicResult>> buildAndRun(
+      Caller caller,
+      String requestId,
+      AtomicMembers members,
+      Optional<ReplayableRequest<AtomicResult>> replay,
+      Function<AtomicCommand, CompletionStage<WriteAnswer<AtomicResult>>> run) {
     Optional<RequestDecision<AtomicCommand.Inbox>> inbox =
         members.inbox().map(wanted -> wanted.then(valid -> inbox(caller, valid)));
     AtomicCommand command =
@@ -99,7 +120,7 @@ public class AtomicService {
       return CompletableFuture.completedStage(WriteAnswer.fresh(nothing, null));
     }
     return refusals.isEmpty()
-        ? bus.run(command)
+        ? run.apply(command)
         : CompletableFuture.completedStage(
             WriteAnswer.fresh(new AtomicResult.Refused(refusals, false), null));
   }

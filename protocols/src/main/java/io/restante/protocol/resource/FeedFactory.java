@@ -73,14 +73,16 @@ public class FeedFactory {
             arrivals, clock);
     Address source = request.source();
     if (source instanceof TopicAddress topic) {
-      return new TopicFeed(services, topics.requireReader(caller, topic), request.selector());
+      return new TopicFeed(
+          services, topics.requireReaderOfCurrent(caller, topic), request.selector());
     }
     if (source instanceof MailboxAddress mailbox) {
       if (request.selector() != null) {
         throw ErrorConditions.unsupported(
             "An envelope has no headers, so a mailbox takes no selector.");
       }
-      return new MailboxFeed(services, mailbox, envelopes.requireReceiver(caller, mailbox));
+      return new MailboxFeed(
+          services, mailbox, envelopes.requireReceiverOfCurrent(caller, mailbox));
     }
     if (source instanceof QueueAddress queue && request.browses()) {
       return new BrowserFeed(

@@ -92,7 +92,7 @@ public class SendTargets {
       return queues.policy(queue).payloadLimitBytes();
     }
     return target instanceof TopicAddress topic
-        ? topicReader.settings(topicDirectory.require(topic)).payloadLimitBytes()
+        ? topicReader.settings(topic).payloadLimitBytes()
         : MAX_ENVELOPE_BYTES;
   }
 
@@ -227,7 +227,7 @@ public class SendTargets {
       QueuePolicy policy = queues.policy(queue);
       return messages <= policy.maxStoredMessages() && bytes <= policy.maxStoredBytes();
     }
-    TopicSettings settings = topicReader.settings(topicDirectory.require((TopicAddress) target));
+    TopicSettings settings = topicReader.settings((TopicAddress) target);
     return messages <= settings.maxEvents() && bytes <= settings.maxBytes();
   }
 }

@@ -76,17 +76,10 @@ public class EnvelopeResource {
     if (cursor != null && after != null) {
       throw new ValidationFailedException("after", "must be absent if cursor is present");
     }
-    String list =
-        content
-            ? caller.principalId() + " " + list(address, envelopes.requireReceiver(caller, address))
-            : list(address, inspection.require(caller, address));
-    long position =
-        cursor == null
-            ? QueryNumbers.parse("after", after, 0, 0, Long.MAX_VALUE)
-            : cursors.decrypt(list, cursor);
-    PullQuery query = new PullQuery(address, position, limit(limit), sender);
     Runnable token = authentication.tokenCheck(call.http());
     if (!content) {
+      String list = list(address, inspection.require(caller, address));
+      PullQuery query = new PullQuery(address, position(list, cursor, after), limit(limit), sender);
       if (waitSeconds != null) {
         throw new ValidationFailedException("waitSeconds", "must be absent if content is false");
       }
@@ -95,11 +88,21 @@ public class EnvelopeResource {
       return CompletableFuture.completedStage(
           EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));
     }
-    Duration wait =
-        Duration.ofSeconds(QueryNumbers.parse("waitSeconds", waitSeconds, 0, 0, MAX_WAIT_SECONDS));
-    return envelopes
-        .pull(caller, query, wait, token)
-        .thenApply(page -> EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));
+    return envelopes.asReceiver(
+        caller,
+        address,
+        mailboxId -> {
+          String list = caller.principalId() + " " + list(address, mailboxId);
+          PullQuery query =
+              new PullQuery(address, position(list, cursor, after), limit(limit), sender);
+          Duration wait =
+              Duration.ofSeconds(
+                  QueryNumbers.parse("waitSeconds", waitSeconds, 0, 0, MAX_WAIT_SECONDS));
+          return envelopes
+              .pull(caller, query, wait, token)
+              .thenApply(
+                  page -> EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));
+        });
   }
 
   @GET
@@ -123,6 +126,12 @@ public class EnvelopeResource {
    */
   private static String list(MailboxAddress address, long mailboxId) {
     return address.domain() + "/" + address.resource() + "#" + mailboxId;
+  }
+
+  private long position(String list, String cursor, String after) {
+    return cursor == null
+        ? QueryNumbers.parse("after", after, 0, 0, Long.MAX_VALUE)
+        : cursors.decrypt(list, cursor);
   }
 
   private static int limit(String limit) {

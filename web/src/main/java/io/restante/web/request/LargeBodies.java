@@ -13,7 +13,6 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.service.QueueService;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.service.TopicReader;
-import io.restante.topic.store.TopicDirectory;
 import io.restante.web.connection.SlowClients;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +30,6 @@ class LargeBodies {
 
   @Inject private AccessControl access;
   @Inject private QueueService queues;
-  @Inject private TopicDirectory topics;
   @Inject private TopicReader reader;
   @Inject private TransactionRetry retry;
   @Inject private LargeMessageMemory memory;
@@ -72,7 +70,7 @@ class LargeBodies {
     }
     TopicAddress topic = new TopicAddress(path.get("domain"), path.get("topic"));
     return access.allows(caller, Capability.TOPIC_PUBLISH, topic)
-        ? reader.settings(topics.require(topic)).payloadLimitBytes()
+        ? reader.settings(topic).payloadLimitBytes()
         : 0;
   }
 }

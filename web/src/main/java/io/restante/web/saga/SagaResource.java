@@ -1,5 +1,6 @@
 package io.restante.web.saga;
 
+import io.restante.access.Caller;
 import io.restante.engine.command.CommandBus;
 import io.restante.engine.idempotency.ReplayableRequest;
 import io.restante.engine.idempotency.WriteAnswer;
@@ -175,11 +176,9 @@ public class SagaResource {
     int status = request.ifRevision() == 0 ? 201 : 200;
     WriteAnswer.Renderer<List<RequestDecision<SagaStatus>>> renderer =
         Responses.single(saga -> Responses.json(status, saga), facts);
-    return bus.run(
-            commands.of(
-                facts.caller(),
-                request,
-                idempotency.key(facts, request).map(key -> new ReplayableRequest<>(key, renderer))))
+    Caller caller = facts.caller();
+    var replay = idempotency.key(facts, request).map(key -> new ReplayableRequest<>(key, renderer));
+    return bus.buildAndRun(() -> commands.of(caller, request, replay))
         .thenApply(answer -> Responses.ofSingle(answer, renderer));
   }
 }

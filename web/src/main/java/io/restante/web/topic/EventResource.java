@@ -23,7 +23,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -84,27 +83,30 @@ public class EventResource {
       @Context HttpHeaders headers) {
     Caller caller = call.caller();
     TopicAddress address = call.address();
-    // The id is part of it, because a topic that is created again begins with position 1.
-    String list =
-        "%s/%s#%d"
-            .formatted(
-                call.domain(), address.resource(), topics.requireReader(caller, address).id());
-    EventQuery query = parameters.query(cursor -> cursors.decrypt(list, cursor));
-    Duration wait = parameters.waiting();
+    Runnable token = authentication.tokenCheck(call.http());
     boolean cloudEvents = CloudEventPage.isPreferred(headers);
     String path =
         "%s/v1/domains/%s/%s/events?"
             .formatted(call.http().getContextPath(), call.domain(), address.resource());
-    return topics
-        .read(caller, address, query, wait, authentication.tokenCheck(call.http()))
-        .thenApply(
-            page -> {
-              String next = cursors.encrypt(list, page.position());
-              return cloudEvents
-                  ? CloudEventPage.response(address, page, path + parameters.continueAt(next))
-                  : Response.ok(EventView.Page.of(page, next), MediaType.APPLICATION_JSON_TYPE)
-                      .build();
-            });
+    return topics.asReader(
+        caller,
+        address,
+        topic -> {
+          // The id is part of it, because a topic that is created again begins with position 1.
+          String list = "%s/%s#%d".formatted(address.domain(), address.resource(), topic.id());
+          EventQuery query = parameters.query(cursor -> cursors.decrypt(list, cursor));
+          return topics
+              .read(caller, address, query, parameters.waiting(), token)
+              .thenApply(
+                  page -> {
+                    String next = cursors.encrypt(list, page.position());
+                    return cloudEvents
+                        ? CloudEventPage.response(address, page, path + parameters.continueAt(next))
+                        : Response.ok(
+                                EventView.Page.of(page, next), MediaType.APPLICATION_JSON_TYPE)
+                            .build();
+                  });
+        });
   }
 
   @GET
