@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  * <ul>
  *   <li>null: any JSON value
  *   <li>{@code text/…}: a JSON string with the text
- *   <li>any other: a JSON string with the bytes in standard padded base64
+ *   <li>any other: a JSON string with the bytes in base64. Restante writes the standard form with
+ *       padding, and reads all forms of {@link Base64Text}
  * </ul>
  */
 public final class Payloads {
@@ -119,16 +120,40 @@ public final class Payloads {
     if (contentType == null || isText(contentType)) {
       return text(contentType, payload).getBytes(UTF_8);
     }
-    // Tools such as base64 break their output into lines.
-    String base64 = unquote(payload).replace("\n", "").replace("\r", "");
-    if (base64.length() % 4 != 0) {
-      throw notBase64();
+    return Base64Text.decode(unquote(payload)).orElseThrow(Payloads::notBase64);
+  }
+
+  /**
+   * Returns a payload in standard base64 with padding if it has bytes in the URL-safe alphabet or
+   * without padding. Any other payload stays as it is, also null and a malformed one. So does
+   * standard base64 with line breaks, because stored hashes of requests include them.
+   */
+  public static String withStandardBase64(String contentType, String payload) {
+    if (contentType == null || payload == null || isPlainBase64(payload)) {
+      return payload;
     }
     try {
-      return Base64.getDecoder().decode(base64);
-    } catch (IllegalArgumentException malformed) {
-      throw notBase64();
+      String type = requireType(contentType);
+      if (type == null || isText(type)) {
+        return payload;
+      }
+      String line = Base64Text.withoutLineBreaks(unquote(payload));
+      String standard = Base64Text.standard(line);
+      return standard.equals(line) ? payload : quote(standard);
+    } catch (ValidationFailedException malformed) {
+      // The validation of the message reports it.
+      return payload;
     }
+  }
+
+  /** Recognizes the usual string without a copy of it, which may have megabytes. */
+  private static boolean isPlainBase64(String json) {
+    return json.length() % 4 == 2
+        && json.startsWith("\"")
+        && json.endsWith("\"")
+        && json.indexOf('\\') < 0
+        && json.indexOf('-') < 0
+        && json.indexOf('_') < 0;
   }
 
   /** Returns a text as a JSON string. */
@@ -203,6 +228,6 @@ public final class Payloads {
 
   private static ValidationFailedException notBase64() {
     return new ValidationFailedException(
-        "payload", "must be standard padded base64, because contentType does not begin with text/");
+        "payload", "must be base64, because contentType does not begin with text/");
   }
 }

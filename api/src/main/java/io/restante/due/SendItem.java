@@ -63,6 +63,8 @@ public sealed interface SendItem {
       Identifiers.require("queue", queue);
       subqueue = Objects.requireNonNullElse(subqueue, Subqueue.PLAIN);
       contentType = Payloads.requireType(contentType);
+      // The payload is stored as text, which a node of an earlier release may have to send.
+      payload = Payloads.withStandardBase64(contentType, payload);
       headers = Headers.require(headers);
     }
 
@@ -156,6 +158,7 @@ public sealed interface SendItem {
     public ToTopic {
       Identifiers.require("topic", topic);
       contentType = Payloads.requireType(contentType);
+      payload = Payloads.withStandardBase64(contentType, payload);
       headers = Headers.require(headers);
       if (details.occurredAt() != null) {
         throw new ValidationFailedException("occurredAt", "must be absent");

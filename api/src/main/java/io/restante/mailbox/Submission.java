@@ -46,7 +46,7 @@ public record Submission(
     Objects.requireNonNull(mailbox);
     Ids.require("messageId", messageId);
     if (body == null) {
-      throw new ValidationFailedException("body", "must be present, standard padded base64");
+      throw new ValidationFailedException("body", "must be present, in base64");
     }
     if (contentType != null && !isPrintableAscii(contentType)) {
       throw new ValidationFailedException(

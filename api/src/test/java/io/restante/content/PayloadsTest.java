@@ -100,7 +100,25 @@ class PayloadsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"AA", "AAA", "A===", "-__-", "AA A", "AA==AA==", "üüüü"})
+  @ValueSource(strings = {"+//+AA", "-__-AA==", "-__-AA", "-__-\\r\\nAA\\n", "\\u002d__-AA"})
+  void otherFormsOfBase64BecomeTheStandardOne(String text) {
+    String payload = '"' + text + '"';
+
+    assertThat(Payloads.bytes(BYTES, payload)).containsExactly(-5, -1, -2, 0);
+    assertThat(Payloads.withStandardBase64(BYTES, payload)).isEqualTo("\"+//+AA==\"");
+    for (String type : new String[] {null, "", "application/json", " text/plain", "no type"}) {
+      assertThat(Payloads.withStandardBase64(type, payload)).isEqualTo(payload);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"+//+\\nAA==\\n\"", " \"+\\/\\/+\"", "\"AB==\"", "\"\"", "[1]", "null"})
+  void payloadThatEarlierReleasesHaveHashedStaysAsItIs(String payload) {
+    assertThat(Payloads.withStandardBase64(BYTES, payload)).isEqualTo(payload);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"A", "AAAAA", "AA=", "AAAA=", "A===", "-//-", "AA A", "AA==AA==", "üüüü"})
   void otherBase64IsRefused(String text) {
     requireRefused("payload", () -> Payloads.bytes(BYTES, '"' + text + '"'));
   }

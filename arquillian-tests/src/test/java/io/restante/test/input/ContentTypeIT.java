@@ -175,6 +175,16 @@ record ContentTypeIT(TestDomain domain, RestQueue queue, RestTopic topic) {
   }
 
   @Test
+  void urlSafeBase64WithoutPaddingIsTheSameContent() {
+    for (BiFunction<String, Map<String, ?>, Reply> send : sends()) {
+      send.apply("a", with(BYTES, "payload", "-__-AA")).expect(201);
+      send.apply("a", BYTES).expect(200);
+    }
+
+    assertThat(receiveAll(queue)).containsExactly(BYTES);
+  }
+
+  @Test
   void applicationJsonIsTheSameAsNoType() {
     for (BiFunction<String, Map<String, ?>, Reply> send : sends()) {
       send.apply("m", Map.of("contentType", "application/json; charset=utf-8")).expect(201);

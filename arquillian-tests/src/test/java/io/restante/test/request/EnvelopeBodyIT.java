@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
+import io.restante.test.harness.RestClient;
+import io.restante.test.idempotency.Replays;
 import io.restante.test.mailbox.RestMailbox;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -91,8 +94,6 @@ class EnvelopeBodyIT {
   @ValueSource(
       strings = {
         "A",
-        "AA",
-        "AAA",
         "AAAAA",
         "AA=",
         "=",
@@ -100,12 +101,9 @@ class EnvelopeBodyIT {
         "A===",
         "AA==AA==",
         "AAAA=",
-        "A_-=",
-        "AA-_",
+        "A_+=",
         " AAAA",
         "AAAA ",
-        "AA\\nAA",
-        "AAAA\\r\\n",
         "AAA\\u0000",
         "AAA\\u00e9",
         "!!!!",
@@ -113,11 +111,26 @@ class EnvelopeBodyIT {
         "AA=A",
         "data:,x"
       })
-  void bodyThatIsNotPaddedStandardBase64IsRefused(String base64) {
+  void bodyThatIsNotBase64IsRefused(String base64) {
     Reply refusal = submit(base64);
 
     Refusals.requireInvalid(refusal, "body");
     assertThat(mailbox.count()).isZero();
+  }
+
+  @Test
+  void eachFormOfBase64IsTheSameEnvelopeAndTheSameRequest() {
+    RestClient keyed = fixture.admin().withKey(TestDomain.unique("key"));
+    String path = mailbox.path() + "/envelopes";
+    keyed.post(path, Map.of("messageId", "m", "body", "-__-\nAA\n")).expect(201);
+
+    for (String form : List.of("+//+AA==", "+//+\r\nAA==\r\n", "-__-AA==", "+//+AA")) {
+      Map<String, ?> envelope = Map.of("messageId", "m", "body", form);
+      assertThat(keyed.post(path, envelope).expect(201).header(Replays.REPLAYED)).hasValue("true");
+      fixture.admin().post(path, envelope).expect(200);
+    }
+
+    assertThat(pulled(mailbox)).containsExactly(-5, -1, -2, 0);
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package io.restante.delivery.push;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.restante.content.Base64Text;
 import io.restante.error.ValidationFailedException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -28,16 +29,13 @@ record PushSecret(String text) {
    * @throws ValidationFailedException if it has another form
    */
   static PushSecret of(String given) {
-    String text = given.strip();
-    try {
-      byte[] key = Base64.getDecoder().decode(text.replaceFirst("^" + PREFIX, ""));
-      if (key.length >= 24 && key.length <= 64) {
-        return new PushSecret(PREFIX + Base64.getEncoder().encodeToString(key));
-      }
-    } catch (IllegalArgumentException malformed) {
-      // Its message would quote a character of the secret.
-    }
-    throw new ValidationFailedException("secret", "must be whsec_ and 24 to 64 bytes in base64");
+    return Base64Text.decode(given.strip().replaceFirst("^" + PREFIX, ""))
+        .filter(key -> key.length >= 24 && key.length <= 64)
+        .map(key -> new PushSecret(PREFIX + Base64.getEncoder().encodeToString(key)))
+        .orElseThrow(
+            () ->
+                new ValidationFailedException(
+                    "secret", "must be whsec_ and 24 to 64 bytes in base64"));
   }
 
   /** Returns one entry of the header {@code webhook-signature}. */

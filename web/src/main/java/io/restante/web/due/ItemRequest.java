@@ -1,5 +1,6 @@
 package io.restante.web.due;
 
+import io.restante.content.Base64Text;
 import io.restante.due.SendItem;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.Submission;
@@ -38,6 +39,11 @@ public record ItemRequest(
     Integer schemaVersion,
     String correlationId,
     String causationId) {
+  public ItemRequest {
+    payload = RawJson.withStandardBase64(contentType, payload);
+    body = body == null ? null : Base64Text.standard(body);
+  }
+
   /**
    * Returns the item of a request, or null for null.
    *

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import io.restante.content.Payloads;
 import io.restante.engine.body.JsonText;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -27,6 +28,16 @@ import java.util.Objects;
 public record RawJson(String text) {
   public RawJson {
     Objects.requireNonNull(text);
+  }
+
+  /**
+   * Returns a payload that has the hash of its standard form. See {@link
+   * Payloads#withStandardBase64}.
+   */
+  public static RawJson withStandardBase64(String contentType, RawJson payload) {
+    return payload == null
+        ? null
+        : new RawJson(Payloads.withStandardBase64(contentType, payload.text));
   }
 
   static final class Serializer extends StdSerializer<RawJson> {

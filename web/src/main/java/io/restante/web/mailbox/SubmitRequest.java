@@ -1,16 +1,17 @@
 package io.restante.web.mailbox;
 
+import io.restante.content.Base64Text;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
-import java.util.Base64;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * An envelope to submit.
  *
  * @param mailbox only in a batch. Otherwise the path names the mailbox
- * @param body the body in standard, padded base64
+ * @param body the body in base64. It is kept in the standard form, so that all forms of a request
+ *     have one hash
  * @param acknowledgeTo a mailbox of the same domain from which the sender receives. The
  *     acknowledgement is delivered there
  * @param wake false if the envelope must cause no call of a webhook
@@ -25,6 +26,10 @@ public record SubmitRequest(
     Long ttlSeconds,
     String acknowledgeTo,
     Boolean wake) {
+  public SubmitRequest {
+    body = body == null ? null : Base64Text.standard(body);
+  }
+
   /** Refuses a mailbox in the body. It could only contradict the path. */
   static void requireNoMailbox(SubmitRequest request) {
     if (request.mailbox() != null) {
@@ -46,16 +51,9 @@ public record SubmitRequest(
 
   /** Returns the bytes of a body, or null for null. */
   public static byte[] decode(String base64) {
-    if (base64 == null) {
-      return null;
-    }
-    try {
-      if (base64.length() % 4 == 0) {
-        return Base64.getDecoder().decode(base64);
-      }
-    } catch (IllegalArgumentException notBase64) {
-      // refused below, without repeating the value
-    }
-    throw new ValidationFailedException("body", "must be standard padded base64");
+    return base64 == null
+        ? null
+        : Base64Text.decode(base64)
+            .orElseThrow(() -> new ValidationFailedException("body", "must be base64"));
   }
 }

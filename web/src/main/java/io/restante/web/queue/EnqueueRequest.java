@@ -31,6 +31,10 @@ public record EnqueueRequest(
     Instant notBefore,
     Instant expiresAt,
     ForwardOrigin origin) {
+  public EnqueueRequest {
+    payload = RawJson.withStandardBase64(contentType, payload);
+  }
+
   /** The identity of a message in its source queue, and how often it was forwarded. */
   public record ForwardOrigin(String id, Integer hops) {
     MessageOrigin toOrigin() {

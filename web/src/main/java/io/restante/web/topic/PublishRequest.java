@@ -42,6 +42,10 @@ public record PublishRequest(
     String causationId,
     Long expectedKeyPosition,
     Long expectedGeneration) {
+  public PublishRequest {
+    payload = RawJson.withStandardBase64(contentType, payload);
+  }
+
   /** Refuses a topic in the body. It could only contradict the path. */
   void requireNoTopic() {
     if (topic != null) {

@@ -1,7 +1,10 @@
 package io.restante.web.topic.cloudevents;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.function.Predicate.not;
 
+import io.restante.content.Base64Text;
+import io.restante.content.Payloads;
 import io.restante.engine.body.JsonText;
 import io.restante.error.ValidationFailedException;
 import io.restante.web.json.Json;
@@ -47,10 +50,16 @@ record EventData(RawJson payload, String contentType, boolean base64, byte[] sen
       throw new ValidationFailedException("data and data_base64", "exclude each other");
     }
     return ofBytes(
-        decode(base64)
-            .orElseThrow(
-                () -> new ValidationFailedException(BASE64, "must be base64 with padding")),
+        decode(base64).orElseThrow(() -> new ValidationFailedException(BASE64, "must be base64")),
         contentType);
+  }
+
+  /** Returns a value of {@code data_base64} in the form that is decoded and hashed. */
+  static RawJson standardBase64(RawJson sent) {
+    return string(sent)
+        .flatMap(text -> Optional.of(Base64Text.standard(text)).filter(not(text::equals)))
+        .map(standard -> new RawJson(Payloads.quote(standard)))
+        .orElse(sent);
   }
 
   /** Converts bytes. Without a media type, they count as JSON if they are well-formed JSON. */

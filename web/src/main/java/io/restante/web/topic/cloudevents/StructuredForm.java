@@ -137,7 +137,10 @@ public record StructuredForm(
                     if (json.hasToken(JsonToken.VALUE_NULL)) {
                       nulls.add(name);
                     } else {
-                      fields.put(name, context.readValue(json, RawJson.class));
+                      RawJson value = context.readValue(json, RawJson.class);
+                      fields.put(
+                          name,
+                          name.equals(EventData.BASE64) ? EventData.standardBase64(value) : value);
                     }
                   });
       return new StructuredForm(fields, nulls, refusal);
