@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.Freeze;
 import io.restante.test.harness.GeneralLog;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnTwoNodes;
@@ -22,6 +23,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -69,9 +71,7 @@ class RevocationOnTwoNodesIT {
     TestPrincipal principal = fixture.receiver();
     RestClient client = onOtherNode(principal);
 
-    own.admin(0)
-        .delete("/principals/" + principal.id() + "/tokens/" + principal.tokenId())
-        .expect(204);
+    own.admin(0).delete(pathOfToken(principal)).expect(204);
 
     assertThat(principal.client().get("/whoami").status()).isEqualTo(401);
     awaitStatus(client, "/whoami", 401);
@@ -127,6 +127,51 @@ class RevocationOnTwoNodesIT {
       GeneralLog.stop(own);
     }
     assertThat(known).hasPositiveValue();
+  }
+
+  @Test
+  void frozenNodeThatHoldsTheCounterDelaysARevocationOnlyForSeconds() throws SQLException {
+    TestPrincipal first = fixture.receiver();
+    TestPrincipal second = fixture.receiver();
+    RestClient client = onOtherNode(second);
+    CompletableFuture<Reply> interrupted;
+
+    try (LockedTable log = new LockedTable(own.openDatabase(), "change_log")) {
+      interrupted = own.admin(0).sendAsync("DELETE", pathOfToken(first), null);
+      log.awaitStatement("INSERT INTO change_log");
+      Freeze.during(
+          own.node(0).pid(),
+          () -> {
+            log.unlock();
+            own.admin(1).delete(pathOfToken(second)).expect(204);
+          });
+    }
+
+    client.get("/whoami").expect(401);
+    assertThat(interrupted.join().code()).isIn("UNAVAILABLE", "UNKNOWN_OUTCOME");
+    awaitStatus(first.client(), "/whoami", 200);
+  }
+
+  @Test
+  void idleLimitOfARevocationEndsWithItsTransaction(@TempDir Path directory) throws Exception {
+    TestPrincipal principal = fixture.receiver();
+    Pattern reset =
+        Pattern.compile(
+            "(?s)\\s(\\d+) Execute\\s+SET idle_transaction_timeout.*?\\s\\1 Query\\s+SET innodb_lock");
+    GeneralLog log = GeneralLog.startInFile(own, directory);
+    try {
+      own.admin(0).delete(pathOfToken(principal)).expect(204);
+
+      Awaitility.await()
+          .atMost(LIMIT)
+          .untilAsserted(() -> assertThat(log.text()).containsPattern(reset));
+    } finally {
+      GeneralLog.stop(own);
+    }
+  }
+
+  private static String pathOfToken(TestPrincipal principal) {
+    return "/principals/" + principal.id() + "/tokens/" + principal.tokenId();
   }
 
   @Test

@@ -12,13 +12,15 @@ import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TwoNodes;
 import io.restante.test.mailbox.RestMailbox;
+import io.restante.test.webhook.EventStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -36,8 +38,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Revokes access in each way, beside requests that load the caches of both nodes, and beside
- * faults. No request succeeds that begins two seconds after the answer to its revocation. This
- * holds on a machine of any speed. {@code -Drestante.test.seed} repeats an order.
+ * faults. No request succeeds that begins two seconds after the answer to its revocation. No
+ * stream, long poll or stalled read gets content after this time. This holds on a machine of any
+ * speed. {@code -Drestante.test.seed} repeats an order.
  */
 @OnTwoNodes
 @Isolated
@@ -52,12 +55,14 @@ class SeededRevocationOnTwoNodesIT {
     GRANT,
     PRINCIPAL,
     SUBJECT,
+    MOVED_SUBJECT,
     SIGNING_KEY
   }
 
   private enum Fault {
     NONE,
     LOG_IS_LOCKED,
+    READS_STALL,
     WRITER_IS_KILLED,
     DATABASE_IS_KILLED
   }
@@ -108,15 +113,18 @@ class SeededRevocationOnTwoNodesIT {
     int writer = random.nextInt(NODES.size());
     int other = 1 - writer;
     List<CompletableFuture<Reply>> waiting =
-        devices.stream().map(device -> device.send(other, "?waitSeconds=20")).toList();
-
-    devices.forEach(device -> device.revoke(own.admin(writer)));
+        devices.stream().map(device -> device.send(other, "?after=1&waitSeconds=20")).toList();
+    List<EventStream> streams = devices.stream().map(device -> device.stream(other)).toList();
+    if (fault == Fault.READS_STALL) {
+      revokeWhileReadsStall(writer);
+    } else {
+      devices.forEach(device -> device.revoke(own.admin(writer)));
+    }
     switch (fault) {
-      case NONE -> awaitLateAnswers(other);
+      case NONE, READS_STALL -> awaitLateAnswers(other);
       case LOG_IS_LOCKED -> {
-        try (Connection connection = own.openAsAdministrator(own.database());
-            Statement statement = connection.createStatement()) {
-          statement.execute("LOCK TABLES change_log WRITE");
+        LockedTable log = new LockedTable(own.openDatabase(), "change_log");
+        try (log) {
           awaitLateAnswers(other);
         }
       }
@@ -134,6 +142,37 @@ class SeededRevocationOnTwoNodesIT {
     assertThat(waiting)
         .as("%s with the seed %d", fault, seed)
         .noneMatch(poll -> poll.join().text().contains("too-late"));
+    for (EventStream stream : streams) {
+      await().atMost(LIMIT).until(() -> !stream.isOpen() || hasLateEnvelope(stream));
+      stream.close();
+      assertThat(hasLateEnvelope(stream))
+          .as("a stream, %s with the seed %d", fault, seed)
+          .isFalse();
+    }
+  }
+
+  private static boolean hasLateEnvelope(EventStream stream) {
+    return stream.lines().stream().anyMatch(line -> line.contains("too-late"));
+  }
+
+  /** The pulls begin before the revocations, and can read only when these have taken effect. */
+  private void revokeWhileReadsStall(int writer) throws SQLException {
+    Map<String, CompletableFuture<Reply>> stalled = new HashMap<>();
+    try (LockedTable envelopes = new LockedTable(own.openDatabase(), "envelope")) {
+      for (int node : NODES) {
+        devices.forEach(
+            device -> stalled.put(device.way + " on node " + node, device.send(node, "")));
+      }
+      envelopes.awaitStatement("envelope");
+      devices.forEach(device -> device.revoke(own.admin(writer)));
+      await().atMost(LIMIT).until(() -> devices.stream().allMatch(Device::isLate));
+    }
+    stalled.forEach(
+        (pull, reply) -> {
+          if (reply.join().status() == 200) {
+            violations.add("the stalled pull of " + pull);
+          }
+        });
   }
 
   private void awaitLateAnswers(int node) {
@@ -165,6 +204,7 @@ class SeededRevocationOnTwoNodesIT {
     private final TestPrincipal principal = domain.receiver();
     private final String path = "/principals/" + principal.id();
     private final AtomicIntegerArray lateAnswers = new AtomicIntegerArray(NODES.size());
+    private final String subject = TestDomain.unique("device");
     private final Revocation way;
     private final String key;
     private final String token;
@@ -175,14 +215,14 @@ class SeededRevocationOnTwoNodesIT {
     Device(Revocation way, Fault fault) {
       this.way = way;
       this.key = way == Revocation.SIGNING_KEY ? fault.name() : "ec";
-      String subject = TestDomain.unique("device");
+      mailbox.submit("early").expect(201);
       domain.admin().put(path + "/subject", Map.of("subject", subject)).expect(200);
       Map<String, Object> claims = IdentityProvider.claims(subject);
       claims.put("exp", IdentityProvider.seconds(3_600));
       boolean hasJwt =
           switch (way) {
             case TOKEN -> false;
-            case SUBJECT, SIGNING_KEY -> true;
+            case SUBJECT, MOVED_SUBJECT, SIGNING_KEY -> true;
             case GRANT, PRINCIPAL -> random.nextBoolean();
           };
       this.token = hasJwt ? provider.sign(key, claims) : principal.token();
@@ -199,6 +239,11 @@ class SeededRevocationOnTwoNodesIT {
                 .expect(200);
         case PRINCIPAL -> admin.delete(path).expect(204);
         case SUBJECT -> admin.delete(path + "/subject").expect(204);
+        case MOVED_SUBJECT -> {
+          String next = "/principals/" + domain.principal().id();
+          admin.delete(path + "/subject").expect(204);
+          admin.put(next + "/subject", Map.of("subject", subject)).expect(200);
+        }
         case SIGNING_KEY -> {
           provider.removeKey(key);
           provider.write();
@@ -209,13 +254,25 @@ class SeededRevocationOnTwoNodesIT {
     }
 
     boolean isRefused(int node) {
-      return pull(node) == (way == Revocation.GRANT ? 404 : 401);
+      boolean hasValidToken = way == Revocation.GRANT || way == Revocation.MOVED_SUBJECT;
+      return pull(node) == (hasValidToken ? 404 : 401);
+    }
+
+    boolean isLate() {
+      Long end = deadline;
+      return end != null && System.nanoTime() - end >= 0;
+    }
+
+    EventStream stream(int node) {
+      URI uri = URI.create(own.baseUri(node) + mailbox.path() + "/events?content=true");
+      EventStream stream = EventStream.open(HttpRequest.newBuilder(uri), token);
+      stream.awaitEnvelopes(List.of("early"));
+      return stream;
     }
 
     /** Returns the status, or 0 if the node does not answer. */
     int pull(int node) {
-      Long end = deadline;
-      boolean isLate = end != null && System.nanoTime() - end >= 0;
+      boolean isLate = isLate();
       int status = send(node, "").thenApply(Reply::status).exceptionally(killed -> 0).join();
       if (isLate && status == 200) {
         violations.add(way + " on node " + node);

@@ -8,6 +8,7 @@ import io.restante.test.decision.Ledger.Held;
 import io.restante.test.failover.Relay;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
+import io.restante.test.harness.Freeze;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
@@ -17,7 +18,6 @@ import io.restante.test.queue.RestQueue;
 import io.restante.test.start.Timers;
 import io.restante.test.topic.RestTopic;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -419,14 +418,14 @@ class DecisionFaultsIT {
         List.of(
             () -> postgres.killDuring(continues.apply("MariaXa")),
             () -> mariadb.killDuring(continues.apply("PgXa")),
-            () -> freezeDuring(postgres.pid(), continues.apply("Maria")),
-            () -> freezeDuring(mariadb.pid(), continues.apply("Pg")),
+            () -> Freeze.during(postgres.pid(), continues.apply("Maria")),
+            () -> Freeze.during(mariadb.pid(), continues.apply("Pg")),
             () -> {
               own.database().kill();
               own.startMissing();
             },
             () ->
-                freezeDuring(
+                Freeze.during(
                     own.database().pid(), () -> assertThat(replies.get().status()).isEqualTo(503)));
 
     for (Runnable fault : faults) {
@@ -445,32 +444,6 @@ class DecisionFaultsIT {
     }
 
     assertOneRowAndOneReply(sources.get("Pg"), texts);
-  }
-
-  private static void freezeDuring(long pid, Runnable outage) {
-    signal("STOP", pid);
-    try {
-      outage.run();
-    } finally {
-      signal("CONT", pid);
-    }
-  }
-
-  private static void signal(String name, long pid) {
-    String children =
-        ProcessHandle.of(pid)
-            .orElseThrow()
-            .descendants()
-            .map(child -> " " + child.pid())
-            .collect(Collectors.joining());
-    try {
-      new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid + children)
-          .start()
-          .onExit()
-          .join();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static void leaveInDoubt(Held held) {

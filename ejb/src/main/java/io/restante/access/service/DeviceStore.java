@@ -4,7 +4,9 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.pool.IdleTransactionLimit;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
@@ -59,16 +61,17 @@ class DeviceStore {
       BulkInsert.ofValues("device", "domain_id name principal mailbox_id");
 
   @PersistenceContext private EntityManager entities;
+  @Inject private IdleTransactionLimit idleLimit;
 
   private record Link(String name, long principal, long mailboxId) {}
 
   Optional<EnrolledDevice> find(long domainId, String name) {
-    return Optional.ofNullable(read(domainId, List.of(name), PRINCIPALS).get(name));
+    return Optional.ofNullable(read(domainId, List.of(name), false).get(name));
   }
 
   /** Returns the devices that exist by their names, and locks their principals by ascending id. */
   Map<String, EnrolledDevice> lock(long domainId, List<String> names) {
-    return read(domainId, names, PRINCIPALS + " FOR UPDATE");
+    return read(domainId, names, true);
   }
 
   /** Returns the states of principals. Those of enrolled devices name their device. */
@@ -153,7 +156,7 @@ class DeviceStore {
   }
 
   @SuppressWarnings("unchecked")
-  private Map<String, EnrolledDevice> read(long domainId, List<String> names, String statement) {
+  private Map<String, EnrolledDevice> read(long domainId, List<String> names, boolean locks) {
     Map<Long, Link> links = new TreeMap<>();
     LINKS
         .list(
@@ -166,9 +169,12 @@ class DeviceStore {
     if (links.isEmpty()) {
       return found;
     }
+    if (locks) {
+      idleLimit.apply();
+    }
     List<Principal> principals =
         entities
-            .createNativeQuery(statement, Principal.class)
+            .createNativeQuery(locks ? PRINCIPALS + " FOR UPDATE" : PRINCIPALS, Principal.class)
             .setParameter("ids", JsonList.ofIds(links.keySet()))
             .getResultList();
     String ofPrincipals = "select g from GrantRecord g where g.principal in :keys order by g.id";

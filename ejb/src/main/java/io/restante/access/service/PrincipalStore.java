@@ -4,7 +4,9 @@ import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.pool.IdleTransactionLimit;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
@@ -42,6 +44,7 @@ class PrincipalStore {
           + " where g.domain in ('*', :domain) and g.resource in :patterns)";
 
   @PersistenceContext private EntityManager entities;
+  @Inject private IdleTransactionLimit idleLimit;
 
   void add(Object entity) {
     entities.persist(entity);
@@ -131,6 +134,7 @@ class PrincipalStore {
 
   Principal lock(String principalId) {
     Identifiers.requireConfidential("principal", principalId);
+    idleLimit.apply();
     return entities
         .createQuery("select p from Principal p where p.principalId = :id", Principal.class)
         .setParameter("id", principalId)

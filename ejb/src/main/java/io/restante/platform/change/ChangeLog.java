@@ -2,6 +2,7 @@ package io.restante.platform.change;
 
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.pool.IdleTransactionLimit;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,7 +22,8 @@ import java.util.concurrent.ThreadLocalRandom;
  *
  * <p>The transaction locks the row of {@code change_counter} after all its other statements, and
  * then only rows of the log. So this lock is in no deadlock. A crash leaves the change with its
- * row, or neither. All writers wait for this lock, so no transaction of an application may take it.
+ * row, or neither. All writers wait for this lock, so no transaction of an application may take it,
+ * and the database takes it from a frozen node.
  */
 @ApplicationScoped
 public class ChangeLog {
@@ -49,6 +51,7 @@ public class ChangeLog {
 
   @PersistenceContext private EntityManager entities;
   @Inject private ChangeTracker tracker;
+  @Inject private IdleTransactionLimit idleLimit;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
@@ -85,6 +88,7 @@ public class ChangeLog {
               changes,
               (change, json) ->
                   json.writeStartArray().write(change.kind()).write(change.id()).writeEnd());
+      idleLimit.apply();
       entities.flush();
       COUNT.execute(entities, changes.size(), ThreadLocalRandom.current().nextLong());
       APPEND.execute(entities, rows);
