@@ -2,6 +2,7 @@ package io.restante.test.access;
 
 import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.TestServer;
+import io.restante.test.start.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -80,10 +81,11 @@ final class IdentityProvider implements AutoCloseable {
     keys.remove(id);
   }
 
-  /** Writes the public keys, and lets the time pass after which the server reads them. */
+  /** Writes the public keys, and lets the server read them. */
   void publish() {
     write();
     TestServer.passTime(Duration.ofSeconds(10));
+    Timers.trigger("refresh the signing keys");
   }
 
   /** Replaces the file atomically, because the nodes read it in the background. */

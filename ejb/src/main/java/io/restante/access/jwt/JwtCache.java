@@ -91,6 +91,7 @@ public class JwtCache {
 
   /** Reads the settings and the keys if they are old, and notifies the listeners of a change. */
   void refresh() {
+    verifier.refreshKeys();
     TrustAnchors current = verifier.trustAnchors();
     if (!current.equals(reported.getAndSet(current))) {
       notifier.publish(ChangeListener::accessChanged);

@@ -100,13 +100,15 @@ public class JwtVerifier {
   /** The settings and the keys on which a verification depends. */
   record TrustAnchors(JwtConfig provider, List<JsonWebKey> keys) {}
 
-  /** Returns the current anchors. They have no keys until a token has needed them. */
+  /** Returns the current anchors at once. They have no keys until a token has needed them. */
   TrustAnchors trustAnchors() {
     JwtConfig provider = config.get();
-    SigningKeys known = keys;
-    return new TrustAnchors(
-        provider,
-        known != null && known.areAt(provider.jwks()) ? known.keysWithoutWaiting() : List.of());
+    return new TrustAnchors(provider, keysInUse(provider).map(SigningKeys::keys).orElse(List.of()));
+  }
+
+  /** Reads the keys if they are old. Waits for the provider, so no request may call this. */
+  void refreshKeys() {
+    keysInUse(config.get()).ifPresent(SigningKeys::refresh);
   }
 
   /** Returns the issuer of the identity provider, if one is configured. */
@@ -205,6 +207,10 @@ public class JwtVerifier {
             || device instanceof BigInteger
             || (device instanceof String text && DeviceSubjects.isValidPart(text));
     return isId ? Optional.of(DeviceSubjects.of(sub, device.toString())) : Optional.empty();
+  }
+
+  private Optional<SigningKeys> keysInUse(JwtConfig provider) {
+    return Optional.ofNullable(keys).filter(known -> known.areAt(provider.jwks()));
   }
 
   private SigningKeys keysOf(JwtConfig provider) {

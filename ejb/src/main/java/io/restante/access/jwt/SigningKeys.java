@@ -13,12 +13,15 @@ import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.lang.JoseException;
 
 /**
- * The public keys of an identity provider. They are read when they are first needed, and again when
- * they are old or a token has an unknown key, but at most every ten seconds. If they cannot be
- * read, the known keys remain valid for an hour.
+ * The public keys of an identity provider. They are read at most every ten seconds. If they cannot
+ * be read, the known keys remain valid for an hour.
  *
- * <p>While one request reads the keys, others wait for up to half a second, and then use the known
- * ones.
+ * <p>Only a background task reads keys that are merely old, because tokens are also checked on
+ * threads that many clients share. A request reads the first keys, and reads again for a token with
+ * an unknown key. While the provider fails, the request leaves this to the task too.
+ *
+ * <p>While one thread reads the keys, such a request waits for up to half a second, and then uses
+ * the known ones.
  */
 final class SigningKeys {
   private static final Logger LOG = Logger.getLogger("io.restante.jwt.SigningKeys");
@@ -44,27 +47,31 @@ final class SigningKeys {
     return location.equals(wanted);
   }
 
-  /** Returns the keys. Reads them first if the known ones are too old. */
+  /** Returns the known keys at once, or none if they are no longer valid. */
   List<JsonWebKey> keys() {
     CachedKeys now = known;
-    if (!now.present() || age(now) >= location.maxAge().toNanos()) {
-      readAgain();
-    }
-    return usable();
+    return isUsable(now) ? now.keys() : List.of();
   }
 
-  /** Does {@link #keys}, but returns the known ones at once while another thread reads. */
-  List<JsonWebKey> keysWithoutWaiting() {
-    return reading.isLocked() ? usable() : keys();
+  /** Reads the keys if they are old, unless another thread reads them. */
+  void refresh() {
+    CachedKeys now = known;
+    if (!reading.isLocked()
+        && (!now.present() || hasFailed() || age(now) >= location.maxAge().toNanos())) {
+      readAgain();
+    }
   }
 
   /**
-   * Returns the keys. Reads them first, unless this was tried within the last ten seconds.
+   * Returns the keys. Reads them first, unless this was tried within the last ten seconds, or the
+   * provider has failed since it last gave keys.
    *
    * @throws RestanteException UNAVAILABLE if no read has succeeded within the last hour
    */
   List<JsonWebKey> newestKeys() {
-    readAgain();
+    if (!known.present() || !hasFailed()) {
+      readAgain();
+    }
     CachedKeys now = known;
     if (!isUsable(now)) {
       throw new RestanteException(
@@ -76,9 +83,9 @@ final class SigningKeys {
     return now.keys();
   }
 
-  private List<JsonWebKey> usable() {
-    CachedKeys now = known;
-    return isUsable(now) ? now.keys() : List.of();
+  private boolean hasFailed() {
+    Attempt attempt = last;
+    return attempt != null && attempt.failed();
   }
 
   private boolean isUsable(CachedKeys now) {
@@ -118,7 +125,7 @@ final class SigningKeys {
   }
 
   private void read() {
-    boolean failedBefore = last != null && last.failed();
+    boolean failedBefore = hasFailed();
     boolean failed = false;
     try {
       List<JsonWebKey> before = known.keys();

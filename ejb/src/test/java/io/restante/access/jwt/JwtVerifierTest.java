@@ -302,6 +302,7 @@ class JwtVerifierTest {
     provider.remove(rsa);
     publish();
     pass(Duration.ofSeconds(10));
+    verifier.refreshKeys();
     assertThat(verifier.verify(token)).isEmpty();
   }
 
@@ -313,6 +314,7 @@ class JwtVerifierTest {
 
     Files.writeString(directory.resolve("jwks.json"), "{\"keys\":");
     pass(Duration.ofMinutes(59));
+    verifier.refreshKeys();
     assertThat(verifier.verify(token)).isPresent();
     pass(Duration.ofMinutes(1));
     requireUnavailable(() -> verifier.verify(token));
@@ -320,7 +322,43 @@ class JwtVerifierTest {
 
     publish();
     pass(Duration.ofSeconds(10));
+    verifier.refreshKeys();
     assertThat(verifier.verify(token)).isPresent();
+  }
+
+  @Test
+  void onlyTheTaskReadsOldKeysOrAsksAFailingProvider() throws IOException {
+    AtomicInteger reads = new AtomicInteger();
+    HttpServer server = serve(reads);
+    try {
+      settings.put(
+          "restante.jwt.jwks", "http://localhost:" + server.getAddress().getPort() + "/keys");
+      JwtCache cache = cache(verifier());
+      String token = Provider.sign(ec, "ES256", provider.claims("anna"));
+      assertThat(cache.verify(token, "known")).isPresent();
+
+      pass(Duration.ofMinutes(6));
+      assertThat(cache.verify(token, "known")).isPresent();
+      assertThat(cache.verify(token, "new")).isPresent();
+      assertThat(reads).hasValue(1);
+
+      server.removeContext("/keys");
+      server.createContext(
+          "/keys",
+          exchange -> {
+            reads.incrementAndGet();
+            exchange.sendResponseHeaders(503, -1);
+            exchange.close();
+          });
+      cache.refresh();
+      assertThat(reads).hasValue(2);
+
+      pass(Duration.ofHours(1));
+      requireUnavailable(() -> cache.verify(token, "known"));
+      assertThat(reads).hasValue(2);
+    } finally {
+      server.stop(0);
+    }
   }
 
   @Test
