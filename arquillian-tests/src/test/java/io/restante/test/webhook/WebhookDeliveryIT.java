@@ -80,7 +80,7 @@ class WebhookDeliveryIT {
     release.countDown();
 
     awaitStates("DONE");
-    // Up to four calls to a host run at the same time. One more waits for all other submits.
+    // Events that are published after the second call has begun cause further calls.
     assertThat(receiver.callsTo("/in").size()).isBetween(2, 8);
   }
 
@@ -125,6 +125,9 @@ class WebhookDeliveryIT {
                     "SELECT COUNT(*) FROM outbox WHERE id IN (?, ?) AND available_at > UTC_TIMESTAMP() + INTERVAL 25 MINUTE",
                     ids().toArray()),
             count -> count == 2);
+    mailbox.submit("m3").expect(201);
+    await().atMost(LIMIT).until(() -> states().contains("DONE"));
+    assertThat(states()).containsExactlyInAnyOrder("PENDING", "PENDING", "DONE");
     assertThat(receiver.calls()).hasSize(1);
 
     TestServer.advanceClock(Duration.ofMinutes(31));

@@ -7,27 +7,34 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
- * Schedules webhook calls, with a queue and a circuit breaker for each host. A slow host delays
- * only its own calls:
+ * Schedules webhook calls, with queues and circuit breakers for each host. A slow host delays only
+ * its own calls, and a mailbox whose calls hang delays only other such mailboxes:
  *
  * <ul>
- *   <li>Each host and port has a lane, by default with {@value #HOST_CONCURRENCY} calls at the same
- *       time. The lanes take turns on the threads.
- *   <li>If a host does not answer {@value #MAX_CONSECUTIVE_FAILURES} times in a row, it gets no
- *       calls for ten seconds. Then it gets one call at a time until it answers.
+ *   <li>Each host and port gets by default {@value #HOST_CONCURRENCY} calls at the same time. The
+ *       hosts take turns on the threads.
+ *   <li>A host has a main lane and two retry lanes. A call without an answer, or with a late error,
+ *       moves its mailbox to the next lane. A success or a quick error returns it to the main lane.
+ *       A retry lane gets a quarter of the host's calls (ADR 85).
+ *   <li>Each lane has a {@link CircuitBreaker}. A failure counts for its lane and the later ones.
+ *       An answer closes all breakers of the host.
  *   <li>A lane holds the calls that its host answers in ten seconds. Further events are postponed:
- *       they wait in the database, and return at the rate of the host.
+ *       they wait in the database, and return at the rate of the lane.
  * </ul>
  *
- * <p>A mailbox has only one waiting call. It also covers later events of the mailbox, because it
- * begins after they were committed. Of two postponed events, the later one covers the earlier one.
+ * <p>A mailbox has only one call in flight, and one waiting call. The waiting call also covers
+ * later events of the mailbox, because it begins after they were committed. Of two postponed
+ * events, the later one covers the earlier one.
  *
  * <p>All this is in memory. After a crash, the outbox publishes the events again.
  */
@@ -35,8 +42,6 @@ final class WebhookLanes {
   static final int HOST_CONCURRENCY = 4;
   static final int MAX_WAITING_PER_HOST = 1_000;
   static final int MAX_HOSTS = 1_000;
-  static final int MAX_CONSECUTIVE_FAILURES = 3;
-  static final Duration BACKOFF_DELAY = Duration.ofSeconds(10);
 
   /**
    * While this number of calls runs, a host gets only one thread. The other threads are for more
@@ -54,7 +59,8 @@ final class WebhookLanes {
   static final String RESTS = "HOST_RESTS";
 
   private static final int MAX_CALLS = 10_000;
-  private static final int MAX_POSTPONED = 50_000;
+  private static final int MAX_REMEMBERED_MAILBOXES = 50_000;
+  private static final int LAST_LANE = 2;
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long DEFAULT_CALL_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -66,11 +72,15 @@ final class WebhookLanes {
 
   private static final long SHORT_GAP_NANOS = Duration.ofMillis(20).toNanos();
 
-  private final Map<String, HostLane> lanes = new HashMap<>();
+  private final Map<String, Host> hosts = new HashMap<>();
 
   /** The last postponed event of each mailbox. A forgotten entry costs one more call. */
   private final Cache<Long, PostponedEvent> postponed =
-      Caffeine.newBuilder().maximumSize(MAX_POSTPONED).executor(Runnable::run).build();
+      Caffeine.newBuilder().maximumSize(MAX_REMEMBERED_MAILBOXES).executor(Runnable::run).build();
+
+  /** The mailboxes that have left the main lane. A forgotten entry costs one call in that lane. */
+  private final Cache<Long, RetryLane> retryLanes =
+      Caffeine.newBuilder().maximumSize(MAX_REMEMBERED_MAILBOXES).executor(Runnable::run).build();
 
   private final Executor threads;
   private final Sender sender;
@@ -89,14 +99,23 @@ final class WebhookLanes {
     this.nanos = nanos;
   }
 
+  /** The end of an event's turn. */
+  enum Result {
+    SUCCESS,
+
+    /** The host has answered with an error. */
+    ERROR,
+
+    NO_ANSWER,
+
+    /** The result says nothing about the host or the mailbox. */
+    NO_CALL
+  }
+
   /** Makes the calls and finishes their events. All methods are called without a lock. */
   interface Sender {
-    /**
-     * Makes the call for an event, and records the result.
-     *
-     * @return true if the host has answered in time, even with an error
-     */
-    boolean send(long mailboxId, long eventId);
+    /** Makes the call for an event, and records the result. */
+    Result send(long mailboxId, long eventId);
 
     /** Finishes an event that the call of another event covers. */
     void covered(long mailboxId, long eventId);
@@ -105,16 +124,14 @@ final class WebhookLanes {
     void postpone(long mailboxId, long eventId, String code, Duration delay);
   }
 
-  /** Adds an event to the lane of its host, unless a waiting call covers it or it is postponed. */
+  /** Adds an event to a lane of its host, unless a waiting call covers it or it is postponed. */
   void add(String host, long mailboxId, long eventId) {
     List<Runnable> afterLock = new ArrayList<>();
     synchronized (this) {
-      if (lanes.size() >= MAX_HOSTS) {
-        lanes.values().removeIf(HostLane::isIdle);
+      if (hosts.size() >= MAX_HOSTS) {
+        hosts.values().removeIf(Host::isIdle);
       }
-      lanes
-          .computeIfAbsent(host, HostLane::new)
-          .add(new WaitingCall(mailboxId, eventId), afterLock);
+      hosts.computeIfAbsent(host, Host::new).add(new WaitingCall(mailboxId, eventId), afterLock);
     }
     afterLock.forEach(Runnable::run);
   }
@@ -138,7 +155,7 @@ final class WebhookLanes {
     return waiting;
   }
 
-  private void start(HostLane lane) {
+  private void start(Lane lane) {
     try {
       threads.execute(() -> run(lane));
     } catch (RejectedExecutionException stopping) {
@@ -148,24 +165,27 @@ final class WebhookLanes {
     }
   }
 
-  /** Makes one call. The next call of the lane queues behind those of other hosts. */
-  private void run(HostLane lane) {
+  /** Makes one call. The next call of the host queues behind those of other hosts. */
+  private void run(Lane lane) {
     List<Runnable> afterLock = new ArrayList<>();
     WaitingCall next;
     synchronized (this) {
       next = lane.next();
     }
+    long begun = nanos.getAsLong();
+    Result result = Result.NO_CALL;
     try {
       if (next != null) {
-        long begun = nanos.getAsLong();
-        boolean answered = sender.send(next.mailboxId(), next.eventId());
-        synchronized (this) {
-          lane.measure(answered, nanos.getAsLong() - begun);
-        }
+        result = sender.send(next.mailboxId(), next.eventId());
       }
     } finally {
       synchronized (this) {
-        lane.proceed(afterLock);
+        lane.leave();
+        if (next != null) {
+          lane.measure(next.mailboxId(), result, begun);
+          lane.host.endCall(next.mailboxId(), afterLock);
+        }
+        lane.host.proceed(afterLock);
       }
       afterLock.forEach(Runnable::run);
     }
@@ -175,17 +195,105 @@ final class WebhookLanes {
 
   private record PostponedEvent(String host, long eventId, long returnsAt) {}
 
-  /** The calls to one host. The lock of {@link WebhookLanes} guards it. */
-  private final class HostLane {
-    private final String host;
-    private final Deque<Long> mailboxes = new ArrayDeque<>();
+  private record RetryLane(String host, int number) {}
 
-    /** The waiting event of each mailbox. */
+  /** The calls to one host. The lock of {@link WebhookLanes} guards it. */
+  private final class Host {
+    private final String name;
+
+    /** The main lane, and then the retry lanes. */
+    private final List<Lane> lanes;
+
+    /** The waiting event of each mailbox. It is in a lane, unless the mailbox is being called. */
     private final Map<Long, Long> events = new HashMap<>();
 
+    private final Set<Long> inFlight = new HashSet<>();
+
+    Host(String name) {
+      this.name = name;
+      lanes = IntStream.rangeClosed(0, LAST_LANE).mapToObj(i -> new Lane(this, i)).toList();
+    }
+
+    void add(WaitingCall event, List<Runnable> afterLock) {
+      Long before = events.get(event.mailboxId());
+      if (before != null) {
+        if (before != event.eventId()) {
+          afterLock.add(() -> sender.covered(event.mailboxId(), event.eventId()));
+        }
+      } else if (inFlight.contains(event.mailboxId())) {
+        put(event);
+      } else {
+        Lane lane = laneOf(event.mailboxId());
+        if (lane.add(event, afterLock)) {
+          lane.startCalls(1, afterLock);
+        }
+      }
+    }
+
+    /** Passes the event that has arrived during a call to the lane that its mailbox has now. */
+    void endCall(long mailboxId, List<Runnable> afterLock) {
+      inFlight.remove(mailboxId);
+      if (events.containsKey(mailboxId)) {
+        laneOf(mailboxId).add(take(mailboxId), afterLock);
+      }
+    }
+
+    /**
+     * Ends a turn. The retry lanes come first, so that a backlog does not starve them. But a single
+     * thread serves the main lane first.
+     */
+    void proceed(List<Runnable> afterLock) {
+      int first = atOnce() == 1 ? 0 : 1;
+      for (int i = 0; i < lanes.size(); i++) {
+        lanes.get((first + i) % lanes.size()).proceed(afterLock);
+      }
+      if (isIdle() && lanes.stream().allMatch(Lane::hasNoHistory)) {
+        hosts.remove(name);
+      }
+    }
+
+    boolean isIdle() {
+      return lanes.stream().allMatch(Lane::isIdle);
+    }
+
+    /** Returns true if a lane may start a call. The retry lanes together get half of the calls. */
+    boolean hasThreadFor(Lane lane) {
+      int calls = lanes.stream().mapToInt(each -> each.calls).sum();
+      int retries = calls - lanes.get(0).calls;
+      return calls < atOnce() && (lane.number == 0 || retries < Math.max(1, atOnce() / 2));
+    }
+
+    void put(WaitingCall event) {
+      events.put(event.mailboxId(), event.eventId());
+      waiting++;
+    }
+
+    WaitingCall take(long mailboxId) {
+      waiting--;
+      return new WaitingCall(mailboxId, events.remove(mailboxId));
+    }
+
+    private Lane laneOf(long mailboxId) {
+      RetryLane known = retryLanes.getIfPresent(mailboxId);
+      return lanes.get(known != null && known.host().equals(name) ? known.number() : 0);
+    }
+
+    private int atOnce() {
+      return running < sharedThreads(callsPerHost) ? callsPerHost : 1;
+    }
+  }
+
+  /** A queue of a host. The lock of {@link WebhookLanes} guards it. */
+  private final class Lane {
+    private final Host host;
+
+    /** 0 for the main lane. */
+    private final int number;
+
+    private final Deque<Long> mailboxes = new ArrayDeque<>();
+    private final CircuitBreaker breaker = new CircuitBreaker(nanos.getAsLong());
+
     private int calls;
-    private int failures;
-    private long restsUntil;
 
     /** When the lane was last empty. */
     private long busySince;
@@ -196,57 +304,77 @@ final class WebhookLanes {
     /** When the last postponed event returns. */
     private long lastReturn = nanos.getAsLong();
 
-    HostLane(String host) {
+    Lane(Host host, int number) {
       this.host = host;
+      this.number = number;
     }
 
-    void add(WaitingCall event, List<Runnable> afterLock) {
-      Long before = events.get(event.mailboxId());
-      if (before != null) {
-        if (before != event.eventId()) {
-          afterLock.add(() -> sender.covered(event.mailboxId(), event.eventId()));
-        }
-      } else if (hasRoom()) {
-        if (mailboxes.isEmpty()) {
-          busySince = nanos.getAsLong();
-        }
-        mailboxes.add(event.mailboxId());
-        events.put(event.mailboxId(), event.eventId());
-        waiting++;
-        startCalls(1, afterLock);
-      } else {
+    /** Returns false if the event is postponed. */
+    boolean add(WaitingCall event, List<Runnable> afterLock) {
+      if (!hasRoom() || overtakes(event)) {
         postpone(event, afterLock);
+        return false;
       }
+      if (mailboxes.isEmpty()) {
+        busySince = nanos.getAsLong();
+      }
+      mailboxes.add(event.mailboxId());
+      host.put(event);
+      return true;
     }
 
     /** Returns the next call, or null if this thread must leave the lane. */
     WaitingCall next() {
-      return mailboxes.isEmpty() || (failures > 0 && calls > 1)
-          ? null
-          : take(mailboxes.removeFirst());
+      if (mailboxes.isEmpty() || calls > atOnce()) {
+        return null;
+      }
+      long mailboxId = mailboxes.removeFirst();
+      WaitingCall call = host.take(mailboxId);
+      host.inFlight.add(mailboxId);
+      if (wasPostponed(call)) {
+        postponed.invalidate(mailboxId);
+      }
+      return call;
     }
 
-    void measure(boolean answered, long time) {
-      callNanos = Math.max(1, callNanos == 0 ? time : (3 * callNanos + time) / 4);
-      failures = answered ? 0 : failures + 1;
-      if (failures >= MAX_CONSECUTIVE_FAILURES) {
-        restsUntil = nanos.getAsLong() + BACKOFF_DELAY.toNanos();
+    void measure(long mailboxId, Result result, long begun) {
+      long now = nanos.getAsLong();
+      long time = now - begun;
+      boolean hasFailed =
+          result == Result.NO_ANSWER
+              || (result == Result.ERROR && time >= CircuitBreaker.HANG_NANOS);
+      // A mailbox without an answer leaves the main lane, so its time says nothing about the rest.
+      if (result != Result.NO_ANSWER || number > 0) {
+        callNanos = Math.max(1, callNanos == 0 ? time : (3 * callNanos + time) / 4);
+      }
+      if (result == Result.NO_CALL) {
+        return;
+      }
+      if (hasFailed) {
+        retryLanes.put(mailboxId, new RetryLane(host.name, Math.min(LAST_LANE, number + 1)));
+      } else {
+        retryLanes.invalidate(mailboxId);
+      }
+      // A retry that hangs has paused its lane already, by its own time.
+      if (result != Result.NO_ANSWER) {
+        host.lanes.forEach(lane -> lane.breaker.answered(now));
+      } else if (number == 0 || time < CircuitBreaker.HANG_NANOS) {
+        host.lanes.subList(number, LAST_LANE + 1).forEach(lane -> lane.breaker.failed(begun, now));
       }
     }
 
-    /** Ends a turn: starts the next calls, and postpones the events that no longer fit. */
+    /** Starts the next calls, and postpones the events that no longer fit. */
     void proceed(List<Runnable> afterLock) {
-      leave();
       int capacity = capacity();
       startCalls(Math.min(capacity, mailboxes.size()), afterLock);
       // A few slow calls, as at the cold start of a receiver, postpone no event of the lane.
       boolean isBehind = rests() || nanos.getAsLong() - busySince >= MAX_WAIT_NANOS;
+      // Postponed events keep their order, so that each mailbox gets its turn as a probe.
+      Deque<Long> surplus = new ArrayDeque<>();
       while (isBehind && mailboxes.size() > capacity) {
-        postpone(take(mailboxes.removeLast()), afterLock);
+        surplus.addFirst(mailboxes.removeLast());
       }
-      if (isIdle() && failures == 0 && lastReturn <= nanos.getAsLong()) {
-        lanes.remove(host);
-      }
+      surplus.forEach(mailboxId -> postpone(host.take(mailboxId), afterLock));
     }
 
     void leave() {
@@ -258,17 +386,16 @@ final class WebhookLanes {
       return calls == 0 && mailboxes.isEmpty() && !rests();
     }
 
+    boolean hasNoHistory() {
+      return !breaker.hasFailures() && lastReturn <= nanos.getAsLong();
+    }
+
     private void startCalls(int wanted, List<Runnable> afterLock) {
-      for (int i = 0; i < wanted && calls < atOnce(); i++) {
+      for (int i = 0; i < wanted && calls < atOnce() && host.hasThreadFor(this); i++) {
         calls++;
         running++;
         afterLock.add(() -> start(this));
       }
-    }
-
-    private WaitingCall take(long mailboxId) {
-      waiting--;
-      return new WaitingCall(mailboxId, events.remove(mailboxId));
     }
 
     /** Keeps one event of a mailbox, so that new mail does not raise the backlog of a dead host. */
@@ -276,7 +403,8 @@ final class WebhookLanes {
       long now = nanos.getAsLong();
       long mailboxId = event.mailboxId();
       PostponedEvent other = postponed.getIfPresent(mailboxId);
-      boolean otherWaits = other != null && other.host().equals(host) && other.returnsAt() > now;
+      boolean otherWaits =
+          other != null && other.host().equals(host.name) && other.returnsAt() > now;
       if (otherWaits && other.eventId() != event.eventId()) {
         afterLock.add(() -> sender.covered(mailboxId, Math.min(other.eventId(), event.eventId())));
         if (other.eventId() > event.eventId()) {
@@ -284,7 +412,7 @@ final class WebhookLanes {
         }
       }
       long returnsAt = otherWaits ? other.returnsAt() : nextReturn(now);
-      postponed.put(mailboxId, new PostponedEvent(host, event.eventId(), returnsAt));
+      postponed.put(mailboxId, new PostponedEvent(host.name, event.eventId(), returnsAt));
       String code = rests() ? RESTS : BUSY;
       afterLock.add(
           () ->
@@ -292,14 +420,26 @@ final class WebhookLanes {
     }
 
     private long nextReturn(long now) {
-      // Each further pause of a host doubles the gap, up to 1.28 seconds.
-      long gap =
-          rests() ? SHORT_GAP_NANOS << Math.min(6, failures - MAX_CONSECUTIVE_FAILURES) : gap();
-      long earliest = rests() ? restsUntil : now + gap * mailboxes.size() / 2;
+      // Each further pause of a lane doubles the gap, up to 1.28 seconds.
+      long gap = rests() ? SHORT_GAP_NANOS << Math.min(6, breaker.failedProbes()) : gap();
+      long earliest = rests() ? breaker.pauseEnd() : now + gap * mailboxes.size() / 2;
       lastReturn =
           Math.max(lastReturn, earliest)
               + (lastReturn - now < FORECAST_NANOS ? gap : Math.min(gap, SHORT_GAP_NANOS));
       return lastReturn;
+    }
+
+    /**
+     * Returns true if an event would pass the postponed ones of a retry lane. Such a lane can stay
+     * full for ever, and they would then never get a call.
+     */
+    private boolean overtakes(WaitingCall event) {
+      return number > 0 && lastReturn > nanos.getAsLong() && !wasPostponed(event);
+    }
+
+    private boolean wasPostponed(WaitingCall event) {
+      PostponedEvent known = postponed.getIfPresent(event.mailboxId());
+      return known != null && known.eventId() == event.eventId();
     }
 
     private boolean hasRoom() {
@@ -315,15 +455,19 @@ final class WebhookLanes {
 
     /** Returns the expected time from one call to the next. */
     private long gap() {
-      return Math.max(1, (callNanos == 0 ? DEFAULT_CALL_NANOS : callNanos) / callsPerHost);
+      return Math.max(1, (callNanos == 0 ? DEFAULT_CALL_NANOS : callNanos) / concurrency());
+    }
+
+    private int concurrency() {
+      return number == 0 ? callsPerHost : Math.max(1, callsPerHost / 4);
     }
 
     private int atOnce() {
-      return failures == 0 && running < sharedThreads(callsPerHost) ? callsPerHost : 1;
+      return breaker.isOpen() ? 1 : concurrency();
     }
 
     private boolean rests() {
-      return failures >= MAX_CONSECUTIVE_FAILURES && nanos.getAsLong() < restsUntil;
+      return breaker.isPaused(nanos.getAsLong());
     }
   }
 }

@@ -35,6 +35,13 @@ record WebhookOutcome(String code, boolean answered, Duration retryAfter) {
     return code == null;
   }
 
+  WebhookLanes.Result result() {
+    if (isSuccess()) {
+      return WebhookLanes.Result.SUCCESS;
+    }
+    return answered ? WebhookLanes.Result.ERROR : WebhookLanes.Result.NO_ANSWER;
+  }
+
   /** Returns true if a failed call has found the receiver unreachable or overloaded. */
   boolean isUnavailable() {
     return !answered || BUSY.contains(code);

@@ -2,6 +2,7 @@ package io.restante.delivery.webhook;
 
 import io.micrometer.core.instrument.Counter;
 import io.restante.delivery.webhook.WebhookDelivery.DueWebhook;
+import io.restante.delivery.webhook.WebhookLanes.Result;
 import io.restante.engine.outbox.EventType;
 import io.restante.engine.outbox.OutboxService;
 import io.restante.platform.database.FailureLog;
@@ -23,8 +24,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -68,9 +67,6 @@ class WebhookSender implements WebhookLanes.Sender {
    */
   private final RetryAfterCache<WebhookSecret> waits = new RetryAfterCache<>();
 
-  /** The mailboxes for which a thread checks or calls. */
-  private final Set<Long> inFlight = ConcurrentHashMap.newKeySet();
-
   private final Semaphore database = new Semaphore(MAX_DATABASE_THREADS, true);
 
   private ThreadPoolExecutor threads;
@@ -112,27 +108,22 @@ class WebhookSender implements WebhookLanes.Sender {
     lanes.setCallsPerHost(callsPerHost);
     // Backpressure: on a busy node, events wait in the broker. In a full lane, each would cost a
     // postponement, and take more time from the calls.
-    withDatabase(() -> findDue(mailboxId, eventId, false))
+    withDatabase(() -> findDue(mailboxId, eventId))
         .ifPresent(due -> lanes.add(due.target().url().hostAndPort(), mailboxId, eventId));
   }
 
   @Override
-  public boolean send(long mailboxId, long eventId) {
-    boolean overlaps = !inFlight.add(mailboxId);
+  public Result send(long mailboxId, long eventId) {
     try {
-      return withDatabase(() -> findDue(mailboxId, eventId, overlaps))
+      return withDatabase(() -> findDue(mailboxId, eventId))
           .map(due -> call(due, eventId))
-          .orElse(true);
+          .orElse(Result.NO_CALL);
     } catch (MissingKeyException elsewhere) {
       returnUncounted(eventId);
-      return true;
+      return Result.NO_CALL;
     } catch (RuntimeException failure) {
       FailureLog.failed(LOG_SUBJECT, failure);
-      return true;
-    } finally {
-      if (!overlaps) {
-        inFlight.remove(mailboxId);
-      }
+      return Result.NO_CALL;
     }
   }
 
@@ -167,12 +158,8 @@ class WebhookSender implements WebhookLanes.Sender {
     }
   }
 
-  /**
-   * Returns the webhook if it is to be called now. Otherwise ends the attempt of the event.
-   *
-   * @param overlaps whether another call for the mailbox is in flight
-   */
-  private Optional<DueWebhook> findDue(long mailboxId, long eventId, boolean overlaps) {
+  /** Returns the webhook if it is to be called now. Otherwise ends the attempt of the event. */
+  private Optional<DueWebhook> findDue(long mailboxId, long eventId) {
     if (!gate.isRunning()) {
       events.hold(eventId);
       return Optional.empty();
@@ -188,21 +175,17 @@ class WebhookSender implements WebhookLanes.Sender {
     } else if (!due.allowed()) {
       retry.run(() -> deliveries.recordFailure(due, NOT_PERMITTED));
       finish(eventId);
-    } else if (overlaps && due.webhook().delaySeconds() > 0) {
-      // The other call probably covers the same envelopes.
-      events.hold(eventId, now.plusSeconds(1));
     } else {
       Optional<Instant> retryAt = waits.until(mailboxId, due.target().secret(), now);
       if (retryAt.isEmpty()) {
         return Optional.of(due);
       }
-      events.hold(eventId, retryAt.get());
+      retry.run(() -> events.holdWithKey(eventId, due.events().backoffKey(), retryAt.get()));
     }
     return Optional.empty();
   }
 
-  /** Returns as {@link #send} does. */
-  private boolean call(DueWebhook due, long eventId) {
+  private Result call(DueWebhook due, long eventId) {
     WebhookOutcome outcome =
         calls.call(due.target(), due.webhook().body(due.mailbox().address()), eventId);
     if (outcome.retryAfter() != null) {
@@ -217,7 +200,7 @@ class WebhookSender implements WebhookLanes.Sender {
           } else {
             failed(due, eventId, outcome);
           }
-          return outcome.answered();
+          return outcome.result();
         });
   }
 

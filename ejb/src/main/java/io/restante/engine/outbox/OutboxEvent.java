@@ -26,10 +26,11 @@ class OutboxEvent {
   /** The error of an event that was published, but not carried out in time. */
   static final String NOT_HANDLED = "NOT_HANDLED";
 
+  static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
+
   private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration CONSUMER_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
-  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
 
   /** The states of an event. The names are stored. */
   enum State {
@@ -185,6 +186,12 @@ class OutboxEvent {
     state = State.PENDING;
     leaseUntil = null;
     availableAt = until;
+  }
+
+  /** Ends an attempt as {@link #hold} does. The event waits with a coalesce key. */
+  void holdWithKey(String key, Instant until) {
+    hold(until);
+    coalesceKey = key;
   }
 
   /** Ends an attempt as {@link #hold} does, and records why. */

@@ -10,9 +10,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -129,18 +131,23 @@ public class OutboxService {
    */
   public void backOff(long eventId, String key, String reason, Duration leastPause) {
     Instant now = clock.instant();
-    store
-        .lock(eventId)
-        .filter(event -> event.isOpen() && !event.waitsWithKey())
-        .ifPresent(
-            event -> {
-              if (store.lockWaiting(Stream.of(key)).isEmpty()) {
-                event.backOff(key, reason, now);
-                event.notBefore(now.plus(leastPause));
-              } else {
-                event.done(now);
-              }
-            });
+    waitOrMerge(
+        eventId,
+        key,
+        now.plus(Collections.max(List.of(leastPause, OutboxEvent.MAX_RETRY_DELAY))),
+        event -> {
+          event.backOff(key, reason, now);
+          event.notBefore(now.plus(leastPause));
+        });
+  }
+
+  /**
+   * Ends an attempt, and does not count it. The event is published again at the given time. If
+   * another event waits with the key, this one is done. The caller repeats this after a duplicate
+   * key.
+   */
+  public void holdWithKey(long eventId, String key, Instant until) {
+    waitOrMerge(eventId, key, until, event -> event.holdWithKey(key, until));
   }
 
   /** Records a failed attempt, after which the next one waits at least for the given time. */
@@ -170,12 +177,7 @@ public class OutboxService {
 
   /** Ends an attempt because the dispatch is paused. The event is published after the resume. */
   public void hold(long eventId) {
-    hold(eventId, clock.instant());
-  }
-
-  /** Ends an attempt, and does not count it. The event is published again at the given time. */
-  public void hold(long eventId, Instant until) {
-    store.lock(eventId).filter(OutboxEvent::isOpen).ifPresent(event -> event.hold(until));
+    store.lock(eventId).filter(OutboxEvent::isOpen).ifPresent(event -> event.hold(clock.instant()));
   }
 
   /**
@@ -206,6 +208,27 @@ public class OutboxService {
     Instant now = clock.instant();
     int done = store.prune(OutboxEvent.State.DONE, now.minus(config.doneMaxAge()), limit);
     return done + store.prune(OutboxEvent.State.DEAD, now.minus(config.deadMaxAge()), limit - done);
+  }
+
+  /**
+   * Locks an event, and then the one that waits with the key.
+   *
+   * @param latest the waiting event takes over the work, so it must be due by this time
+   * @param wait lets the event wait with the key, if no other one does
+   */
+  private void waitOrMerge(long eventId, String key, Instant latest, Consumer<OutboxEvent> wait) {
+    store
+        .lock(eventId)
+        .filter(event -> event.isOpen() && !event.waitsWithKey())
+        .ifPresent(
+            event -> {
+              if (store.lockWaiting(Stream.of(key)).isEmpty()) {
+                wait.accept(event);
+              } else {
+                store.bringForward(key, latest);
+                event.done(clock.instant());
+              }
+            });
   }
 
   private void aborted(OutboxEvent event, String error, Instant now) {

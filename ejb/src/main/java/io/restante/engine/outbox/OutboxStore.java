@@ -73,6 +73,11 @@ class OutboxStore {
             FOR UPDATE
           """);
 
+  private static final SqlStatement BRING_FORWARD =
+      new SqlStatement(
+          "UPDATE outbox FORCE INDEX (outbox_coalesce_key) SET available_at = ?"
+              + " WHERE coalesce_key = ? AND available_at > ?");
+
   /** The condition has all types, because the index has the type before the time. */
   private static final SqlStatement UNFINISHED =
       new SqlStatement(
@@ -121,6 +126,11 @@ class OutboxStore {
         : new HashSet<>(
             WAITING.list(
                 entities, ResultRow::text, JsonList.of(keys, (key, json) -> json.write(key))));
+  }
+
+  /** Makes the locked event with a coalesce key due at a time, unless it is due earlier. */
+  void bringForward(String coalesceKey, Instant latest) {
+    BRING_FORWARD.execute(entities, latest, coalesceKey, latest);
   }
 
   /** Locks those events that exist. Waits for other transactions. */

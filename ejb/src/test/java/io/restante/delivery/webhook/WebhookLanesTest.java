@@ -32,12 +32,14 @@ class WebhookLanesTest {
           threads::add,
           new WebhookLanes.Sender() {
             @Override
-            public boolean send(long mailboxId, long eventId) {
+            public WebhookLanes.Result send(long mailboxId, long eventId) {
               running.incrementAndGet();
               sent.add(mailboxId + " " + eventId);
               whileSending.run();
               running.decrementAndGet();
-              return !silent.contains(mailboxId);
+              return silent.contains(mailboxId)
+                  ? WebhookLanes.Result.NO_ANSWER
+                  : WebhookLanes.Result.SUCCESS;
             }
 
             @Override
@@ -118,7 +120,7 @@ class WebhookLanesTest {
 
     runAll();
 
-    assertThat(sent).hasSize(WebhookLanes.MAX_CONSECUTIVE_FAILURES + 1).contains("100 100");
+    assertThat(sent).hasSize(CircuitBreaker.MAX_CONSECUTIVE_FAILURES + 1).contains("100 100");
     assertThat(refused).hasSize(7).allMatch(r -> r.endsWith(WebhookLanes.RESTS));
     lanes.add("silent", 1, 11);
     assertThat(refused).hasSize(8);
@@ -130,7 +132,7 @@ class WebhookLanesTest {
     silent.addAll(List.of(1L, 2L, 3L));
     List.of(1L, 2L, 3L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
     runAll();
-    nanos += WebhookLanes.BACKOFF_DELAY.toNanos();
+    nanos += CircuitBreaker.PAUSE.toNanos();
     sent.clear();
     refused.clear();
 
@@ -150,7 +152,7 @@ class WebhookLanesTest {
     silent.addAll(List.of(1L, 2L, 3L, 4L));
     List.of(1L, 2L, 3L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
     runAll();
-    nanos += WebhookLanes.BACKOFF_DELAY.toNanos();
+    nanos += CircuitBreaker.PAUSE.toNanos();
     sent.clear();
 
     List.of(4L, 5L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
@@ -205,7 +207,7 @@ class WebhookLanesTest {
     assertThat(covered).containsExactly("4 41", "4 40");
     assertThat(returns.get(42L))
         .isEqualTo(returns.get(41L))
-        .isGreaterThan(WebhookLanes.BACKOFF_DELAY.toNanos());
+        .isGreaterThan(CircuitBreaker.PAUSE.toNanos());
   }
 
   private void runAll() {
