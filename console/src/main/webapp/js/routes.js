@@ -28,6 +28,7 @@ import { SchedulePage } from "./pages/schedule.js";
 import { SchedulesPage } from "./pages/schedules.js";
 import { TopicPage } from "./pages/topic.js";
 import { TopicsPage } from "./pages/topics.js";
+import { WebhookPage } from "./pages/webhook.js";
 import { hasGrantHere, isAdministrator, maySome } from "./session.js";
 import { T } from "./text.js";
 
@@ -74,6 +75,7 @@ const PAGES = {
   "mailboxes/*": MailboxPage,
   devices: DevicesPage,
   "devices/*": DevicePage,
+  webhook: WebhookPage,
   schedules: SchedulesPage,
   "schedules/*": SchedulePage,
   sagas: SagasPage,

@@ -670,6 +670,7 @@ export const T = {
   itsForward: "Its forward",
   itsPush: "Its push",
   itsWebhook: "Its webhook",
+  webhookOfDomain: "The webhook of the domain",
   mayLoseEvents: "May lose events",
   nearlyFull: "Nearly full",
   newDeadLetters: "{count} in the last hour",
@@ -889,7 +890,7 @@ export const T = {
 
   // pages/overview.js
   deadLettersByKind: "{queues} in queues, {groups} in groups",
-  envelopesInMailboxes: "Envelopes in mailboxes",
+  connectedDevices: "Connected devices",
   historyOfMailboxes: "History of all mailboxes",
   historyOfQueues: "History of all queues",
   messagesInQueues: "Messages in queues",
@@ -1055,4 +1056,16 @@ export const T = {
   noAccessHint: "You have no grant for this page. Ask an administrator for one.",
   noSuchPage: "No such page",
   noSuchPageHint: "Choose a page in the navigation.",
+
+  // pages/webhook.js
+  domainWebhook: "Webhook of the domain",
+  domainWebhookIs: "It calls your gateway for each mailbox without a webhook of its own, so that devices can be woken.",
+  domainWebhookNeedsGrant: "You need the grant admin on the whole domain to see the webhook.",
+  gateway: "Gateway",
+  noDomainWebhook: "This domain has no webhook. To register one, run: restantectl webhook set --all-mailboxes URL",
+  noWebhookDelay: "None",
+  registered: "Registered",
+  showDomainWebhook: "Show the webhook of the domain.",
+  wakeWhenNearlyFull: "Wakes if nearly full",
+  webhookDelay: "Delay",
 };

@@ -17,6 +17,12 @@ import { DispatchBanner, PauseBanner } from "./dispatch.js";
 /** @import { Section } from "../routes.js" */
 /** @import { Item } from "../types.js" */
 
+/** The pages that the navigation does not list. */
+const SECTION_OF_PAGE = new Map([
+  ["inbox", "dead-letters"],
+  ["webhook", "mailboxes"],
+]);
+
 /** The header, the navigation and the present page. */
 export function Frame() {
   const { domain, parts } = address.use();
@@ -51,7 +57,7 @@ export function Frame() {
         <${Sections}
           title=${T.domain}
           sections=${OF_DOMAIN}
-          present=${parts[0] === "inbox" ? "dead-letters" : parts[0]}
+          present=${SECTION_OF_PAGE.get(parts[0]) ?? parts[0]}
         />
         <${Sections} title=${T.installation} sections=${OF_INSTALLATION} present=${parts[0]} />
       </nav>

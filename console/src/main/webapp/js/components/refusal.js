@@ -30,6 +30,7 @@ const CAUSES = {
   MAILBOX_FULL: T.targetIsFull,
   NOT_FOUND: T.targetIsGone,
   FORBIDDEN: T.senderLostGrant,
+  NOT_PERMITTED: T.senderLostGrant,
   DISPATCH_PAUSED: T.targetIsPaused,
   RECOVERY_REQUIRED: T.targetNeedsRepair,
   CONNECT_FAILED: T.endpointIsAway,

@@ -16,6 +16,7 @@ import { fill, html, rich } from "../html.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
 import { SAGAS } from "./sagas.js";
+import { maySeeDomainWebhook } from "./webhook.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item, View } from "../types.js" */
 
@@ -79,6 +80,9 @@ const FAILED_CONSUMERS = ["PUSH_FAILED", "BEAN_FAILED"];
 
 /** @type {Record<string, string>} */
 const SENDERS = { forward: T.itsForward, push: T.itsPush, webhook: T.itsWebhook };
+
+/** The resource of the entry for the webhook of the domain. */
+const ALL_MAILBOXES = "mailboxes/*";
 
 /**
  * Returns the entries with causes above their symptoms. Full resources get the reason `FULL`, which the API lacks.
@@ -146,10 +150,10 @@ function explainQuota({ count, code, quota }) {
  * @param {Item} entry
  * @param {View} since
  */
-function explainFailure({ sender, target, code }, since) {
+function explainFailure({ resource, sender, target, code }, since) {
   const inThisDomain = /^\w+\//.test(target);
   const failure = rich(target ? T.failsToSend : T.senderFails, {
-    sender: SENDERS[sender] ?? T.sending,
+    sender: resource === ALL_MAILBOXES ? T.webhookOfDomain : (SENDERS[sender] ?? T.sending),
     target: inThisDomain ? html`<${Link} to=${target} />` : target,
   });
   return html`<span>${failure} ${causeOf(code)}</span>
@@ -159,6 +163,7 @@ function explainFailure({ sender, target, code }, since) {
 /** @param {Item} entry */
 function linkOf({ reason, resource }) {
   if (resource.startsWith("nodes/")) return pageLink("health");
+  if (resource === ALL_MAILBOXES) return pageLink(maySeeDomainWebhook() ? "webhook" : "mailboxes");
   if (reason === "TIMED_OUT") return pageLink("sagas", { state: reason });
   if (reason === "FAILING" && resource.startsWith("queues/") && !may(SEE_QUEUE, resource))
     return pageLink("forwards", { prefix: resource.split("/")[1] });

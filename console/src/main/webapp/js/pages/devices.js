@@ -10,6 +10,7 @@ import { numberColumn, textColumn, timeColumn } from "../components/table.js";
 import { fill, html } from "../html.js";
 import { isAdministrator, maySome } from "../session.js";
 import { T } from "../text.js";
+import { DomainWebhookLink } from "./webhook.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Field, Item } from "../types.js" */
 
@@ -74,7 +75,7 @@ export function DevicesPage() {
   }
   return html`
     <${Page} title=${T.devices} actions=${[enrolDevice()]}>
-      <p class="lead">${T.devicesAre}</p>
+      <p class="lead">${T.devicesAre} <${DomainWebhookLink} /></p>
       <div class="panel"><${Filters} fields=${fields} />${found}</div>
       ${subject && html`<p class="small muted">${T.subjectSearchMeans}</p>`}
     <//>

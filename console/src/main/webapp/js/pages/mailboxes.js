@@ -10,6 +10,7 @@ import { html } from "../html.js";
 import { isAdministrator, maySome } from "../session.js";
 import { T } from "../text.js";
 import { FULL_COLUMN } from "./topics.js";
+import { DomainWebhookLink, maySeeDomainWebhook } from "./webhook.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item } from "../types.js" */
 
@@ -44,13 +45,17 @@ export function MailboxesPage() {
       empty=${T.noMailboxes}
     >
       ${
-        isAdministrator() &&
+        maySeeDomainWebhook() &&
         html`<p class="lead">
-          <${Link}
-            to="audit"
-            query=${{ action: "mailbox.delete*", domain: address.value.domain }}
-            text=${T.whoDeleted}
-          />
+          <${DomainWebhookLink} />${" "}
+          ${
+            isAdministrator() &&
+            html`<${Link}
+              to="audit"
+              query=${{ action: "mailbox.delete*", domain: address.value.domain }}
+              text=${T.whoDeleted}
+            />`
+          }
         </p>`
       }
     <//>

@@ -84,7 +84,8 @@ function Totals({ totals }) {
   return html`<${Facts}
     large
     of=${[
-      [T.envelopesInMailboxes, mailboxes && total("pendingCount", "mailboxes", "pendingCount")],
+      [T.pendingEnvelopes, mailboxes && total("pendingCount", "mailboxes", "pendingCount")],
+      [T.connectedDevices, totals.connectedDevices !== undefined && numberText(totals.connectedDevices)],
       [T.messagesInQueues, queues && total("storedMessages", "queues", "storedMessages")],
       [T.inFlight, queues && total("inFlightMessages", "queues", "inFlightMessages")],
       [T.deadLetters, (queues || groups) && deadLetterTotal(totals, queues)],

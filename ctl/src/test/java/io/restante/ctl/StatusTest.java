@@ -42,6 +42,14 @@ class StatusTest extends StubbedNodeCase {
         .contains("restantectl resume queue orders");
   }
 
+  @Test
+  void failingWebhookOfTheDomainGetsTheCommandToShowIt() {
+    JsonObject failing = JsonObject.of("reason", "FAILING").with("resource", "mailboxes/*");
+
+    assertThat(status("RUNNING", IDLE.with("attention", List.of(failing))))
+        .contains("restantectl webhook show --all-mailboxes");
+  }
+
   private String status(String dispatch, JsonObject overview) {
     answers.addAll(List.of(JsonObject.EMPTY, JsonObject.of("dispatch", dispatch), overview));
     return restantectl("status", 0);

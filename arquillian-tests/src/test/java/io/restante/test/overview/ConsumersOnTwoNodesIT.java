@@ -8,6 +8,7 @@ import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TwoNodes;
+import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import java.time.Duration;
 import java.util.Map;
@@ -39,5 +40,22 @@ class ConsumersOnTwoNodesIT {
         .atMost(Duration.ofMinutes(1))
         .until(() -> own.admin(1).get(path).text("waitingReceives").equals("0"));
     assertThat(own.admin(1).get(path).json().has("lastReceiveAt")).isTrue();
+  }
+
+  @Test
+  void connectedDeviceCountsOnTheOtherNode() {
+    OwnServer own = TwoNodes.running();
+    TestDomain domain = TestDomain.newDomain(own.admin(0));
+    RestMailbox mailbox = domain.mailbox();
+    String path = "/domains/" + domain.domain() + "/overview";
+
+    CompletableFuture<Reply> pull =
+        CompletableFuture.supplyAsync(() -> mailbox.pull("waitSeconds=25"));
+
+    await()
+        .atMost(Duration.ofSeconds(24))
+        .until(() -> own.admin(1).get(path).json().at("/totals/connectedDevices").asInt() == 1);
+    mailbox.submit("m1").expect(201);
+    pull.join().expect(200);
   }
 }

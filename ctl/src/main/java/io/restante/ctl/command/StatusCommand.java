@@ -146,6 +146,10 @@ final class StatusCommand implements Action {
     if (entry.has("code") && entry.text("code").startsWith("maxPending")) {
       return Optional.of(limitOfMailbox(entry));
     }
+    if (entry.text("resource").equals("mailboxes/*")) {
+      return Optional.of(
+          "The webhook of the domain fails. See: restantectl webhook show --all-mailboxes");
+    }
     if (entry.text("reason").equals("PAUSED")) {
       String resource = entry.text("resource");
       return Optional.of(

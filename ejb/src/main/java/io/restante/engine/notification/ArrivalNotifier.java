@@ -207,7 +207,8 @@ public class ArrivalNotifier implements ChangeListener {
     return !allWaiters.isEmpty();
   }
 
-  Set<ResourceId> awaited(ResourceKind kind) {
+  /** Returns a view of the resources of a kind for which a consumer waits on this node. */
+  public Set<ResourceId> awaited(ResourceKind kind) {
     return waiting(kind).keySet();
   }
 

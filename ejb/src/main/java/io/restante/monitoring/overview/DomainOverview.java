@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * The overview of a domain, as far as a caller may read it.
  *
- * @param totals has a value for each total
+ * @param totals has a value for each total, but may lack {@link DomainTotal#CONNECTED_DEVICES}
  */
 public record DomainOverview(
     List<Attention> attention, List<OverviewFinding> findings, Map<DomainTotal, Long> totals) {}

@@ -7,5 +7,8 @@ public enum DomainTotal {
   DEAD_LETTER_MESSAGES,
   PENDING_ENVELOPES,
   GROUP_LAG,
-  GROUP_DEAD_LETTERS
+  GROUP_DEAD_LETTERS,
+
+  /** Is counted only for a caller who may read all mailboxes. */
+  CONNECTED_DEVICES
 }

@@ -56,7 +56,9 @@ public final class OverviewBuilder {
     this.domainId = domainId;
     this.now = now;
     this.grants = grants;
-    Stream.of(DomainTotal.values()).forEach(total -> totals.put(total, 0L));
+    Stream.of(DomainTotal.values())
+        .filter(total -> total != DomainTotal.CONNECTED_DEVICES)
+        .forEach(total -> totals.put(total, 0L));
   }
 
   public String domain() {

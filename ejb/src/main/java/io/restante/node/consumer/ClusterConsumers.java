@@ -3,6 +3,8 @@ package io.restante.node.consumer;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.identifier.Address;
+import io.restante.mailbox.administration.MailboxDescription;
+import io.restante.monitoring.overview.DomainTotal;
 import io.restante.monitoring.overview.OverviewBuilder;
 import io.restante.monitoring.overview.OverviewFinding;
 import io.restante.monitoring.overview.OverviewPart;
@@ -21,8 +23,8 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 
 /**
- * Lists the consumers of a queue or group across all nodes, and reports failing MDBs in the
- * overview.
+ * Lists the consumers of a queue or group across all nodes, and reports failing MDBs and the number
+ * of connected devices in the overview.
  */
 @ApplicationScoped
 public class ClusterConsumers implements OverviewPart {
@@ -35,6 +37,7 @@ public class ClusterConsumers implements OverviewPart {
   @Inject private LocalConsumers local;
   @Inject private ConsumerStore store;
   @Inject private AccessControl access;
+  @Inject private MailboxDescription mailboxes;
   @Inject private NotificationSwitch notifications;
   @Inject private Clock clock;
 
@@ -74,13 +77,20 @@ public class ClusterConsumers implements OverviewPart {
 
   @Override
   public void addTo(OverviewBuilder overview) {
-    store
-        .withOtherNodes(local.attached(LocalConsumers.Kind.BEAN))
-        .forEach(
-            (source, use) ->
-                use.consumers().stream()
-                    .filter(bean -> bean.error() != null)
-                    .forEach(bean -> add(overview, source, bean)));
+    Map<String, Consumption> own = local.attached(LocalConsumers.Kind.BEAN);
+    own.putAll(local.connectedMailboxes());
+    Map<String, Consumption> all = store.withOtherNodes(own);
+    if (overview.mayReadAll(mailboxes)) {
+      overview.add(
+          DomainTotal.CONNECTED_DEVICES,
+          all.getOrDefault(LocalConsumers.mailboxesOf(overview.domain()), Consumption.NONE)
+              .waitingReceives());
+    }
+    all.forEach(
+        (source, use) ->
+            use.consumers().stream()
+                .filter(bean -> bean.error() != null)
+                .forEach(bean -> add(overview, source, bean)));
   }
 
   private void add(OverviewBuilder overview, String source, SourceConsumer bean) {

@@ -7,6 +7,7 @@ import io.restante.identifier.UnicodeText;
 import io.restante.node.ThisNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ public class LocalConsumers {
   @Inject private ArrivalNotifier arrivals;
   @Inject private ThisNode node;
   @Inject private LastReceiveTimes receives;
+  @Inject private ConnectedMailboxes mailboxes;
+  @Inject private Clock clock;
 
   private final Map<Kind, Supplier<Stream<AttachedConsumer>>> reporters = new ConcurrentHashMap<>();
 
@@ -49,6 +52,11 @@ public class LocalConsumers {
     return "/domains/" + source.domain() + "/" + source.resource();
   }
 
+  /** Returns the source whose waiting receives are the connected mailboxes of a domain. */
+  static String mailboxesOf(String domain) {
+    return "/domains/" + domain + "/mailboxes/*";
+  }
+
   /** Waits up to two seconds for the AMQP connections. */
   Map<String, Consumption> all() {
     Map<String, Consumption> all = attached(Kind.values());
@@ -66,6 +74,18 @@ public class LocalConsumers {
                   new Consumption(last.time(), waiting, List.of()),
                   Consumption::plus);
             });
+    all.putAll(connectedMailboxes());
+    return all;
+  }
+
+  /** Returns one source for each domain, because the names of mailboxes are personal. */
+  Map<String, Consumption> connectedMailboxes() {
+    Map<String, Consumption> all = new HashMap<>();
+    mailboxes
+        .countByDomain()
+        .forEach(
+            (domain, count) ->
+                all.put(mailboxesOf(domain), new Consumption(clock.instant(), count, List.of())));
     return all;
   }
 

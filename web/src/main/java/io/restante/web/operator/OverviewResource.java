@@ -39,7 +39,8 @@ public class OverviewResource {
       long deadLetterMessages,
       long pendingCount,
       long groupLag,
-      long groupDeadLetters) {}
+      long groupDeadLetters,
+      Long connectedDevices) {}
 
   @GET
   @Operation(
@@ -59,6 +60,7 @@ public class OverviewResource {
             totals.get(DomainTotal.DEAD_LETTER_MESSAGES),
             totals.get(DomainTotal.PENDING_ENVELOPES),
             totals.get(DomainTotal.GROUP_LAG),
-            totals.get(DomainTotal.GROUP_DEAD_LETTERS)));
+            totals.get(DomainTotal.GROUP_DEAD_LETTERS),
+            totals.get(DomainTotal.CONNECTED_DEVICES)));
   }
 }
