@@ -153,6 +153,7 @@ CREATE TABLE `domain_webhook` (
   `failing_since` datetime(3) DEFAULT NULL,
   `last_error` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `delay_seconds` int(11) NOT NULL DEFAULT 0,
+  `wake_when_nearly_full` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`domain_id`),
   CONSTRAINT `domain_webhook_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
@@ -340,6 +341,7 @@ CREATE TABLE `mailbox_webhook` (
   `failing_since` datetime(3) DEFAULT NULL,
   `last_error` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `delay_seconds` int(11) NOT NULL DEFAULT 0,
+  `wake_when_nearly_full` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`mailbox_id`),
   CONSTRAINT `mailbox_webhook_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`) ON DELETE CASCADE,
   CONSTRAINT `mailbox_webhook_failing` CHECK (`failing_since` is null or `failed_at` is not null and `failed_at` >= `failing_since` and `last_error` is not null)

@@ -181,8 +181,10 @@ class WriteRoutesIT {
     prints("webhook show bob", "/mail");
     ctl.ok("webhook delete bob --yes");
     ctl.ok("delete mailbox bob --yes --force");
-    ctl.ok("webhook set --all-mailboxes --delay 1m", endpoint.url("/wake"));
-    assertThat(ctl.ok("webhook show --all-mailboxes")).containsPattern("delaySeconds +60");
+    ctl.ok("webhook set --all-mailboxes --delay 1m --wake-when-nearly-full", endpoint.url("/wake"));
+    assertThat(ctl.ok("webhook show --all-mailboxes"))
+        .containsPattern("delaySeconds +60")
+        .containsPattern("wakeWhenNearlyFull +true");
     ctl.ok("webhook delete --all-mailboxes --yes");
     ctl.ok("device enrol phone");
     ctl.ok("device erase phone --yes");

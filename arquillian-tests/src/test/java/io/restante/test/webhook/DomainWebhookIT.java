@@ -8,6 +8,7 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import io.restante.test.request.Rows;
+import io.restante.test.start.Timers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -93,6 +94,48 @@ class DomainWebhookIT extends WakeUpCase {
 
   @Test
   @Tag("slow")
+  void disabledDeviceIsNotWokenButAnotherReceiverOfItsMailboxIs() {
+    register(domainWebhook, 0).expect(201);
+    String id = enrol("phone");
+    RestMailbox phone = domain.mailboxNamed("phone");
+    phone.submit("m1").expect(201);
+    awaitEvents("o.state = 'DONE'", 1);
+
+    domain.admin().delete("/principals/" + id).expect(204);
+    phone.submit("m2").expect(201);
+    awaitEvents(OPEN, 0);
+    gateway.register(phone, "/own");
+    phone.submit("m3").expect(201);
+    awaitEvents(OPEN, 0);
+
+    assertThat(gateway.calls()).map(WebhookReceiver.Call::path).containsExactly("/in", "/own");
+    assertThat(domain.admin().get(domainWebhook).json().has("lastError")).isFalse();
+  }
+
+  @Test
+  @Tag("slow")
+  void noWebhookIsCalledAfterAnErasureHasBegun() {
+    register(domainWebhook, DELAY).expect(201);
+    enrol("phone");
+    enrol("tablet");
+    gateway.register(domain.mailboxNamed("tablet"), "/own");
+    domain.mailboxNamed("phone").submit("m1").expect(201);
+
+    Timers.without(
+        "erase principals",
+        () -> {
+          domain.admin().delete(domainPath + "/devices/phone").expect(202);
+          domain.admin().delete(domainPath + "/devices/tablet").expect(202);
+          domain.mailboxNamed("tablet").submit("m1").expect(201);
+          passDelay();
+          assertThat(events("o.state = 'DONE'")).isEqualTo(2);
+        });
+
+    assertThat(gateway.calls()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
   void busyGatewayCostsNoAttemptAndKeepsOneEventForAMailbox() {
     gateway.answering(503);
     register(domainWebhook, 0).expect(201);
@@ -166,5 +209,14 @@ class DomainWebhookIT extends WakeUpCase {
 
     assertThat(Rows.count("SELECT COUNT(*) FROM domain_webhook WHERE domain_id = ?", id)).isZero();
     Refusals.require(register(domainWebhook, 0), 404, "NOT_FOUND");
+  }
+
+  /** Returns the id of the device's principal. */
+  private String enrol(String name) {
+    return domain
+        .admin()
+        .put(domainPath + "/devices/" + name, Map.of())
+        .expect(201)
+        .text("principalId");
   }
 }

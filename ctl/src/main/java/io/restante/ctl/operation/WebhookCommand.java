@@ -66,6 +66,11 @@ public final class WebhookCommand {
         description = "Call only if an envelope is still pending after this time. Default: 0.")
     Integer delaySeconds;
 
+    @Option(
+        names = "--wake-when-nearly-full",
+        description = "Also call for an envelope that does not wake, if it nearly fills a quota.")
+    boolean wakeWhenNearlyFull;
+
     @Override
     public ExitCode run(Session session) {
       if (arguments.size() != (ofDomain ? 1 : 2)) {
@@ -74,7 +79,8 @@ public final class WebhookCommand {
       Address owner = owner(session, ofDomain ? null : arguments.get(0));
       JsonObject body =
           JsonObject.of("url", arguments.get(arguments.size() - 1))
-              .with("delaySeconds", delaySeconds);
+              .with("delaySeconds", delaySeconds)
+              .with("wakeWhenNearlyFull", wakeWhenNearlyFull ? true : null);
       JsonObject webhook = session.api().call(owner.put("/webhook", body));
       session.terminal().note("Set the webhook of the " + owner + ".");
       session.result(webhook, webhook.text("secret"));

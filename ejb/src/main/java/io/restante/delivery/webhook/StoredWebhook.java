@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.store.WakeUpStore.MailboxSnapshot;
 import io.restante.platform.keys.KeyRing;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ record StoredWebhook(
     byte[] encryptedTarget,
     long encryptionKey,
     int delaySeconds,
+    boolean wakeWhenNearlyFull,
     Instant createdAt,
     Instant succeededAt,
     Instant failedAt,
@@ -41,6 +43,14 @@ record StoredWebhook(
     return isShared()
         ? access.allows(creator, Capability.ADMIN, mailbox.domain(), WebhookScope.WHOLE_DOMAIN)
         : access.allows(creator, Capability.MAILBOX_RECEIVE, mailbox);
+  }
+
+  /**
+   * Returns false if nobody is to be woken for a mailbox. The own webhook of a disabled device's
+   * mailbox is still called, because another principal may have registered it, and receive.
+   */
+  boolean serves(MailboxSnapshot mailbox) {
+    return !mailbox.isBeingErased() && !(isShared() && mailbox.isDeviceDisabled());
   }
 
   /** Returns the JSON of a call. No character of a name needs an escape. */
@@ -77,7 +87,14 @@ record StoredWebhook(
 
   WebhookState state(WebhookUrl url) {
     return new WebhookState(
-        url.text(), delaySeconds, createdAt, succeededAt, failedAt, failingSince, lastError);
+        url.text(),
+        delaySeconds,
+        wakeWhenNearlyFull,
+        createdAt,
+        succeededAt,
+        failedAt,
+        failingSince,
+        lastError);
   }
 
   private static boolean isOld(Instant recorded, Instant now) {

@@ -60,7 +60,8 @@ public class WebhookDelivery {
 
   /**
    * Returns the webhook of a mailbox, or else that of its domain. Returns nothing if there is no
-   * webhook, or if it has a delay and no envelope needs a call.
+   * webhook, if the device is not to be woken, or if the webhook has a delay and no envelope needs
+   * a call.
    *
    * @throws io.restante.platform.keys.MissingKeyException if this node does not have the encryption
    *     key
@@ -112,7 +113,8 @@ public class WebhookDelivery {
   private Optional<StoredWebhook> webhookOf(MailboxSnapshot mailbox) {
     Optional<StoredWebhook> own =
         mailbox.hasOwnWebhook() ? store.read(WebhookScope.MAILBOX, mailbox.id()) : Optional.empty();
-    return own.or(() -> store.read(WebhookScope.DOMAIN, mailbox.domainId()));
+    return own.or(() -> store.read(WebhookScope.DOMAIN, mailbox.domainId()))
+        .filter(webhook -> webhook.serves(mailbox));
   }
 
   private Optional<DueWebhook> due(StoredWebhook webhook, MailboxSnapshot mailbox) {
@@ -121,7 +123,7 @@ public class WebhookDelivery {
     Optional<Instant> dueAt =
         delay == 0
             ? Optional.of(now)
-            : mailboxes.oldestWaking(mailbox, now).map(accepted -> accepted.plusSeconds(delay));
+            : oldestWaking(webhook, mailbox, now).map(accepted -> accepted.plusSeconds(delay));
     return dueAt.map(
         time ->
             new DueWebhook(
@@ -130,5 +132,13 @@ public class WebhookDelivery {
                 webhook.isAllowed(access, mailbox.address()),
                 webhook.target(keys).orElse(null),
                 time.isAfter(now) ? time : null));
+  }
+
+  private Optional<Instant> oldestWaking(
+      StoredWebhook webhook, MailboxSnapshot mailbox, Instant now) {
+    Optional<Instant> oldest = mailboxes.oldestWaking(mailbox, now);
+    return oldest.isEmpty() && webhook.wakeWhenNearlyFull()
+        ? mailboxes.oldestIfNearlyFull(mailbox, now)
+        : oldest;
   }
 }

@@ -47,7 +47,7 @@ public class WebhookService {
    *
    * @param secret the secret with which its calls are signed. It is not shown again
    */
-  public record RegisteredWebhook(String url, int delaySeconds, String secret, Instant createdAt) {
+  public record RegisteredWebhook(WebhookDefinition definition, String secret, Instant createdAt) {
     @Override
     public String toString() {
       return "a webhook registered at " + createdAt;
@@ -138,17 +138,15 @@ public class WebhookService {
 
   private UpsertResult<RegisteredWebhook> register(
       Caller caller, WebhookScope scope, long id, WebhookDefinition wanted) {
+    if (wanted.wakeWhenNearlyFull()) {
+      versions.requireNearlyFullWakeUps();
+    }
     WebhookSecret secret = WebhookSecret.generate();
     byte[] target = new WebhookTarget(wanted.url(), secret).encrypt(keys, scope.purpose(id));
     boolean replaced = store.remove(scope, id);
     Instant now = clock.instant();
-    store.add(
-        scope,
-        id,
-        new WebhookStore.NewWebhook(caller.principalId(), target, wanted.delaySeconds(), now));
-    return new UpsertResult<>(
-        new RegisteredWebhook(wanted.url().text(), wanted.delaySeconds(), secret.text(), now),
-        !replaced);
+    store.add(scope, id, new WebhookStore.NewWebhook(caller.principalId(), target, wanted, now));
+    return new UpsertResult<>(new RegisteredWebhook(wanted, secret.text(), now), !replaced);
   }
 
   private void delete(WebhookScope scope, long id) {

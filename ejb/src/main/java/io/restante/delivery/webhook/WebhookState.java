@@ -14,6 +14,7 @@ import java.time.Instant;
 public record WebhookState(
     String url,
     int delaySeconds,
+    boolean wakeWhenNearlyFull,
     Instant createdAt,
     Instant succeededAt,
     Instant failedAt,

@@ -20,14 +20,14 @@ import java.util.Optional;
 class WebhookStore {
   private static final String READ =
       """
-      SELECT principal, target, encryption_key, delay_seconds, created_at, succeeded_at, failed_at,
-        failing_since, last_error FROM %s WHERE %s = ?
+      SELECT principal, target, encryption_key, delay_seconds, wake_when_nearly_full, created_at,
+        succeeded_at, failed_at, failing_since, last_error FROM %s WHERE %s = ?
       """;
 
   private static final String ADD =
       """
-      INSERT INTO %s (%s, principal, target, encryption_key, delay_seconds, created_at)
-        VALUES (?, ?, ?, ?, ?, ?)
+      INSERT INTO %s (%s, principal, target, encryption_key, delay_seconds, wake_when_nearly_full,
+        created_at) VALUES (?, ?, ?, ?, ?, ?, ?)
       """;
 
   private static final String REMOVE = "DELETE FROM %s WHERE %s = ?";
@@ -41,7 +41,8 @@ class WebhookStore {
   @PersistenceContext private EntityManager entities;
 
   /** The columns of a webhook that has had no call. */
-  record NewWebhook(String principal, byte[] target, int delaySeconds, Instant createdAt) {}
+  record NewWebhook(
+      String principal, byte[] target, WebhookDefinition definition, Instant createdAt) {}
 
   void add(WebhookScope scope, long id, NewWebhook row) {
     sql(ADD, scope)
@@ -51,7 +52,8 @@ class WebhookStore {
             row.principal(),
             row.target(),
             keyOf(row.target()),
-            row.delaySeconds(),
+            row.definition().delaySeconds(),
+            row.definition().wakeWhenNearlyFull(),
             row.createdAt());
   }
 
@@ -93,6 +95,7 @@ class WebhookStore {
                     row.bytes(),
                     row.number(),
                     row.integer(),
+                    row.flag(),
                     row.instant(),
                     row.instant(),
                     row.instant(),

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * Refuses input that another running node could not read during a rolling upgrade. This concerns
- * builds before migration 018, 022, 023, 026, 028, 033 to 035, or 040. While such a build runs,
+ * builds before migration 018, 022, 023, 026, 028, 033 to 035, 040 or 042. While such a build runs,
  * each method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
  */
 @ApplicationScoped
@@ -23,6 +23,7 @@ public class MixedVersionGuard {
   private static final int ALL_OF_JMS_MIGRATION = 34;
   private static final int FURTHER_MOVES_MIGRATION = 35;
   private static final int WAKE_UPS_MIGRATION = 40;
+  private static final int NEARLY_FULL_WAKE_UPS_MIGRATION = 42;
 
   @Inject private MixedVersions versions;
 
@@ -121,6 +122,11 @@ public class MixedVersionGuard {
    */
   public void requireWakeUps(String feature) {
     versions.require(WAKE_UPS_MIGRATION, feature);
+  }
+
+  /** Requires that all nodes wake a mailbox that is nearly full, if its webhook asks for it. */
+  public void requireNearlyFullWakeUps() {
+    versions.require(NEARLY_FULL_WAKE_UPS_MIGRATION, "Webhooks with wakeWhenNearlyFull");
   }
 
   /** Requires that all nodes can read the size limit of a queue or a topic. */

@@ -67,6 +67,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final Map<Identity, EnvelopeHead> quarantined = new HashMap<>();
   private final Set<Long> withNewEnvelopes = new LinkedHashSet<>();
   private final Set<Long> toWake = new HashSet<>();
+  private final Set<Long> nearlyFilled = new HashSet<>();
   private final SortedSet<Long> changed = new TreeSet<>();
   private final Map<Identity, StoredEnvelope> accepted = new LinkedHashMap<>();
   private final List<EnvelopeHead> toDelete = new ArrayList<>();
@@ -275,6 +276,11 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   /** Stores a new envelope. The caller has checked that the mailbox allows it and has room. */
   EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft) {
+    if (mailbox.isWokenBy(draft)) {
+      toWake.add(mailbox.id());
+    } else if (mailbox.isServedByWebhook() && comesNearLimit(mailbox, draft)) {
+      nearlyFilled.add(mailbox.id());
+    }
     StoredEnvelope envelope = mailbox.accept(draft, now(), config().maxTtl());
     EnvelopeHead head = envelope.head();
     accepted.put(head.identity(), envelope);
@@ -282,10 +288,16 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     senders.add(mailbox, head);
     changed.add(mailbox.id());
     withNewEnvelopes.add(mailbox.id());
-    if (mailbox.isWokenBy(draft)) {
-      toWake.add(mailbox.id());
-    }
     return head;
+  }
+
+  /** Returns true if a new envelope brings its mailbox, or its sender, near a limit. */
+  private boolean comesNearLimit(Mailbox mailbox, EnvelopeDraft draft) {
+    MailboxSpace more = new MailboxSpace(1, draft.body().length());
+    MailboxSpace before = mailbox.pending();
+    return (!mailbox.isNearQuota(before) && mailbox.isNearQuota(before.plus(more)))
+        || (draft.kind() == EnvelopeKind.MESSAGE
+            && senders.comesNearShare(mailbox, draft.sender(), more));
   }
 
   /**
@@ -393,6 +405,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     savepoint.keep(tombstones);
     savepoint.keep(withNewEnvelopes);
     savepoint.keep(toWake);
+    savepoint.keep(nearlyFilled);
     savepoint.keep(changed);
     savepoint.keep(accepted);
     savepoint.keep(toDelete);
@@ -417,6 +430,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     modified.stream().filter(Mailbox::needsFirstSequence).forEach(this::updateFirstSequence);
     stores.mailboxes().saveCounters(modified);
     changed.clear();
+    toWake.addAll(stores.wakeUps().wakingWhenNearlyFull(nearlyFilled));
     for (long id : withNewEnvelopes) {
       if (toWake.contains(id)) {
         work.add(mailboxes.get(id).webhook(now()));

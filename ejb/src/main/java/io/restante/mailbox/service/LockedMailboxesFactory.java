@@ -10,6 +10,7 @@ import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.SenderStore;
+import io.restante.mailbox.store.WakeUpStore;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.metrics.MetricDefinition;
 import jakarta.annotation.PostConstruct;
@@ -37,6 +38,7 @@ class LockedMailboxesFactory implements ParticipantFactory {
   @Inject private QuarantineStore quarantine;
   @Inject private EnvelopeDecryption decryption;
   @Inject private SenderStore senders;
+  @Inject private WakeUpStore wakeUps;
   @Inject private MailboxConfig config;
   @Inject private MeterFactory meters;
   private MailboxStores stores;
@@ -51,6 +53,7 @@ class LockedMailboxesFactory implements ParticipantFactory {
             quarantine,
             decryption,
             senders,
+            wakeUps,
             config,
             meters.counter(EXPIRED));
     LOG.infof("Settings of mailboxes: %s.", config);

@@ -8,6 +8,7 @@ import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.SenderStore;
+import io.restante.mailbox.store.WakeUpStore;
 
 /** The stores and other beans that a transaction needs for its mailboxes. */
 record MailboxStores(
@@ -17,5 +18,6 @@ record MailboxStores(
     QuarantineStore quarantine,
     EnvelopeDecryption decryption,
     SenderStore senders,
+    WakeUpStore wakeUps,
     MailboxConfig config,
     Counter expired) {}

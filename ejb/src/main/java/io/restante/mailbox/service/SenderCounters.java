@@ -67,6 +67,17 @@ final class SenderCounters {
             .plus(more));
   }
 
+  /** Returns true if the room of one more envelope brings a sender near its share. */
+  boolean comesNearShare(Mailbox mailbox, String sender, MailboxSpace more) {
+    if (!mailbox.hasShare()) {
+      return false;
+    }
+    SenderKey key = new SenderKey(mailbox.id(), sender);
+    // The second phase of a prepared commit has not announced its sender.
+    load(Stream.of(key));
+    return !mailbox.isNearShare(taken(key)) && mailbox.isNearShare(taken(key).plus(more));
+  }
+
   void add(Mailbox mailbox, EnvelopeHead envelope) {
     change(mailbox, envelope, new MailboxSpace(1, envelope.bodyBytes()));
   }

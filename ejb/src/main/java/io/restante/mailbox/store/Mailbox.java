@@ -201,9 +201,14 @@ public class Mailbox {
     return quarantinedCount > 0;
   }
 
+  /** Returns true if the mailbox or its domain has a webhook. */
+  public boolean isServedByWebhook() {
+    return webhookDelay != null;
+  }
+
   /** Returns true if a new envelope needs an event for a webhook. */
   public boolean isWokenBy(EnvelopeDraft draft) {
-    return webhookDelay != null
+    return isServedByWebhook()
         && draft.wake()
         && (webhookDelay == 0 || draft.kind() == EnvelopeKind.MESSAGE);
   }
@@ -294,6 +299,21 @@ public class Mailbox {
   public boolean isWithinShare(MailboxSpace taken) {
     return (maxPendingCountPerSender == null || taken.envelopes() <= maxPendingCountPerSender)
         && (maxPendingBytesPerSender == null || taken.bytes() <= maxPendingBytesPerSender);
+  }
+
+  /** Returns the room that the pending envelopes take. */
+  public MailboxSpace pending() {
+    return new MailboxSpace(pendingCount, pendingBytes);
+  }
+
+  /** Returns true if this room nearly fills the mailbox. */
+  public boolean isNearQuota(MailboxSpace taken) {
+    return taken.isNear(maxPendingCount, maxPendingBytes, maxEnvelopeBytes);
+  }
+
+  /** Returns true if this room nearly fills the share of one sender. */
+  public boolean isNearShare(MailboxSpace taken) {
+    return taken.isNear(maxPendingCountPerSender, maxPendingBytesPerSender, maxEnvelopeBytes);
   }
 
   /** Returns true if the mailbox has room for one more envelope of this size. */

@@ -59,6 +59,10 @@ public class SenderStore {
       BulkInsert.into("mailbox_sender", COLUMNS, SenderStore::bind)
           .orUpdate("pending_count", "pending_bytes");
 
+  private static final SqlStatement LARGEST =
+      new SqlStatement(
+          "SELECT COALESCE(MAX(pending_count), 0), COALESCE(MAX(pending_bytes), 0)"
+              + " FROM mailbox_sender WHERE mailbox_id = ?");
   private static final SqlStatement DELETE_ALL =
       new SqlStatement("DELETE FROM mailbox_sender WHERE mailbox_id = ?");
   private static final SqlStatement COUNT_ALL =
@@ -85,6 +89,13 @@ public class SenderStore {
           .forEach(row -> counters.put(row.getKey(), row.getValue()));
     }
     return counters;
+  }
+
+  /** Returns the most envelopes and the most bytes that a sender has, read without a lock. */
+  MailboxSpace largest(long mailboxId) {
+    return LARGEST
+        .list(entities, row -> new MailboxSpace(row.number(), row.number()), mailboxId)
+        .get(0);
   }
 
   /** Stores counters. A sender without envelopes loses its row. */

@@ -1,12 +1,17 @@
 package io.restante.mailbox.store;
 
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -15,35 +20,70 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class WakeUpStore {
+  /** Release 6 can leave a {@code woken_sequence} beyond the end. Such a value counts as none. */
+  private static final String WOKEN = "IF(m.woken_sequence < m.next_sequence, m.woken_sequence, 0)";
+
   private static final SqlStatement SNAPSHOT =
       new SqlStatement(
           """
-          SELECT d.name, m.name, m.domain_id, m.webhook,
-              GREATEST(m.first_sequence, m.woken_sequence + 1), m.next_sequence - 1
-            FROM mailbox m JOIN domain d ON d.id = m.domain_id WHERE m.id = ?
-          """);
+          SELECT d.name, m.name, m.domain_id, m.webhook, GREATEST(m.first_sequence, %s + 1),
+              m.next_sequence - 1, m.last_accepted_at,
+              p.disabled_at IS NOT NULL, p.erasing_since IS NOT NULL
+            FROM mailbox m JOIN domain d ON d.id = m.domain_id
+              LEFT JOIN device v ON v.mailbox_id = m.id LEFT JOIN principal p ON p.id = v.principal
+            WHERE m.id = ?
+          """
+              .formatted(WOKEN));
+
+  private static final String OLDEST =
+      """
+      SELECT e.accepted_at FROM envelope e FORCE INDEX (PRIMARY)
+        WHERE e.mailbox_id = ? AND e.sequence >= ? AND e.sequence <= ? %s
+          AND (e.expires_at IS NULL OR e.expires_at > ?) ORDER BY e.sequence LIMIT 1
+      """;
 
   private static final SqlStatement OLDEST_WAKING =
+      new SqlStatement(OLDEST.formatted("AND e.wake AND e.kind = 0"));
+  private static final SqlStatement OLDEST_OF_ALL = new SqlStatement(OLDEST.formatted(""));
+
+  private static final SqlStatement WAKING_WHEN_NEARLY_FULL =
       new SqlStatement(
           """
-          SELECT e.accepted_at FROM envelope e FORCE INDEX (PRIMARY)
-            WHERE e.mailbox_id = ? AND e.sequence >= ? AND e.sequence <= ? AND e.wake AND e.kind = 0
-              AND (e.expires_at IS NULL OR e.expires_at > ?) ORDER BY e.sequence LIMIT 1
+          SELECT m.id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+            STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id
+            WHERE IF(m.webhook,
+              (SELECT w.wake_when_nearly_full FROM mailbox_webhook w WHERE w.mailbox_id = m.id),
+              (SELECT d.wake_when_nearly_full FROM domain_webhook d WHERE d.domain_id = m.domain_id))
           """);
 
   private static final SqlStatement LOCK_IF_FREE =
-      new SqlStatement("SELECT woken_sequence FROM mailbox WHERE id = ? FOR UPDATE SKIP LOCKED");
+      new SqlStatement(
+          "SELECT %s, m.next_sequence - 1, m.last_accepted_at".formatted(WOKEN)
+              + " FROM mailbox m WHERE m.id = ? FOR UPDATE SKIP LOCKED");
+
+  private static final SqlStatement NEWEST_ACCEPTED_AT =
+      new SqlStatement(
+          """
+          SELECT e.accepted_at FROM envelope e FORCE INDEX (PRIMARY)
+            WHERE e.mailbox_id = ? AND e.sequence >= ? AND e.sequence <= ?
+            ORDER BY e.sequence DESC LIMIT 1
+          """);
 
   private static final SqlStatement MARK_WOKEN =
       new SqlStatement("UPDATE mailbox SET woken_sequence = ? WHERE id = ?");
 
   @PersistenceContext private EntityManager entities;
+  @Inject private MailboxStore mailboxes;
+  @Inject private SenderStore senders;
 
   /**
    * A mailbox before a call.
    *
    * @param first all envelopes below this sequence are removed, or have had their call
    * @param last the last committed sequence
+   * @param lastAcceptedAt null if the mailbox has never had an envelope
+   * @param isDeviceDisabled whether the mailbox belongs to a disabled device
+   * @param isBeingErased whether the erasure of its device has begun
    */
   public record MailboxSnapshot(
       long id,
@@ -51,7 +91,12 @@ public class WakeUpStore {
       long domainId,
       boolean hasOwnWebhook,
       long first,
-      long last) {}
+      long last,
+      Instant lastAcceptedAt,
+      boolean isDeviceDisabled,
+      boolean isBeingErased) {}
+
+  private record LockedRow(long woken, long last, Instant lastAcceptedAt) {}
 
   /** Returns a mailbox if it exists. */
   public Optional<MailboxSnapshot> read(long mailboxId) {
@@ -65,7 +110,10 @@ public class WakeUpStore {
                     row.number(),
                     row.flag(),
                     row.number(),
-                    row.number()),
+                    row.number(),
+                    row.instant(),
+                    row.flag(),
+                    row.flag()),
             mailboxId)
         .stream()
         .findFirst();
@@ -73,24 +121,70 @@ public class WakeUpStore {
 
   /** Returns the time of acceptance of the oldest pending envelope that still needs a call. */
   public Optional<Instant> oldestWaking(MailboxSnapshot mailbox, Instant now) {
-    if (mailbox.first() > mailbox.last()) {
-      return Optional.empty();
-    }
-    return OLDEST_WAKING
-        .list(entities, ResultRow::instant, mailbox.id(), mailbox.first(), mailbox.last(), now)
-        .stream()
-        .findFirst();
+    return oldest(OLDEST_WAKING, mailbox, now);
+  }
+
+  /**
+   * Does {@link #oldestWaking} for all envelopes, also those that do not wake. Returns nothing
+   * unless the mailbox or the share of a sender is nearly full.
+   */
+  public Optional<Instant> oldestIfNearlyFull(MailboxSnapshot mailbox, Instant now) {
+    return oldest(OLDEST_OF_ALL, mailbox, now)
+        .filter(any -> mailboxes.read(mailbox.id()).filter(this::isNearlyFull).isPresent());
+  }
+
+  /** Returns those of the mailboxes whose webhook has {@code wakeWhenNearlyFull}. */
+  public List<Long> wakingWhenNearlyFull(Collection<Long> mailboxIds) {
+    return mailboxIds.isEmpty()
+        ? List.of()
+        : WAKING_WHEN_NEARLY_FULL.list(entities, ResultRow::number, JsonList.ofIds(mailboxIds));
   }
 
   /**
    * Locks a mailbox, and stores that the envelopes of the snapshot have had their call. Skips a
-   * locked mailbox, because an application may hold it for long. Then the next event of the mailbox
-   * may repeat the call.
+   * locked mailbox, because an application may hold it for long. Also skips a mailbox that has lost
+   * envelopes of the snapshot. In both cases, the next event of the mailbox may repeat the call.
    */
   public void markWoken(MailboxSnapshot mailbox) {
-    if (LOCK_IF_FREE.list(entities, ResultRow::number, mailbox.id()).stream()
-        .anyMatch(woken -> woken < mailbox.last())) {
+    List<LockedRow> locked =
+        LOCK_IF_FREE.list(
+            entities,
+            row -> new LockedRow(row.number(), row.number(), row.instant()),
+            mailbox.id());
+    if (locked.stream().anyMatch(row -> row.woken() < mailbox.last() && continues(row, mailbox))) {
       MARK_WOKEN.execute(entities, mailbox.last(), mailbox.id());
     }
+  }
+
+  /**
+   * Returns false if a crash of the database has lost submits that the snapshot had seen (ADR 10).
+   * Their sequences are then free again, or belong to envelopes that were accepted later.
+   */
+  private boolean continues(LockedRow row, MailboxSnapshot before) {
+    if (row.last() < before.last()) {
+      return false;
+    }
+    return Objects.equals(row.lastAcceptedAt(), before.lastAcceptedAt())
+        || NEWEST_ACCEPTED_AT
+            .list(entities, ResultRow::instant, before.id(), before.first(), before.last())
+            .stream()
+            .allMatch(
+                accepted ->
+                    before.lastAcceptedAt() != null && !accepted.isAfter(before.lastAcceptedAt()));
+  }
+
+  private boolean isNearlyFull(Mailbox mailbox) {
+    return mailbox.isNearQuota(mailbox.pending())
+        || (mailbox.hasShare() && mailbox.isNearShare(senders.largest(mailbox.id())));
+  }
+
+  private Optional<Instant> oldest(SqlStatement query, MailboxSnapshot mailbox, Instant now) {
+    if (mailbox.first() > mailbox.last()) {
+      return Optional.empty();
+    }
+    return query
+        .list(entities, ResultRow::instant, mailbox.id(), mailbox.first(), mailbox.last(), now)
+        .stream()
+        .findFirst();
   }
 }

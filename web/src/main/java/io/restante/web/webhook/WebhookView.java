@@ -1,5 +1,6 @@
 package io.restante.web.webhook;
 
+import io.restante.delivery.webhook.WebhookDefinition;
 import io.restante.delivery.webhook.WebhookService.RegisteredWebhook;
 import io.restante.delivery.webhook.WebhookState;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record WebhookView(
     String url,
     Integer delaySeconds,
+    Boolean wakeWhenNearlyFull,
     Instant createdAt,
     Instant succeededAt,
     Instant failedAt,
@@ -19,6 +21,7 @@ public record WebhookView(
     return new WebhookView(
         state.url(),
         unlessZero(state.delaySeconds()),
+        unlessFalse(state.wakeWhenNearlyFull()),
         state.createdAt(),
         state.succeededAt(),
         state.failedAt(),
@@ -30,16 +33,30 @@ public record WebhookView(
     return seconds == 0 ? null : seconds;
   }
 
+  private static Boolean unlessFalse(boolean flag) {
+    return flag ? true : null;
+  }
+
   /**
    * A webhook that was just registered.
    *
    * @param secret the key that signs the calls. Only this response shows it
    */
   @Schema(name = "RegisteredWebhook")
-  public record Registered(String url, Integer delaySeconds, String secret, Instant createdAt) {
+  public record Registered(
+      String url,
+      Integer delaySeconds,
+      Boolean wakeWhenNearlyFull,
+      String secret,
+      Instant createdAt) {
     static Registered of(RegisteredWebhook webhook) {
+      WebhookDefinition definition = webhook.definition();
       return new Registered(
-          webhook.url(), unlessZero(webhook.delaySeconds()), webhook.secret(), webhook.createdAt());
+          definition.url().text(),
+          unlessZero(definition.delaySeconds()),
+          unlessFalse(definition.wakeWhenNearlyFull()),
+          webhook.secret(),
+          webhook.createdAt());
     }
   }
 }

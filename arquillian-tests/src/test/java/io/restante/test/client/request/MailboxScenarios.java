@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.client.RestanteClient;
 import io.restante.client.json.JsonObject;
 import io.restante.client.request.MailboxRequests;
+import io.restante.client.request.Webhook;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.DiscardReason;
@@ -47,6 +48,9 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
     mailboxes.putDomainWebhook(fixture.domain(), "http://127.0.0.1:9/", Duration.ofSeconds(5));
     assertThat(mailboxes.findDomainWebhook(fixture.domain()).orElseThrow().number("delaySeconds"))
         .isEqualTo(5);
+    Webhook waking = Webhook.of("http://127.0.0.1:9/").withWakeWhenNearlyFull();
+    assertThat(mailboxes.putDomainWebhook(fixture.domain(), waking).flag("wakeWhenNearlyFull"))
+        .isTrue();
     mailboxes.deleteDomainWebhook(fixture.domain());
     mailboxes.delete(mailbox, false);
     assertThat(mailboxes.find(mailbox)).isEmpty();

@@ -181,7 +181,12 @@ public final class MailboxRequests {
    * @param delay whole seconds, up to 300. With zero, the webhook is called at once
    */
   public JsonObject putWebhook(MailboxAddress mailbox, String url, Duration delay) {
-    return transport.send(path(mailbox).below("/webhook").put(webhook(url, delay))).body();
+    return putWebhook(mailbox, Webhook.of(url).withDelay(delay));
+  }
+
+  /** Registers the webhook of a mailbox with all its settings. */
+  public JsonObject putWebhook(MailboxAddress mailbox, Webhook webhook) {
+    return transport.send(path(mailbox).below("/webhook").put(webhook.toJson())).body();
   }
 
   /** Returns the webhook and the results of its last calls. */
@@ -201,7 +206,12 @@ public final class MailboxRequests {
    * @param delay as in {@link #putWebhook(MailboxAddress, String, Duration)}
    */
   public JsonObject putDomainWebhook(String domain, String url, Duration delay) {
-    return transport.send(path("/domains/{}/webhook", domain).put(webhook(url, delay))).body();
+    return putDomainWebhook(domain, Webhook.of(url).withDelay(delay));
+  }
+
+  /** Registers the webhook of a domain with all its settings. */
+  public JsonObject putDomainWebhook(String domain, Webhook webhook) {
+    return transport.send(path("/domains/{}/webhook", domain).put(webhook.toJson())).body();
   }
 
   /** Returns the webhook of a domain and the results of its last calls. */
@@ -290,14 +300,6 @@ public final class MailboxRequests {
 
   private static List<PendingEnvelope> drained(JsonObject answer) {
     return answer.objects("envelopes", ItemJson::envelope);
-  }
-
-  private static JsonObject webhook(String url, Duration delay) {
-    if (delay.toNanosPart() != 0) {
-      throw new IllegalArgumentException("The delay of a webhook must be whole seconds.");
-    }
-    return JsonObject.of("url", url)
-        .with("delaySeconds", delay.isZero() ? null : delay.toSeconds());
   }
 
   private static Request single(Submission envelope) {
