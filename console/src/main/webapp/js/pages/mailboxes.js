@@ -50,7 +50,7 @@ export function MailboxesPage() {
           <${DomainWebhookLink} />${" "}
           ${
             isAdministrator() &&
-            html`<${Link}
+            html`· <${Link}
               to="audit"
               query=${{ action: "mailbox.delete*", domain: address.value.domain }}
               text=${T.whoDeleted}
