@@ -218,6 +218,7 @@ export const T = {
   expiryQueue: "Queue for expired messages (empty: none)",
   longestDebounce: "Longest debounce (seconds, 0: no limit)",
   lastValue: "Replace by _AMQ_LVQ_NAME",
+  messageGroups: "Order as JMS groups",
   mostMoves: "Most moves of a message (0: one)",
   inFlightLimitPerKey: "Leases for each fairness key (0: no limit)",
   leaseRateLimit: "Leases per second (0: no limit)",

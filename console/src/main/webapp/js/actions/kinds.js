@@ -51,6 +51,7 @@ const DELIVERY = [
 export const QUEUE_FIELDS = [
   ...DELIVERY,
   choiceField("parkedHead", T.afterADeadLetter, ["CONTINUE", "BLOCK"]),
+  { name: "messageGroups", label: T.messageGroups, type: "flag" },
   numberField("maxStoredMessages", T.messageLimit, 100_000),
   numberField("maxStoredBytes", T.sizeLimit, GIB),
   numberField("maxInFlightMessages", T.inFlightLimit, 1_000),

@@ -32,8 +32,8 @@ const HEADERS = { name: "headers", label: T.headers, type: "lines", hint: T.head
  */
 export function sendMessage(queue) {
   const resource = `queues/${queue.queue}`;
-  const keys =
-    queue.ordering === "STRICT_PER_KEY" ? [{ name: "orderingKey", label: T.orderingKey, required: true }] : [];
+  const key = { name: "orderingKey", label: T.orderingKey, required: !queue.messageGroups };
+  const keys = queue.ordering === "STRICT_PER_KEY" ? [key] : [];
   return (
     may("queue:enqueue", resource) && {
       ...sending(resource, queue, "messages", T.sendMeans),

@@ -22,7 +22,7 @@ import java.util.Objects;
  * @param headers up to 32 headers, or null for none. Names are identifiers, and values have up to
  *     1,024 characters. They are stored with the payload
  * @param orderingKey an identifier. Required if the queue has {@link QueueOrdering#STRICT_PER_KEY},
- *     and otherwise null
+ *     optional if it also has {@link QueuePolicy#messageGroups()}, and otherwise null
  * @param notBefore the time before which the message is not delivered, or null. Cut to
  *     milliseconds, in the years 0 to 9999
  * @param expiresAt the time from which on the message is not delivered, or null. It must be in the

@@ -57,6 +57,9 @@ import java.util.random.RandomGenerator;
  * @param maxMoves a message goes to the {@code deadLetterQueue} or {@code expiryQueue} only if it
  *     has had fewer such moves, at most 1,000. Without this setting, it moves once. Null and 0 are
  *     as in {@code maxInFlightPerKey}
+ * @param messageGroups whether ordering keys behave as the message groups of JMS: a delayed message
+ *     joins its key when it is due, and a message without a key waits for no other. It requires
+ *     {@link QueueOrdering#STRICT_PER_KEY}. Null and false are as in {@code lastValue}
  */
 @SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record QueuePolicy(
@@ -83,7 +86,8 @@ public record QueuePolicy(
     String expiryQueue,
     Long maxReplaceDelaySeconds,
     Boolean lastValue,
-    Integer maxMoves) {
+    Integer maxMoves,
+    Boolean messageGroups) {
 
   /** The greatest size of a message that is not large. See {@link #LARGEST_PAYLOAD_LIMIT}. */
   public static final int LARGEST_PAYLOAD = 1 << 20;
@@ -125,6 +129,9 @@ public record QueuePolicy(
     if (parkedHead == ParkedHead.BLOCK && ordering == QueueOrdering.COMPETING) {
       Ranges.exceeded("parkedHead", "BLOCK needs ordering STRICT_PER_KEY");
     }
+    if (isOn(messageGroups) && ordering == QueueOrdering.COMPETING) {
+      Ranges.exceeded("messageGroups", "needs ordering STRICT_PER_KEY");
+    }
     if (maxInFlightPerKey != null) {
       requireWithin("maxInFlightPerKey", maxInFlightPerKey, 0, Long.MAX_VALUE);
     }
@@ -147,6 +154,60 @@ public record QueuePolicy(
         Ranges.exceeded("onExpiry", "must be PARK while the queue has an expiryQueue");
       }
     }
+  }
+
+  /** Creates a policy that does not set {@code messageGroups}. */
+  public QueuePolicy(
+      int maxAttempts,
+      long maxStoredMessages,
+      long maxStoredBytes,
+      long maxInFlightMessages,
+      long maxInFlightBytes,
+      int maxLeaseSeconds,
+      long retryBaseMillis,
+      long retryMaxMillis,
+      double retryFactor,
+      RetryJitter retryJitter,
+      Long maxDeadLetterMessages,
+      Long maxDeadLetterBytes,
+      QueueOrdering ordering,
+      ParkedHead parkedHead,
+      int payloadLimitBytes,
+      Integer maxInFlightPerKey,
+      Double maxLeasesPerSecond,
+      Long defaultTtlSeconds,
+      OnExpiry onExpiry,
+      String deadLetterQueue,
+      String expiryQueue,
+      Long maxReplaceDelaySeconds,
+      Boolean lastValue,
+      Integer maxMoves) {
+    this(
+        maxAttempts,
+        maxStoredMessages,
+        maxStoredBytes,
+        maxInFlightMessages,
+        maxInFlightBytes,
+        maxLeaseSeconds,
+        retryBaseMillis,
+        retryMaxMillis,
+        retryFactor,
+        retryJitter,
+        maxDeadLetterMessages,
+        maxDeadLetterBytes,
+        ordering,
+        parkedHead,
+        payloadLimitBytes,
+        maxInFlightPerKey,
+        maxLeasesPerSecond,
+        defaultTtlSeconds,
+        onExpiry,
+        deadLetterQueue,
+        expiryQueue,
+        maxReplaceDelaySeconds,
+        lastValue,
+        maxMoves,
+        null);
   }
 
   /** Creates a policy that does not set {@code maxMoves}. */
@@ -321,7 +382,8 @@ public record QueuePolicy(
         .expiryQueue(expiryQueue)
         .maxReplaceDelaySeconds(maxReplaceDelaySeconds)
         .lastValue(lastValue)
-        .maxMoves(maxMoves);
+        .maxMoves(maxMoves)
+        .messageGroups(messageGroups);
   }
 
   /** Returns the greatest number of parked messages. */
@@ -347,6 +409,11 @@ public record QueuePolicy(
       throw new RestanteException(
           ErrorCode.CONFLICT,
           "The queue holds messages, so ordering and parkedHead cannot change. Empty it first.");
+    }
+    if (!empty && isOn(messageGroups) != isOn(wanted.messageGroups)) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "The queue holds messages, so messageGroups cannot change. Empty it first.");
     }
   }
 
@@ -418,6 +485,7 @@ public record QueuePolicy(
     private Long maxReplaceDelaySeconds;
     private Boolean lastValue;
     private Integer maxMoves;
+    private Boolean messageGroups;
 
     private Builder() {}
 
@@ -526,6 +594,11 @@ public record QueuePolicy(
       return this;
     }
 
+    public Builder messageGroups(Boolean messageGroups) {
+      this.messageGroups = messageGroups;
+      return this;
+    }
+
     /**
      * Returns the policy.
      *
@@ -556,8 +629,13 @@ public record QueuePolicy(
           expiryQueue,
           maxReplaceDelaySeconds,
           lastValue,
-          maxMoves);
+          maxMoves,
+          messageGroups);
     }
+  }
+
+  private static boolean isOn(Boolean flag) {
+    return flag != null && flag;
   }
 
   private static void requireWithin(String field, long value, long min, long max) {

@@ -29,6 +29,25 @@ class QueuePolicyTest {
   }
 
   @Test
+  void messageGroupsNeedStrictOrderAndChangeOnlyInAnEmptyQueue() {
+    QueuePolicy strict = QueuePolicy.builder().ordering(QueueOrdering.STRICT_PER_KEY).build();
+    QueuePolicy groups = strict.toBuilder().messageGroups(true).build();
+
+    assertThatThrownBy(() -> QueuePolicy.builder().messageGroups(true).build())
+        .hasMessageContainingAll("messageGroups", "STRICT_PER_KEY");
+    assertThatThrownBy(() -> strict.requireChangeable(groups, false))
+        .hasMessageContaining("messageGroups");
+    assertThatThrownBy(() -> groups.requireChangeable(strict, false))
+        .hasMessageContaining("messageGroups");
+    assertThatCode(
+            () -> {
+              strict.requireChangeable(groups, true);
+              strict.requireChangeable(strict.toBuilder().messageGroups(false).build(), false);
+            })
+        .doesNotThrowAnyException();
+  }
+
+  @Test
   void retryDelayAbove366DaysIsRefused() {
     assertThat(policy(YEAR, YEAR, 2).retry().delay(1_000)).isEqualTo(Duration.ofDays(366));
     requireRefused("retryMaxMillis", () -> policy(1, YEAR + 1, 2));

@@ -104,6 +104,23 @@ class IntakeIT extends OnSharedServer {
   }
 
   @Test
+  void sendsOfAnApplicationFollowMessageGroups() {
+    RestQueue queue = queue(Map.of());
+    queue.put(Map.of("ordering", "STRICT_PER_KEY", "messageGroups", true)).expect(200);
+
+    steps.commit(
+        new Step()
+            .send(
+                queue,
+                Map.of("payload", "later", "orderingKey", "k", "notBefore", "2999-01-01T00:00:00Z"))
+            .send(queue, Map.of("payload", "keyed", "orderingKey", "k")));
+    steps.commit(new Step().send(queue, "free"));
+
+    assertThat(Steps.takeAll(queue)).containsExactly("keyed", "free");
+    assertThat(Steps.faults(queue)).isEmpty();
+  }
+
+  @Test
   void generatedIdIsTakenForOtherSendsAndNoMessageIsLost() {
     RestQueue queue = queue(Map.of());
     String id = steps.commit(new Step().send(queue, "first")).get(0);

@@ -143,6 +143,22 @@ class PreparedResourcesIT extends OnH2 {
   }
 
   @Test
+  void preparedSendsFollowMessageGroups() {
+    RestQueue queue =
+        RestQueue.in(domain, Map.of("ordering", "STRICT_PER_KEY", "messageGroups", true));
+    Held inDoubt = ledger.hold(steps("send %s doubtful", queue));
+    queue.put(Map.of("messageGroups", false)).expect(409);
+
+    ledger.commit(steps("send %s later JMSXGroupID=a _AMQ_SCHED_DELIVERY=32000000000000", queue));
+    ledger.commit(steps("send %s grouped JMSXGroupID=a", queue));
+    ledger.commit(steps("send %s free times=2", queue));
+
+    patiently().until(() -> queue.counter("storedMessages") == 4);
+    assertThat(RestQueue.deliveries(queue.receive(Map.of("maxMessages", 10)))).hasSize(3);
+    inDoubt.abort();
+  }
+
+  @Test
   void nothingRefusesAPreparedSend() {
     RestQueue queue = RestQueue.in(domain, Map.of());
     RestTopic topic = RestTopic.in(domain, Map.of());

@@ -181,6 +181,32 @@ abstract class JmsRulesContract {
     }
   }
 
+  @Test
+  void withMessageGroupsNoMessageWaitsForADelayedOne() throws JMSException {
+    admin()
+        .put(queuePath(), Map.of("ordering", "STRICT_PER_KEY", "messageGroups", true))
+        .expect(201);
+    try (JMSContext jms = connect(null)) {
+      Queue queue = jms.createQueue(name);
+      JMSConsumer consumer = jms.createConsumer(queue);
+      for (String group : Arrays.asList("default", "customer 42", null)) {
+        JMSProducer producer = jms.createProducer();
+        if (group != null) {
+          producer.setProperty("JMSXGroupID", group);
+        }
+        producer.setDeliveryDelay(3_600_000).send(queue, "later");
+        producer.setDeliveryDelay(0).send(queue, "now");
+
+        assertThat(next(consumer)).as(group).isEqualTo("now");
+      }
+    }
+
+    String scheduled = queuePath() + "/messages?state=SCHEDULED";
+    assertThat(admin().get(scheduled).expect(200).json().findValuesAsText("orderingKey"))
+        .hasSize(2)
+        .contains("default");
+  }
+
   final String queuePath() {
     return "/domains/main/queues/" + name;
   }

@@ -126,6 +126,20 @@ class MoveRequestsIT {
   }
 
   @Test
+  void targetWithMessageGroupsOrdersOnlyTheGroups() {
+    target.put(Map.of("ordering", "STRICT_PER_KEY", "messageGroups", true)).expect(201);
+    send("to=1&group=anna&delay=3600000");
+    send("from=1&to=3");
+    assertThat(sum(run(Map.of()), "moved")).isEqualTo(3);
+
+    target.enqueueOrdered("new", "anna").expect(201);
+
+    JsonNode received = target.receive(Map.of("maxMessages", 10)).json();
+    assertThat(received.path("deliveries")).hasSize(3);
+    assertThat(received.findValuesAsText("orderingKey")).containsExactly("anna");
+  }
+
+  @Test
   void strictTargetTakesMessagesWithAndWithoutAGroup() {
     target.put(Map.of("ordering", "STRICT_PER_KEY")).expect(201);
     send("to=2&group=anna");

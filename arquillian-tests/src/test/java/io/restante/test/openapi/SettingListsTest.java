@@ -8,6 +8,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Kind;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.queue.OnExpiry;
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.TopicSettings;
@@ -90,6 +91,8 @@ class SettingListsTest {
             .maxReplaceDelaySeconds(1L)
             .lastValue(true)
             .maxMoves(6)
+            .ordering(QueueOrdering.STRICT_PER_KEY)
+            .messageGroups(true)
             .build();
     return Stream.of(
         Arguments.of(queue, "QueueRequest", "protected"),

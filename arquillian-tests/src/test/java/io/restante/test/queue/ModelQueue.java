@@ -29,6 +29,7 @@ final class ModelQueue {
   private final Duration retry;
   private final Map<String, Message> messages = new LinkedHashMap<>();
   private final ModelTurns turns = new ModelTurns();
+  private boolean hasGroups;
   private int perKey;
   private Expiry expiry = new Expiry(0, false, 0);
   private long expired;
@@ -80,6 +81,10 @@ final class ModelQueue {
     final long rank = RANKS.incrementAndGet();
 
     boolean isParkedByExpiry;
+
+    /** Whether it waits for the end of its delivery delay to join its group. */
+    boolean isOutsideGroup;
+
     ModelTurns.Name subqueue;
 
     /** Whether it is ready, and known to be the first of its ordering key. */
@@ -159,6 +164,17 @@ final class ModelQueue {
 
   boolean isStrict() {
     return strict;
+  }
+
+  void setMessageGroups(boolean isOn) {
+    hasGroups = isOn;
+  }
+
+  /**
+   * Returns the ordering key for a choice of a run. With message groups, some choices mean none.
+   */
+  String orderingKey(String choice) {
+    return !strict || (hasGroups && List.of("c", "i", "j").contains(choice)) ? null : choice;
   }
 
   long stored() {
@@ -496,13 +512,15 @@ final class ModelQueue {
     } else {
       message.become("READY");
       message.place = ++readySequence;
+      message.order = message.isOutsideGroup ? ++sequence : message.order;
+      message.isOutsideGroup = false;
     }
     changed(message);
     replaceOutdated();
   }
 
   private void changed(Message message) {
-    message.placed |= !strict && message.state.equals("READY");
+    message.placed |= message.key == null && message.state.equals("READY");
     review(message.subqueue.key());
   }
 
@@ -571,7 +589,9 @@ final class ModelQueue {
 
   private void begin(Message message, Instant notBefore) {
     message.notBefore = notBefore;
-    if (notBefore != null && notBefore.isAfter(now)) {
+    boolean isDelayed = notBefore != null && notBefore.isAfter(now);
+    message.isOutsideGroup = hasGroups && isDelayed;
+    if (isDelayed) {
       message.state = "SCHEDULED";
     } else {
       message.state = "READY";
@@ -580,9 +600,9 @@ final class ModelQueue {
   }
 
   private boolean isHead(Message message) {
-    return !strict
+    return message.key == null
         || messages.values().stream()
-            .filter(m -> m.key.equals(message.key) && m.order < message.order)
+            .filter(m -> message.key.equals(m.key) && !m.isOutsideGroup && m.order < message.order)
             .noneMatch(m -> !m.isTerminal() && !m.isParkedByExpiry && (block || !m.isParked()));
   }
 

@@ -88,7 +88,9 @@ class ModelRun {
     boolean repeated = known && random.nextBoolean();
     ModelQueue.Message earlier = model.messages().get(id);
     String key =
-        repeated ? earlier.key : model.isStrict() ? any(subqueues ? MORE_KEYS : KEYS) : null;
+        repeated
+            ? earlier.key
+            : model.isStrict() ? model.orderingKey(any(subqueues ? MORE_KEYS : KEYS)) : null;
     Instant notBefore =
         random.nextInt(3) == 0 ? now.plusMillis(random.nextInt(6_000) - 1_000) : null;
     Instant expiresAt =
@@ -237,7 +239,7 @@ class ModelRun {
   private void refusedCommand() {
     Map<String, Object> fields =
         new HashMap<>(Map.of("queue", queue.name(), "fairnessKey", "x", "replaceKey", "a"));
-    put(fields, "orderingKey", model.isStrict() ? any(MORE_KEYS) : null);
+    put(fields, "orderingKey", model.isStrict() ? model.orderingKey(any(MORE_KEYS)) : null);
     Map<String, Object> tooLarge = RestQueue.message("large", fields);
     tooLarge.put("payload", "x".repeat(2_000));
     List<?> acks =

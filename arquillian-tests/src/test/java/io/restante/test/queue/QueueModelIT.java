@@ -66,7 +66,10 @@ class QueueModelIT extends OnH2 {
     "COMPETING,      CONTINUE, 3, 6,  100, 2,  260,  9000, 200, 12, REPLACING",
     "STRICT_PER_KEY, BLOCK,    2, 12, 100, 3,  4000, 9000, 999, 13, REPLACING",
     "COMPETING,      CONTINUE, 2, 999, 100, 999, 99999, 99999, 99999, 14, ALL",
-    "STRICT_PER_KEY, BLOCK,    3, 999, 100, 3, 99999, 99999, 99999, 15, ALL"
+    "STRICT_PER_KEY, BLOCK,    3, 999, 100, 3, 99999, 99999, 99999, 15, ALL",
+    "GROUPS,         BLOCK,    2, 20, 100, 2,  4000, 9000, 999, 16, PLAIN",
+    "GROUPS,         CONTINUE, 2, 40, 100, 2,  4000, 9000, 999, 17, SUBQUEUES",
+    "GROUPS,         BLOCK,    3, 999, 100, 3, 99999, 99999, 99999, 18, ALL"
   })
   void queueBehavesLikeTheModel(
       String ordering,
@@ -84,11 +87,13 @@ class QueueModelIT extends OnH2 {
     StoppedClock.at(start);
     // A JMS message has about 300 bytes.
     int largest = extra == Extra.ALL ? 1_000 : ModelRun.LARGEST;
+    boolean hasGroups = ordering.equals("GROUPS");
     RestQueue queue =
         RestQueue.in(
             domain,
             Map.ofEntries(
-                Map.entry("ordering", ordering),
+                Map.entry("ordering", hasGroups ? "STRICT_PER_KEY" : ordering),
+                Map.entry("messageGroups", hasGroups),
                 Map.entry("parkedHead", parkedHead),
                 Map.entry("maxAttempts", maxAttempts),
                 Map.entry("maxStoredMessages", maxStored),
@@ -108,6 +113,7 @@ class QueueModelIT extends OnH2 {
             parkedHead.equals("BLOCK"),
             Duration.ofSeconds(1),
             start);
+    model.setMessageGroups(hasGroups);
     Random random = new Random(seed);
     ModelRun run =
         switch (extra) {

@@ -131,7 +131,7 @@ final class ReplacingRun extends ModelRun {
     Message message =
         ModelQueue.draft(
             "r" + ids.size(),
-            orderingKey(random.nextInt(6) == 0 ? "other" : replacing.key()),
+            model.orderingKey(random.nextInt(6) == 0 ? "other" : replacing.key()),
             subqueue,
             FRAME + random.nextInt(LARGEST - FRAME),
             random.nextInt(3) == 0 ? now.plusSeconds(2 + random.nextInt(5)) : null,
@@ -172,10 +172,12 @@ final class ReplacingRun extends ModelRun {
       endOfCommit = null;
     } else if (!model.hasConflict(ofApplication("", key, 0))) {
       String id = "p" + log.size();
+      String group =
+          model.isStrict() && model.orderingKey(key) == null ? "" : " JMSXGroupID=" + key;
       Ledger.Held commit =
           applications
               .prepare()
-              .apply("x _AMQ_DUPL_ID=%s _AMQ_LVQ_NAME=%s JMSXGroupID=%2$s".formatted(id, key));
+              .apply("x _AMQ_DUPL_ID=%s _AMQ_LVQ_NAME=%s%s".formatted(id, key, group));
       log.add("prepare " + id);
       Message message = ofApplication(id, key, 0);
       endOfCommit =
@@ -192,7 +194,8 @@ final class ReplacingRun extends ModelRun {
   }
 
   private Message ofApplication(String id, String key, int bytes) {
-    Message message = ModelQueue.draft(id, orderingKey(key), ModelTurns.PLAIN, bytes, null, null);
+    Message message =
+        ModelQueue.draft(id, model.orderingKey(key), ModelTurns.PLAIN, bytes, null, null);
     message.replacing = new ModelQueue.Replacing(key, true);
     return message;
   }
@@ -238,10 +241,6 @@ final class ReplacingRun extends ModelRun {
     assertThat(Steps.faults(queue)).isEmpty();
     repair();
     compareAll();
-  }
-
-  private String orderingKey(String key) {
-    return model.isStrict() ? key : null;
   }
 
   private static Map<String, Object> fields(Message message) {

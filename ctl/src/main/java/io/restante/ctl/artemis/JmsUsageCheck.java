@@ -71,7 +71,7 @@ record JmsUsageCheck(ServerConfiguration server) {
           problem(
               USE,
               "JMSXGroupID",
-              "To keep the order of each group, give its queue the ordering STRICT_PER_KEY in the definitions."),
+              "To keep the order of each group, give its queue the ordering STRICT_PER_KEY and messageGroups: true in the definitions."),
           problem(
               USE,
               "activemq[.](management|notifications)|messaging-activemq(?![-:])|activemq[.]artemis:",

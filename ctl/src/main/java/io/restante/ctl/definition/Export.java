@@ -37,6 +37,8 @@ public final class Export {
           "maxMoves",
           "0",
           "lastValue",
+          "false",
+          "messageGroups",
           "false");
 
   private final Map<Section, List<Present>> sections;

@@ -102,6 +102,7 @@ final class Fields {
       case QUEUE ->
           fields
               .delivery(ParkedHead.values())
+              .add(FLAG, "messageGroups")
               .add(LONG, "maxStoredMessages maxStoredBytes maxInFlightMessages maxInFlightBytes")
               .add(LONG, "maxDeadLetterMessages maxDeadLetterBytes")
               .add(INT, "payloadLimitBytes maxInFlightPerKey")

@@ -14,8 +14,8 @@ final class Obstacles {
     }
     return switch (thing.address().kind()) {
       case QUEUE ->
-          change.touches("ordering", "parkedHead") && content(thing) != null
-              ? "ordering and parkedHead need an empty queue. " + content(thing)
+          change.touches("ordering", "parkedHead", "messageGroups") && content(thing) != null
+              ? "ordering, parkedHead and messageGroups need an empty queue. " + content(thing)
               : null;
       case MAILBOX ->
           change.touches("retention") && content(thing) != null

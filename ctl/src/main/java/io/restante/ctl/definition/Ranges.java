@@ -90,7 +90,8 @@ final class Ranges {
             values.text("expiryQueue"),
             values.number("maxReplaceDelaySeconds"),
             values.flag("lastValue"),
-            values.integer("maxMoves"));
+            values.integer("maxMoves"),
+            values.flag("messageGroups"));
   }
 
   private void mailbox() {

@@ -179,6 +179,13 @@ class ArchivesTest {
     assertFinding("PROBLEM a use of JMSXGroupID");
   }
 
+  @Test
+  void useOfGroupsGetsTheAdviceThatKeepsDelaysOutOfTheOrder() throws IOException {
+    write("a.properties", "value=JMSXGroupID");
+
+    assertThat(check().replaceAll("\\s+", " ")).contains("STRICT_PER_KEY and messageGroups: true");
+  }
+
   /** Null means that the archive has no finding. */
   private void assertFinding(String finding) throws IOException {
     String printed = check();

@@ -14,7 +14,7 @@ import io.restante.platform.job.MaintenanceTask;
 import io.restante.platform.time.Ticker;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.route.DeadLetterCopies;
+import io.restante.queue.message.DefaultKey;
 import io.restante.queue.service.QueueCommands;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -184,7 +184,7 @@ class DeadLetterMover {
 
     private ItemsCommand<EnqueueReceipt> send(DecryptedDeadLetter original, QueueAddress target) {
       ItemsCommand<EnqueueReceipt> send =
-          queues.enqueue(route.runsAs(), original.copy(from, target), DeadLetterCopies.DEFAULT_KEY);
+          queues.enqueue(route.runsAs(), original.copy(from, target), DefaultKey.NO_GROUP);
       bytes += send.size().bytes();
       send.requireNotRefused();
       return send;

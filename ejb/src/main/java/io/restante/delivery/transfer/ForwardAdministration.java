@@ -11,7 +11,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.QueueOrdering;
+import io.restante.queue.message.MessageTerms;
 import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -51,10 +51,10 @@ public class ForwardAdministration {
               + Identifiers.quote(target.peer()));
     }
     long nextFence = queues.lockNextFence(source.id()).orElseThrow(NotFoundException::new);
-    if (target.peer() == null && !isOrdered(address) && isOrdered(target.address())) {
+    if (target.peer() == null && !needsKeys(address) && needsKeys(target.address())) {
       throw new ValidationFailedException(
           "queue",
-          "must not be STRICT_PER_KEY, because the messages of the source have no ordering keys");
+          "must not be STRICT_PER_KEY without messageGroups, because the messages of the source may have no ordering keys");
     }
     Optional<Forward> present = store.lock(source.id());
     Forward forward = present.orElseGet(() -> new Forward(source.id(), clock.instant()));
@@ -107,14 +107,9 @@ public class ForwardAdministration {
     }
   }
 
-  private boolean isOrdered(QueueAddress queue) {
-    return queues
-            .find(queue)
-            .flatMap(queues::read)
-            .orElseThrow(NotFoundException::new)
-            .policy()
-            .ordering()
-        == QueueOrdering.STRICT_PER_KEY;
+  private boolean needsKeys(QueueAddress queue) {
+    return MessageTerms.requiresKey(
+        queues.find(queue).flatMap(queues::read).orElseThrow(NotFoundException::new).policy());
   }
 
   private static String describe(ForwardTarget target) {

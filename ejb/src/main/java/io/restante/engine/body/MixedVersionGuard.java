@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /**
  * Refuses input that another running node could not read during a rolling upgrade. This concerns
- * builds before migration 018, 022, 023, 026, 028, 033 to 035, 040 or 042. While such a build runs,
- * each method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
+ * builds before migration 018, 022, 023, 026, 028, 033 to 035, 040, 042 or 043. While such a build
+ * runs, each method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
  */
 @ApplicationScoped
 public class MixedVersionGuard {
@@ -24,6 +24,7 @@ public class MixedVersionGuard {
   private static final int FURTHER_MOVES_MIGRATION = 35;
   private static final int WAKE_UPS_MIGRATION = 40;
   private static final int NEARLY_FULL_WAKE_UPS_MIGRATION = 42;
+  private static final int MESSAGE_GROUPS_MIGRATION = 43;
 
   @Inject private MixedVersions versions;
 
@@ -127,6 +128,11 @@ public class MixedVersionGuard {
   /** Requires that all nodes wake a mailbox that is nearly full, if its webhook asks for it. */
   public void requireNearlyFullWakeUps() {
     versions.require(NEARLY_FULL_WAKE_UPS_MIGRATION, "Webhooks with wakeWhenNearlyFull");
+  }
+
+  /** Requires that all nodes know the setting {@code messageGroups} of a queue. */
+  public void requireMessageGroups() {
+    versions.require(MESSAGE_GROUPS_MIGRATION, "messageGroups");
   }
 
   /** Requires that all nodes can read the size limit of a queue or a topic. */

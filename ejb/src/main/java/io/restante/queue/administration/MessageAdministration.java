@@ -288,7 +288,8 @@ public class MessageAdministration {
     if (quota != null) {
       return LeaseObstacle.overLimit(quota, null);
     }
-    if (queue.policy().ordering() == QueueOrdering.STRICT_PER_KEY) {
+    if (queue.policy().ordering() == QueueOrdering.STRICT_PER_KEY
+        && message.orderingKey() != null) {
       String head =
           places
               .head(entry.id(), message.orderingKey())

@@ -293,6 +293,9 @@ public class QueueAdministration {
     if (policy.maxInFlightPerKey() != null || policy.maxLeasesPerSecond() != null) {
       wide.requireSubqueues("maxInFlightPerKey and maxLeasesPerSecond");
     }
+    if (policy.messageGroups() != null) {
+      wide.requireMessageGroups();
+    }
     if (policy.maxMoves() != null) {
       wide.requireFurtherMoves("maxMoves");
     }

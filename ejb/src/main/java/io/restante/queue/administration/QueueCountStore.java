@@ -29,7 +29,8 @@ class QueueCountStore extends CountStore<QueueTotals> {
 
   /** The messages that later ones with the same ordering key wait for. */
   private static final String BLOCKING =
-      "x.ordering_key IS NOT NULL AND (x.state IN (0, 1, 2)"
+      "x.ordering_key IS NOT NULL AND (x.state IN (1, 2) OR x.state = 0 AND x.key_place <> "
+          + MessageStatus.OUTSIDE_GROUP
           + " OR x.state IN (4, 7) AND r.parked_head = 'BLOCK'"
           + " AND NOT (x.reason <=> 'EXPIRED' AND x.holder = '%s'))"
               .formatted(MessageStatus.EXPIRY);
@@ -47,7 +48,10 @@ class QueueCountStore extends CountStore<QueueTotals> {
           + " AND "
           + LeasePin.isOrphan(ResourceKind.QUEUE, "x.sequence");
 
-  /** Selects the first message of each ordering key. */
+  /**
+   * Selects the first message of each ordering key. A message without a key joins no row of it, so
+   * {@code x.key_place <=> h.first} holds for that message too.
+   */
   private static final String HEADS =
       "(SELECT x.ordering_key, MIN(x.key_place) AS first FROM queue_message x"
           + " JOIN queue r ON r.id = x.queue_id WHERE x.queue_id = ?1 AND "
@@ -144,6 +148,9 @@ class QueueCountStore extends CountStore<QueueTotals> {
           DELETE_LEFT_BODIES,
           "UPDATE queue_message x SET x.state_time = x.enqueued_at WHERE x.queue_id = ?1 AND "
               + ORPHAN_PIN,
+          // A build without messageGroups makes a delayed message ready outside its group.
+          "UPDATE queue_message SET key_place = place WHERE queue_id = ?1 AND state IN (1, 2) AND key_place = "
+              + MessageStatus.OUTSIDE_GROUP,
           "DELETE FROM queue_place WHERE queue_id = ?1",
           "DELETE FROM subqueue_place WHERE queue_id = ?1",
           "DELETE FROM queue_order WHERE queue_id = ?1",

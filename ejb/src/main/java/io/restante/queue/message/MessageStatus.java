@@ -13,7 +13,8 @@ import java.time.Instant;
  * @param time the end of the lease if the message is leased. When it becomes ready if it is
  *     scheduled. Otherwise, when it got its state
  * @param place the place among the ready messages, or among the dead letters
- * @param keyPlace the place among the messages with the same ordering key. Null without a key
+ * @param keyPlace the place among the messages with the same ordering key. Null without a key, and
+ *     {@link #OUTSIDE_GROUP} until a delayed message joins its group
  * @param reason why the last attempt failed, or null
  * @param forwardFence the number of the first lease in this generation under which a forward may
  *     have delivered the message, or null
@@ -34,6 +35,9 @@ public record MessageStatus(
 
   /** The holder of a message that its expiry has parked. A consumer could give the same reason. */
   public static final String EXPIRY = "00000000-0000-0000-0000-000000000001";
+
+  /** The place in its key of a delayed message in a queue with {@code messageGroups}. */
+  public static final long OUTSIDE_GROUP = 0;
 
   /** Returns the status of a new message. */
   static MessageStatus first(MessageState state, Instant time, long place, Long keyPlace) {
@@ -145,6 +149,21 @@ public record MessageStatus(
         time,
         newPlace,
         keyPlace,
+        reason,
+        forwardFence);
+  }
+
+  MessageStatus withKeyPlace(long newPlace) {
+    return new MessageStatus(
+        state,
+        version,
+        generation,
+        attempts,
+        fence,
+        holder,
+        time,
+        place,
+        newPlace,
         reason,
         forwardFence);
   }

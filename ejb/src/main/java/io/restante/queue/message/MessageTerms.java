@@ -16,7 +16,7 @@ import java.util.Objects;
  *
  * @param digest the hash of the message and its producer
  * @param bytes the size of payload and headers, before encryption
- * @param orderingKey null if the queue has no ordering keys
+ * @param orderingKey null if the message waits for no other
  * @param notBefore the message is not leased before this time; null for at once
  * @param expiresAt the message is not leased from this time on; null for never
  * @param origin null unless the message was forwarded
@@ -38,6 +38,11 @@ public record MessageTerms(
   /** The database cannot store a later time. */
   private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
 
+  /** Returns true if a queue refuses messages without an ordering key. */
+  public static boolean requiresKey(QueuePolicy policy) {
+    return policy.ordering() == QueueOrdering.STRICT_PER_KEY && policy.messageGroups() == null;
+  }
+
   /**
    * Requires that the queue can deliver the message.
    *
@@ -58,7 +63,7 @@ public record MessageTerms(
     if (expiresAt != null && notBefore != null && !expiresAt.isAfter(notBefore)) {
       throw new ValidationFailedException("expiresAt", "must be after notBefore");
     }
-    if (policy.ordering() == QueueOrdering.STRICT_PER_KEY && orderingKey == null) {
+    if (requiresKey(policy) && orderingKey == null) {
       throw new ValidationFailedException("orderingKey", "is required in this queue");
     }
     if (policy.ordering() == QueueOrdering.COMPETING && orderingKey != null) {
@@ -80,11 +85,11 @@ public record MessageTerms(
    * Returns the terms with the ordering key for a queue. A forwarded message loses its key if the
    * queue has no order.
    *
-   * @param defaultKey the key if the message has none and the queue needs one, or null
+   * @param defaultKey the key if the message has none, or null
    */
-  public MessageTerms forQueue(QueuePolicy policy, String defaultKey) {
+  public MessageTerms forQueue(QueuePolicy policy, DefaultKey defaultKey) {
     if (policy.ordering() == QueueOrdering.STRICT_PER_KEY) {
-      return orderingKey == null ? withKey(defaultKey) : this;
+      return orderingKey == null && defaultKey != null ? withKey(defaultKey.in(policy)) : this;
     }
     return keyIfNeeded ? withKey(null) : this;
   }

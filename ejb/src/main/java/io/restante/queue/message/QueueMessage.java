@@ -63,11 +63,13 @@ public record QueueMessage(
   }
 
   /** Returns a new message, and counts it. The caller has checked its terms and its room. */
-  public static QueueMessage takeIn(MessageTerms terms, QueueCounterRow counters, Instant sentAt) {
+  public static QueueMessage takeIn(
+      MessageTerms terms, QueuePolicy policy, QueueCounterRow counters, Instant sentAt) {
     counters.store(terms.bytes());
     long sequence = counters.takeSequence();
     counters.starts().retain(sequence, sentAt);
-    return of(new MessageKey(counters.queueId(), sequence), terms, sentAt);
+    return of(new MessageKey(counters.queueId(), sequence), terms, sentAt)
+        .outsideGroupIfDelayed(policy);
   }
 
   /** Returns a message as it is sent, without counting it. */
@@ -248,9 +250,17 @@ public record QueueMessage(
     return new MessageOrigin(UuidCreator.getNameBasedSha1(name).toString(), hops + 1);
   }
 
+  /** Returns true if the message joins its ordering key only at the end of its delivery delay. */
+  public boolean isOutsideGroup() {
+    return state() == MessageState.SCHEDULED
+        && orderingKey != null
+        && keyPlace() == MessageStatus.OUTSIDE_GROUP;
+  }
+
   /** Returns true if later messages with the same ordering key must wait. */
   public boolean blocksKey(QueuePolicy policy) {
     return orderingKey != null
+        && !isOutsideGroup()
         && !state().isTerminal()
         && !isParkedByExpiry()
         && (!state().isParked() || policy.parkedHead() == ParkedHead.BLOCK);
@@ -430,18 +440,22 @@ public record QueueMessage(
    *     expired
    */
   public QueueMessage redrive(
-      MessageVersion expected, Instant notBefore, QueueCounterRow counters, Instant now) {
+      MessageVersion expected,
+      Instant notBefore,
+      QueuePolicy policy,
+      QueueCounterRow counters,
+      Instant now) {
     requireRedrivable(expected, now);
     if (expiresAt != null && notBefore != null && !expiresAt.isAfter(notBefore)) {
       throw new ValidationFailedException("notBefore", "must be before the message expires");
     }
     unpark(counters);
     boolean waits = notBefore != null && notBefore.isAfter(now);
-    return with(
-        status.redriven(
+    return with(status.redriven(
             waits ? MessageState.SCHEDULED : MessageState.READY,
             waits ? notBefore : now,
-            counters.takeSequence()));
+            counters.takeSequence()))
+        .outsideGroupIfDelayed(policy);
   }
 
   /** Requires that the message is parked, has not expired, and has a version. */
@@ -586,7 +600,17 @@ public record QueueMessage(
   }
 
   private QueueMessage ready(QueueCounterRow counters, Instant now) {
-    return with(status.become(MessageState.READY, now).withPlace(counters.takeSequence()));
+    MessageStatus ready = status.become(MessageState.READY, now).withPlace(counters.takeSequence());
+    return with(isOutsideGroup() ? ready.withKeyPlace(ready.place()) : ready);
+  }
+
+  /** Applies only to a new generation, because a retry keeps its place in its group. */
+  private QueueMessage outsideGroupIfDelayed(QueuePolicy policy) {
+    return policy.messageGroups() != null
+            && orderingKey != null
+            && state() == MessageState.SCHEDULED
+        ? with(status.withKeyPlace(MessageStatus.OUTSIDE_GROUP))
+        : this;
   }
 
   private QueueMessage finish(MessageState end, QueueCounterRow counters, Instant now) {

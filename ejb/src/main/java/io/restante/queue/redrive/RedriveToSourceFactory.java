@@ -14,6 +14,7 @@ import io.restante.error.RestanteException;
 import io.restante.identifier.Ids;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.message.DefaultKey;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.route.DeadLetterCopies;
@@ -134,7 +135,7 @@ public class RedriveToSourceFactory {
             OutgoingMessage message =
                 DeadLetterCopies.returned(copy, content, source).notBefore(notBefore).build();
             return new RedriveToSourceCommand.Send(
-                source, sends.enqueue(caller, message, DeadLetterCopies.DEFAULT_KEY));
+                source, sends.enqueue(caller, message, DefaultKey.NO_GROUP));
           });
     }
 

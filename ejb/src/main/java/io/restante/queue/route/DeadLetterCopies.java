@@ -32,9 +32,6 @@ public final class DeadLetterCopies {
   public static final String ARTEMIS_QUEUE = "_AMQ_ORIG_QUEUE";
   public static final String ARTEMIS_EXPIRY = "_AMQ_ACTUAL_EXPIRY";
 
-  /** The ordering key in a strict target, for a message without one. */
-  public static final String DEFAULT_KEY = "default";
-
   /** A regular expression for the end of the id of a copy. */
   public static final String ID_END = "moved-[0-9a-f-]{36}$";
 

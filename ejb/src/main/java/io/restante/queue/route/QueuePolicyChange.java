@@ -37,6 +37,7 @@ public record QueuePolicyChange(QueuePolicy before, QueuePolicy after) {
         || after.maxAttempts() > before.maxAttempts()
         || DeadLetterRouting.retriesSooner(after.retry(), before.retry())
         || after.ordering() != before.ordering()
+        || !Objects.equals(after.messageGroups(), before.messageGroups())
         || after.parkedHead() != before.parkedHead();
   }
 

@@ -16,6 +16,7 @@ import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
+import io.restante.queue.message.DefaultKey;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
@@ -34,17 +35,14 @@ import java.util.Set;
  * if the queue would refuse it now, for example because the queue is full. If a message is refused,
  * all later messages with its ordering key are refused, so that none overtakes it.
  *
- * @param defaultKey the ordering key of messages without one, in queues that need one; or null
+ * @param defaultKey the ordering key of messages without one, in queues with strict order; or null
  */
 record EnqueueCommand(
     List<Item> items,
-    String defaultKey,
+    DefaultKey defaultKey,
     ItemOrder order,
     Optional<ReplayOptions<List<RequestDecision<EnqueueReceipt>>>> replay)
     implements ItemsCommand<EnqueueReceipt> {
-  /** The ordering key of JMS messages without a {@code JMSXGroupID}. */
-  static final String JMS_KEY = "default";
-
   private static final int ITEM_OVERHEAD_BYTES = 512;
 
   /**
@@ -55,8 +53,8 @@ record EnqueueCommand(
    * @param terms null if the message is refused
    * @param body null if the message is refused
    * @param orderingKey null if the message has none, or if it could not be read
-   * @param amqpKey the key of an AMQP message without an ordering key, in a queue that needs one;
-   *     or null
+   * @param amqpKey the key of an AMQP message without an ordering key, in a queue with strict
+   *     order; or null
    * @param lastValue the replacement for {@code _AMQ_LVQ_NAME}, or null
    * @param refusal why the message was refused before the transaction, or null
    */
@@ -66,7 +64,7 @@ record EnqueueCommand(
       MessageTerms terms,
       EncryptedBody body,
       OrderingKey orderingKey,
-      String amqpKey,
+      DefaultKey amqpKey,
       ReplacementTerms lastValue,
       RestanteException refusal) {
     private boolean isUndecided() {
@@ -76,7 +74,7 @@ record EnqueueCommand(
     private boolean hasGroupId() {
       return terms.keyIfNeeded()
           && terms.origin() == null
-          && (orderingKey != null || (amqpKey != null && !amqpKey.equals(JMS_KEY)));
+          && (orderingKey != null || (amqpKey != null && amqpKey.isGroup()));
     }
 
     ProducerMessageId id() {
@@ -116,7 +114,7 @@ record EnqueueCommand(
     LockedQueues queues = LockedQueues.of(work);
     List<Item> open = items.stream().filter(Item::isUndecided).toList();
     for (Item item : open) {
-      queues.expect(item.queue());
+      queues.expectSend(item.queue());
       queues.expectRoom(item.queue().id(), item.terms().bytes());
       queues.expectKey(item.queue().id(), item.terms().replacement());
       queues.expectLastValue(item.queue().id(), item.lastValue());
@@ -189,7 +187,7 @@ record EnqueueCommand(
         item.terms().forQueue(policy, item.amqpKey() == null ? defaultKey : item.amqpKey());
     if (terms.orderingKey() == null && item.hasGroupId()) {
       WarningOnce.log(
-          "The queue %s of the domain %s ignores JMSXGroupID. To keep the order of each group, give it the ordering STRICT_PER_KEY."
+          "The queue %s of the domain %s ignores JMSXGroupID. To keep the order of each group, give it the ordering STRICT_PER_KEY and messageGroups."
               .formatted(item.queue().address().queue(), item.queue().address().domain()));
     }
     if (item.lastValue() == null) {

@@ -81,6 +81,7 @@ public final class LockedQueues implements UnitOfWorkParticipant {
   private final Set<MessageKey> expectedPins = new HashSet<>();
   private final List<AcknowledgementMark> expectedMarks = new ArrayList<>();
   private final Map<Long, MessageVolume> neededRooms = new HashMap<>();
+  private final Set<Long> expectedSends = new TreeSet<>();
   private final List<ExpectedReceive> expectedReceives = new ArrayList<>();
   private final List<Long> expectedSweeps = new ArrayList<>();
   private final Map<LockedQueue, QueueReceiveBatch> receives = new HashMap<>();
@@ -157,6 +158,12 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     }
   }
 
+  /** Announces that a command stores a new message. */
+  void expectSend(QueueEntry queue) {
+    expect(queue);
+    expectedSends.add(queue.id());
+  }
+
   /** Announces the size of a new message. */
   void expectRoom(long queueId, long bytes) {
     neededRooms.merge(queueId, new MessageVolume(1, bytes), MessageVolume::plus);
@@ -227,6 +234,8 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     readReplaceable();
     storedReceives.read();
     neededRooms.forEach(this::makeRoom);
+    expectedSends.forEach(
+        id -> consistent(id).ifPresent(queue -> queue.admission().joinDueMessages()));
     prepareReceivesAndSweeps();
   }
 

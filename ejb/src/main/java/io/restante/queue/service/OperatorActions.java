@@ -30,7 +30,7 @@ public final class OperatorActions {
   /** Redrives a parked message. */
   public QueueMessage redrive(QueueMessage message, MessageVersion expected, Instant notBefore) {
     return recorder.change(
-        message, redrivable(message).redrive(expected, notBefore, counters, now));
+        message, redrivable(message).redrive(expected, notBefore, policy, counters, now));
   }
 
   /** Redrives a parked message, unless it has expired. Returns true if it was redriven. */

@@ -186,7 +186,7 @@ public class PreparedQueueWrites implements CommitPart.Reader {
 
     @Override
     public void announce(UnitOfWork work) {
-      LockedQueues.of(work).expect(queue);
+      LockedQueues.of(work).expectSend(queue);
       LockedQueues.of(work).expectKey(queue.id(), terms.replacement());
       LockedQueues.of(work)
           .expectIds(List.of(new ProducerMessageId(queue.id(), terms.messageId())));

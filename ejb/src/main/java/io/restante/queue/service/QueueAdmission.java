@@ -13,6 +13,7 @@ import io.restante.queue.store.MessageChangeSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -89,9 +90,21 @@ public final class QueueAdmission {
    * messages.
    */
   void makeRoom(MessageVolume needed) {
+    sweepWhile(() -> !counters.hasRoom(needed.messages(), needed.bytes(), policy));
+  }
+
+  /**
+   * Lets the delayed messages that are due join their groups. Otherwise a new message would
+   * overtake them while their timers are late.
+   */
+  void joinDueMessages() {
+    sweepWhile(() -> policy.messageGroups() != null);
+  }
+
+  private void sweepWhile(BooleanSupplier isNeeded) {
     int sweeps = 0;
     while (sweeps < MAX_SWEEPS
-        && !counters.hasRoom(needed.messages(), needed.bytes(), policy)
+        && isNeeded.getAsBoolean()
         && timers.sweep(DueTransitions.SWEEP_LIMIT) == DueTransitions.SWEEP_LIMIT) {
       sweeps++;
     }

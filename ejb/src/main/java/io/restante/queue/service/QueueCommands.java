@@ -33,6 +33,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.queue.intake.DeferredQueueWrite;
+import io.restante.queue.message.DefaultKey;
 import io.restante.queue.message.DelayedEvent;
 import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.message.MessageTerms;
@@ -85,10 +86,10 @@ public class QueueCommands {
   /**
    * Returns a command that sends a message.
    *
-   * @param defaultKey its ordering key if it has none and the queue needs one
+   * @param defaultKey its ordering key if it has none and the queue has strict order
    */
   public ItemsCommand<EnqueueReceipt> enqueue(
-      Caller caller, OutgoingMessage message, String defaultKey) {
+      Caller caller, OutgoingMessage message, DefaultKey defaultKey) {
     return new EnqueueCommand(
         List.of(item(caller, RequestDecision.of(message), new HashMap<>())),
         defaultKey,
@@ -100,7 +101,7 @@ public class QueueCommands {
    * Requires that grants and settings allow a message. Takes no lock, and ignores whether there is
    * room.
    */
-  public void requireAcceptable(Caller caller, OutgoingMessage message, String defaultKey) {
+  public void requireAcceptable(Caller caller, OutgoingMessage message, DefaultKey defaultKey) {
     QueueAddress address = message.queue();
     directory.withEntry(
         address,
@@ -109,7 +110,7 @@ public class QueueCommands {
   }
 
   private EnqueueCommand.Item acceptable(
-      Caller caller, OutgoingMessage message, String defaultKey) {
+      Caller caller, OutgoingMessage message, DefaultKey defaultKey) {
     EnqueueCommand.Item item = item(caller, RequestDecision.of(message), new HashMap<>());
     if (item.refusal() != null) {
       throw item.refusal();
@@ -434,12 +435,15 @@ public class QueueCommands {
   }
 
   /** This key is no part of the digest, so a repeated message is recognized as before. */
-  private static String amqpKey(OutgoingMessage message, AmqpMessage head) {
+  private static DefaultKey amqpKey(OutgoingMessage message, AmqpMessage head) {
     if (head == null || message.orderingKey() != null) {
       return null;
     }
     String group = head.groupKey();
-    return group == null && head.isOfJms() ? EnqueueCommand.JMS_KEY : group;
+    if (group != null) {
+      return DefaultKey.ofGroup(group);
+    }
+    return head.isOfJms() ? DefaultKey.NO_GROUP : null;
   }
 
   private static EnqueueCommand.Item refused(

@@ -14,6 +14,7 @@ import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.ReadyMessageCursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -64,7 +65,7 @@ final class SelectorReceive {
     return page.result(false).withGone(gone);
   }
 
-  /** Returns the candidates that are ready, and the first of their ordering key. */
+  /** Returns the candidates that are ready, and wait for no other message. */
   private List<QueueMessage> ready(List<Long> sequences) {
     long queueId = queue.counters().queueId();
     List<MessageKey> keys =
@@ -79,14 +80,15 @@ final class SelectorReceive {
         ready.add(message);
       }
     }
-    if (ready.isEmpty() || MessageIndex.isInArrivalOrder(queue.policy())) {
+    List<String> orderingKeys =
+        ready.stream().map(QueueMessage::orderingKey).filter(Objects::nonNull).distinct().toList();
+    if (orderingKeys.isEmpty() || MessageIndex.isInArrivalOrder(queue.policy())) {
       return ready;
     }
-    Set<Long> heads =
-        stores
-            .places()
-            .heads(queueId, ready.stream().map(QueueMessage::orderingKey).distinct().toList());
-    return ready.stream().filter(message -> heads.contains(message.sequence())).toList();
+    Set<Long> heads = stores.places().heads(queueId, orderingKeys);
+    return ready.stream()
+        .filter(message -> message.orderingKey() == null || heads.contains(message.sequence()))
+        .toList();
   }
 
   /** Leases the first of some messages, passes it, or ends the receive. */

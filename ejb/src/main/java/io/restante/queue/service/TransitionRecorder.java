@@ -84,14 +84,15 @@ final class TransitionRecorder {
     QueueMessage message =
         QueueMessage.takeIn(
             terms.ranked(counters.nextSequence() + 1).stored(policy, replaced, sentAt),
+            policy,
             counters,
             sentAt);
 
     changes.add(message, body);
     counters.count(null, message.state());
     noteDueTime(null, message);
-    if (index.add(message)) {
-      hasNewMessages = true;
+    hasNewMessages |= index.add(message);
+    if (index.isUnread(message)) {
       memory.add(message, body);
     } else if (!message.subqueue().isPlain() && message.state() == MessageState.READY) {
       memory.addOther(message, body);

@@ -169,7 +169,10 @@ public final class MessageChangeSet {
     timerRows.add(timer);
   }
 
-  /** Adds a timer that joins no range. The search in a range finds no finished messages. */
+  /**
+   * Adds a timer that joins no range. The search in a range finds no finished messages, and no new
+   * ones that are outside their groups.
+   */
   void insertAlone(MessageTimer timer) {
     separateTimers.add(timer);
   }

@@ -39,7 +39,7 @@ public final class MessageIndex {
     /**
      * Notes a transition.
      *
-     * @param strict whether only the first message of each ordering key has a place
+     * @param strict whether the message has a place only while it is the first of its ordering key
      */
     void change(QueueMessage before, QueueMessage after, boolean strict);
 
@@ -77,37 +77,33 @@ public final class MessageIndex {
 
   /** Includes a new message. Returns true if it is plain and can be leased now. */
   public boolean add(QueueMessage message) {
-    boolean unread = isUnread(message);
-    if (unread) {
-      starts.includeUnread(message.sequence());
-    } else if (!strict && message.state() == MessageState.READY) {
+    boolean plain = message.subqueue().isPlain();
+    boolean ready = message.state() == MessageState.READY && !isOrdered(message);
+    if (ready && plain) {
+      addReady(message);
+    } else if (ready) {
       others.add(message);
     }
     updateKey(null, message);
     updateTimer(null, message);
-    return unread;
+    return ready && plain;
   }
 
   /** Updates the rows for a change. Returns true if a plain message can be leased since then. */
   public boolean change(QueueMessage before, QueueMessage after) {
     boolean plain = after.subqueue().isPlain();
     if (!plain) {
-      others.change(before, after, strict);
+      others.change(before, after, isOrdered(after));
     }
     if (before.state() == MessageState.DEAD_LETTERED
         || (plain && before.state() == MessageState.READY && !isUnread(before))) {
       changes.delete(MessagePlace.of(before));
     }
-    boolean ready = plain && after.state() == MessageState.READY && !strict;
-    // A selector may have leased the message before the other receives have come to it.
-    boolean unread = isUnread(after);
-    if ((ready && !unread) || after.state() == MessageState.DEAD_LETTERED) {
+    boolean ready = plain && after.state() == MessageState.READY && !isOrdered(after);
+    if (ready) {
+      addReady(after);
+    } else if (after.state() == MessageState.DEAD_LETTERED) {
       changes.insert(MessagePlace.of(after));
-    }
-    if (unread) {
-      starts.includeUnread(after.sequence());
-    } else if (ready) {
-      starts.includeReady(after.place());
     }
     updateKey(before, after);
     updateTimer(before, after);
@@ -127,8 +123,7 @@ public final class MessageIndex {
     List<QueueMessage> notPlain = new ArrayList<>();
     for (QueueMessage head : store.readyHeads(queueId, changedKeys)) {
       if (head.subqueue().isPlain()) {
-        changes.insert(MessagePlace.of(head));
-        starts.includeReady(head.place());
+        addReady(head);
         found = true;
       } else {
         notPlain.add(head);
@@ -149,6 +144,22 @@ public final class MessageIndex {
         && message.sequence() >= nextUnread;
   }
 
+  /** Returns true if a message can be leased only while it is the first of its ordering key. */
+  private boolean isOrdered(QueueMessage message) {
+    return strict && message.orderingKey() != null;
+  }
+
+  /** Lets receives find a plain message. */
+  private void addReady(QueueMessage message) {
+    // A selector may have leased the message before the other receives have come to it.
+    if (isUnread(message)) {
+      starts.includeUnread(message.sequence());
+    } else {
+      changes.insert(MessagePlace.of(message));
+      starts.includeReady(message.place());
+    }
+  }
+
   private void updateKey(QueueMessage before, QueueMessage after) {
     OrderingKeyPlace old =
         before != null && before.blocksKey(policy) ? OrderingKeyPlace.of(before) : null;
@@ -161,7 +172,7 @@ public final class MessageIndex {
         changes.insert(next);
       }
     }
-    if (strict && after.state() != MessageState.LEASED) {
+    if (isOrdered(after) && after.state() != MessageState.LEASED) {
       changedKeys.add(after.orderingKey());
     }
   }
@@ -193,7 +204,12 @@ public final class MessageIndex {
 
   private void addTimer(QueueMessage message, Instant due) {
     MessageTimer timer = timer(message, due);
-    changes.insert(timer);
+    if (message.isOutsideGroup()) {
+      // Only single timers fire in the order of their times, which becomes the order in the group.
+      changes.insertAlone(timer);
+    } else {
+      changes.insert(timer);
+    }
     timers.add(timer);
     starts.includeTimer(due);
   }

@@ -67,7 +67,8 @@ public class Queue {
           "expiry_queue",
           "max_replace_delay_seconds",
           "is_last_value",
-          "max_moves");
+          "max_moves",
+          "has_message_groups");
 
   /** The Retry-After of requests to a paused queue. */
   private static final Duration PAUSED_RETRY_AFTER = Duration.ofSeconds(30);
@@ -159,6 +160,9 @@ public class Queue {
   @Column(name = "max_moves")
   private Integer maxMoves;
 
+  @Column(name = "has_message_groups")
+  private boolean messageGroups;
+
   private boolean paused;
 
   /** Only the overview reads it, so it is not among the {@link #COLUMNS}. */
@@ -213,6 +217,7 @@ public class Queue {
     maxReplaceDelaySeconds = row.numberOrNull();
     lastValue = row.flag();
     maxMoves = row.integerOrNull();
+    messageGroups = row.flag();
   }
 
   public Protection protection() {
@@ -265,7 +270,8 @@ public class Queue {
         expiryQueue,
         maxReplaceDelaySeconds,
         lastValue ? true : null,
-        maxMoves);
+        maxMoves,
+        messageGroups ? true : null);
   }
 
   /**
@@ -282,6 +288,7 @@ public class Queue {
     SendReservations reserved = counters.reservations();
     if (!reserved.isEmpty()
         && (wanted.ordering() != ordering
+            || Objects.requireNonNullElse(wanted.messageGroups(), false) != messageGroups
             || limit < Math.min(maxInFlightBytes, reserved.largest()))) {
       throw SendReservations.conflict(ResourceKind.QUEUE);
     }
@@ -366,6 +373,7 @@ public class Queue {
     maxReplaceDelaySeconds = unlessZero(policy.maxReplaceDelaySeconds());
     lastValue = Objects.requireNonNullElse(policy.lastValue(), false);
     maxMoves = unlessZero(policy.maxMoves());
+    messageGroups = Objects.requireNonNullElse(policy.messageGroups(), false);
   }
 
   private static <T extends Number> T unlessZero(T limit) {

@@ -6,6 +6,7 @@ import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.UnionAllQuery;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.MessageStatus;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -81,12 +82,19 @@ public class TimerStore {
               AND t.due_at = k.due_at AND t.first_sequence = k.first_sequence
           """);
 
+  /**
+   * Leaves out new messages that wait to join their groups. Each has a timer of its own. If many
+   * are due, a range would find some before their turn.
+   */
   private static final SqlStatement DUE_MESSAGES =
       MessageStore.messages(
           "queue_message m FORCE INDEX (PRIMARY)"
               + " WHERE m.queue_id = ? AND m.sequence >= ? AND m.sequence <= ?"
               + " AND (m.state IN (0, 2) AND m.state_time <= ?"
-              + " OR m.state IN (0, 1) AND m.expires_at <= ?) ORDER BY m.sequence LIMIT ?");
+              + " OR m.state IN (0, 1) AND m.expires_at <= ?)"
+              + " AND NOT (m.key_place <=> "
+              + MessageStatus.OUTSIDE_GROUP
+              + " AND m.generation = 1) ORDER BY m.sequence LIMIT ?");
 
   @PersistenceContext private EntityManager entities;
   @Inject private MessageStore messages;

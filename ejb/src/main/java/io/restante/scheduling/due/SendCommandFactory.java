@@ -15,6 +15,7 @@ import io.restante.error.RestanteException;
 import io.restante.mailbox.SubmitReceipt;
 import io.restante.mailbox.service.EnvelopeCommands;
 import io.restante.queue.EnqueueReceipt;
+import io.restante.queue.message.DefaultKey;
 import io.restante.queue.service.QueueCommands;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.service.TopicCommands;
@@ -90,7 +91,7 @@ public class SendCommandFactory {
     if (item instanceof SendItem.ToQueue message) {
       return send(
           shown,
-          queues.enqueue(caller, origin.message(message), origin.name()),
+          queues.enqueue(caller, origin.message(message), DefaultKey.ofGroup(origin.name())),
           EnqueueReceipt::duplicate);
     }
     if (item instanceof SendItem.ToTopic event) {

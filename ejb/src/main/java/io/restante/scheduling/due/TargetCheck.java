@@ -5,6 +5,7 @@ import io.restante.engine.body.JsonText;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.service.EnvelopeCommands;
+import io.restante.queue.message.DefaultKey;
 import io.restante.queue.service.QueueCommands;
 import io.restante.topic.service.TopicCommands;
 import jakarta.ejb.Stateless;
@@ -39,7 +40,8 @@ public class TargetCheck {
 
   private void check(SendItem item, SendContext origin) {
     if (item instanceof SendItem.ToQueue message) {
-      queues.requireAcceptable(origin.runsAs(), origin.message(message), origin.name());
+      queues.requireAcceptable(
+          origin.runsAs(), origin.message(message), DefaultKey.ofGroup(origin.name()));
       JsonText.require("payload", message.payload());
     } else if (item instanceof SendItem.ToTopic event) {
       topics.requireAcceptable(origin.runsAs(), origin.event(event));

@@ -76,13 +76,13 @@ final class MemoryQueue implements PushSource {
   void send(int count) {
     for (int i = 0; i < count; i++) {
       MessageTerms terms = PlainTerms.of("m" + messages.size(), 2);
-      store(QueueMessage.takeIn(terms, counters, now()));
+      store(QueueMessage.takeIn(terms, QueuePolicy.DEFAULT, counters, now()));
     }
   }
 
   /** Sends a message whose id the queue has forgotten. */
   void sendAgain(String id) {
-    store(QueueMessage.takeIn(PlainTerms.of(id, 2), counters, now()));
+    store(QueueMessage.takeIn(PlainTerms.of(id, 2), QueuePolicy.DEFAULT, counters, now()));
   }
 
   /** Lets another consumer receive and acknowledge a message. */

@@ -2,6 +2,7 @@ package io.restante.queue.administration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.PlainTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
@@ -38,7 +39,7 @@ class PurgeBatchTest {
   private List<QueueMessage> messages(int number, Instant sentAt) {
     return IntStream.range(0, number)
         .mapToObj(i -> PlainTerms.of("m" + i, 1))
-        .map(terms -> QueueMessage.takeIn(terms, counters, sentAt))
+        .map(terms -> QueueMessage.takeIn(terms, QueuePolicy.DEFAULT, counters, sentAt))
         .toList();
   }
 }

@@ -17,7 +17,7 @@ final class ChangingMessage {
     if (!counters.hasRoom(1, terms.bytes(), policy)) {
       throw QueueCounterRow.full();
     }
-    this.present = QueueMessage.takeIn(terms, counters, now);
+    this.present = QueueMessage.takeIn(terms, policy, counters, now);
   }
 
   QueueMessage present() {
@@ -76,7 +76,9 @@ final class ChangingMessage {
   }
 
   void redrive(long version, int generation, Instant now) {
-    present = present.redrive(new MessageVersion(version, generation), null, counters, now);
+    present =
+        present.redrive(
+            new MessageVersion(version, generation), null, QueuePolicy.DEFAULT, counters, now);
   }
 
   void cancel(long version, int generation, Instant now) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.resource.MessageVolume;
+import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
@@ -175,7 +176,7 @@ class ReadyMessageCursorTest {
   private void store(int messages, int bytes) {
     for (int i = 0; i < messages; i++) {
       MessageTerms terms = PlainTerms.of("m" + stored.size(), bytes);
-      stored.add(QueueMessage.takeIn(terms, counters, Instant.EPOCH));
+      stored.add(QueueMessage.takeIn(terms, QueuePolicy.DEFAULT, counters, Instant.EPOCH));
     }
   }
 

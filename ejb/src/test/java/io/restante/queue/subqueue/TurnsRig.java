@@ -69,7 +69,7 @@ final class TurnsRig {
     for (String id : ids) {
       MessageTerms terms =
           new MessageTerms(id, KeyedDigest.NONE, 1, null, null, null, null, false, subqueue, null);
-      QueueMessage message = QueueMessage.takeIn(terms, counters, now);
+      QueueMessage message = QueueMessage.takeIn(terms, QueuePolicy.DEFAULT, counters, now);
       messages.put(message.sequence(), message);
       sequences.put(id, message.sequence());
       if (!subqueue.isPlain()) {

@@ -39,6 +39,7 @@ public record QueueRequest(
     Long maxReplaceDelaySeconds,
     Boolean lastValue,
     Integer maxMoves,
+    Boolean messageGroups,
     @JsonProperty("protected") ProtectedParts protection) {
   QueuePolicy applyTo(QueuePolicy present) {
     RetryPolicy retry =
@@ -67,7 +68,8 @@ public record QueueRequest(
         or(expiryQueue, present.expiryQueue()),
         or(maxReplaceDelaySeconds, present.maxReplaceDelaySeconds()),
         or(lastValue, present.lastValue()),
-        or(maxMoves, present.maxMoves()));
+        or(maxMoves, present.maxMoves()),
+        or(messageGroups, present.messageGroups()));
   }
 
   private int keptPayloadLimit(QueuePolicy present) {

@@ -80,6 +80,7 @@ public record QueueView(
         .maxReplaceDelaySeconds(Objects.requireNonNullElse(policy.maxReplaceDelaySeconds(), 0L))
         .lastValue(Objects.requireNonNullElse(policy.lastValue(), false))
         .maxMoves(Objects.requireNonNullElse(policy.maxMoves(), 0))
+        .messageGroups(Objects.requireNonNullElse(policy.messageGroups(), false))
         .build();
   }
 

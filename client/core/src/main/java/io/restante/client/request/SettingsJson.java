@@ -50,7 +50,8 @@ final class SettingsJson {
         .with("expiryQueue", policy.expiryQueue())
         .with("maxReplaceDelaySeconds", policy.maxReplaceDelaySeconds())
         .with("lastValue", policy.lastValue())
-        .with("maxMoves", policy.maxMoves());
+        .with("maxMoves", policy.maxMoves())
+        .with("messageGroups", policy.messageGroups());
   }
 
   static JsonObject json(TopicSettings settings) {
@@ -141,7 +142,8 @@ final class SettingsJson {
                 unless("", json.text("expiryQueue")),
                 unlessZero(json.number("maxReplaceDelaySeconds")),
                 unless(false, json.flag("lastValue")),
-                unlessZero(json.integer("maxMoves"))));
+                unlessZero(json.integer("maxMoves")),
+                unless(false, json.flag("messageGroups"))));
   }
 
   /** A setting that is off becomes null, so that a request to an earlier server leaves it out. */
