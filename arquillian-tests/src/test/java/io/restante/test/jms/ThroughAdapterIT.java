@@ -19,6 +19,7 @@ import jakarta.jms.Topic;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 import jakarta.transaction.UserTransaction;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.naming.InitialContext;
@@ -162,6 +163,24 @@ class ThroughAdapterIT extends JmsFeaturesContract {
       transaction.commit();
 
       assertThat(next(consumer)).isEqualTo("committed");
+    }
+  }
+
+  @Test
+  void correlationIdThatIsTextHasNoBytes() throws JMSException {
+    try (JMSContext jms = connect(null)) {
+      Message text = jms.createMessage();
+      text.setJMSCorrelationID("order 17");
+      Message binary = jms.createMessage();
+      binary.setJMSCorrelationIDAsBytes(new byte[] {0, -1});
+      jms.createProducer().send(queue(jms), text).send(queue(jms), binary);
+
+      Enumeration<?> browsed = jms.createBrowser(queue(jms)).getEnumeration();
+
+      assertThat(text.getJMSCorrelationIDAsBytes()).isNull();
+      assertThat(((Message) browsed.nextElement()).getJMSCorrelationIDAsBytes()).isNull();
+      assertThat(((Message) browsed.nextElement()).getJMSCorrelationIDAsBytes())
+          .containsExactly(0, -1);
     }
   }
 

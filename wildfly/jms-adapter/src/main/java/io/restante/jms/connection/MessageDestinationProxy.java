@@ -2,6 +2,7 @@ package io.restante.jms.connection;
 
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Destination;
+import jakarta.jms.JMSException;
 import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.ObjectMessage;
@@ -16,6 +17,8 @@ import java.util.List;
 /**
  * Lets a message return the destinations that it was given. Qpid JMS returns its own objects, and a
  * queue of Artemis from JNDI is equal to none of them. One proxy serves all six types of messages.
+ *
+ * <p>As in Artemis, a correlation id that is text has no bytes. Qpid JMS throws in this case.
  */
 public final class MessageDestinationProxy implements InvocationHandler {
 
@@ -78,6 +81,7 @@ public final class MessageDestinationProxy implements InvocationHandler {
         replyTo = (Destination) arguments[0];
         yield null;
       }
+      case "getJMSCorrelationIDAsBytes" -> correlationBytes();
       case "equals" -> message.equals(inside(arguments[0]));
       default -> {
         try {
@@ -87,5 +91,13 @@ public final class MessageDestinationProxy implements InvocationHandler {
         }
       }
     };
+  }
+
+  private byte[] correlationBytes() {
+    try {
+      return message.getJMSCorrelationIDAsBytes();
+    } catch (JMSException notBinary) {
+      return null;
+    }
   }
 }

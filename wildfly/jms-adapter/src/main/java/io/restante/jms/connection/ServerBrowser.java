@@ -103,7 +103,7 @@ final class ServerBrowser implements QueueBrowser {
         throw new NoSuchElementException();
       }
       try {
-        return decoder.decode(page.remove());
+        return MessageDestinationProxy.around(decoder.decode(page.remove()), null);
       } catch (JMSException malformed) {
         throw JmsExceptions.unchecked(malformed);
       }
