@@ -1,5 +1,6 @@
 package io.restante.artemis;
 
+import io.restante.engine.body.AbsoluteExpiry;
 import java.time.Instant;
 import java.util.function.IntFunction;
 
@@ -22,6 +23,7 @@ record WaitingMessage(
 
   /** Returns true also if the message expires before its delivery time, which Artemis allows. */
   boolean isExpired(Instant now) {
-    return expiresAt != 0 && expiresAt <= Math.max(now.toEpochMilli(), deliveryTime);
+    return AbsoluteExpiry.of(expiresAt) != null
+        && expiresAt <= Math.max(now.toEpochMilli(), deliveryTime);
   }
 }

@@ -117,6 +117,15 @@ class QueueMoveTest {
   }
 
   @Test
+  void timeToLiveThatOverflowsIsNoExpiry() {
+    long overflowed = Long.MIN_VALUE + NOW - 1;
+    source.add(10, overflowed, 0).add(10, overflowed, NOW + 1).add(10, -1, 0);
+
+    assertThat(run(false, false)).extracting(MoveResult::expired).containsExactly(1);
+    assertThat(target.ids).containsExactly("0", "1");
+  }
+
+  @Test
   void consumerThatComesJustBeforeThePauseStopsTheRun() {
     source.add(1, 10).getsConsumer = true;
 

@@ -83,7 +83,9 @@ public class ArtemisClientServlet extends HttpServlet {
 
   /** Sends numbers as texts. With {@code urgent=3}, each third one has a high priority. */
   private static void send(JMSProducer producer, Queue queue, HttpServletRequest request) {
-    producer.setDeliveryDelay(number(request, "delay")).setTimeToLive(number(request, "ttl"));
+    producer.setDeliveryDelay(number(request, "delay"));
+    producer.setTimeToLive(
+        Long.parseLong(Objects.requireNonNullElse(request.getParameter("ttl"), "0")));
     if (request.getParameter("group") != null) {
       producer.setProperty("JMSXGroupID", request.getParameter("group"));
     }

@@ -207,6 +207,27 @@ abstract class JmsRulesContract {
         .contains("default");
   }
 
+  @Test
+  void messageWithTheLongestTimeToLiveNeverExpires() throws JMSException {
+    try (JMSContext jms = connect(null)) {
+      JMSProducer producer = jms.createProducer().setTimeToLive(Long.MAX_VALUE);
+      Topic topic = topic(jms);
+      JMSConsumer subscriber = jms.createConsumer(topic);
+      Queue queue = queue(jms);
+
+      producer.send(topic, "event").send(queue, "plain");
+      admin().put(queuePath(), Map.of("defaultTtlSeconds", 60)).expect(200);
+      producer.send(queue, "beside a default");
+
+      assertThat(messages().findValuesAsText("expiresAt"))
+          .containsExactly("9999-12-31T23:59:59.999Z");
+      assertThat(next(subscriber)).isEqualTo("event");
+      JMSConsumer consumer = jms.createConsumer(queue);
+      assertThat(List.of(next(consumer), next(consumer)))
+          .containsExactly("plain", "beside a default");
+    }
+  }
+
   final String queuePath() {
     return "/domains/main/queues/" + name;
   }

@@ -126,6 +126,18 @@ class MoveRequestsIT {
   }
 
   @Test
+  void messagesWithTheLongestTimesToLiveMoveWithoutAnExpiry() {
+    send("to=1&ttl=" + Long.MAX_VALUE);
+    send("from=1&to=2&ttl=" + Long.MAX_VALUE / 2);
+
+    assertThat(sum(run(Map.of()), "moved")).isEqualTo(2);
+
+    assertThat(admin.get(target.path() + "/messages").expect(200).text())
+        .doesNotContain("expiresAt");
+    assertThat(taken()).containsExactly(0, 1);
+  }
+
+  @Test
   void targetWithMessageGroupsOrdersOnlyTheGroups() {
     target.put(Map.of("ordering", "STRICT_PER_KEY", "messageGroups", true)).expect(201);
     send("to=1&group=anna&delay=3600000");

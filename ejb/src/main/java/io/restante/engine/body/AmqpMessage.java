@@ -181,7 +181,16 @@ public final class AmqpMessage {
       return arrival.plusMillis(ttl.longValue());
     }
     Date time = properties().getAbsoluteExpiryTime();
-    return time == null || time.getTime() == 0 ? null : time.toInstant();
+    return time == null ? null : AbsoluteExpiry.of(time.getTime());
+  }
+
+  /** Returns true if the sender has set an endless time to live, so that no default applies. */
+  @SuppressWarnings("JavaUtilDate") // The decoder's type for times.
+  public boolean neverExpires() {
+    Date time = properties().getAbsoluteExpiryTime();
+    return time != null
+        && AbsoluteExpiry.isNever(time.getTime())
+        && expiresAt(Instant.EPOCH) == null;
   }
 
   /** Returns the replace key for {@link #LAST_VALUE}, or null if the message has none. */

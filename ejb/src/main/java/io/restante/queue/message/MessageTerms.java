@@ -1,6 +1,8 @@
 package io.restante.queue.message;
 
+import io.restante.engine.body.AbsoluteExpiry;
 import io.restante.error.ValidationFailedException;
+import io.restante.identifier.Times;
 import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.QueueOrdering;
@@ -35,8 +37,6 @@ public record MessageTerms(
     boolean keyIfNeeded,
     Subqueue subqueue,
     ReplacementTerms replacement) {
-  /** The database cannot store a later time. */
-  private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
 
   /** Returns true if a queue refuses messages without an ordering key. */
   public static boolean requiresKey(QueuePolicy policy) {
@@ -141,10 +141,27 @@ public record MessageTerms(
     due = Collections.max(List.of(due, sentAt));
     Instant end = expiresAt;
     if (end == null && policy.defaultTtlSeconds() != null) {
-      end = Collections.min(List.of(due.plusSeconds(policy.defaultTtlSeconds()), LAST_TIME));
+      end = Times.atMostLast(due.plusSeconds(policy.defaultTtlSeconds()));
     }
     return new MessageTerms(
         messageId, digest, bytes, orderingKey, due, end, origin, keyIfNeeded, subqueue, chain);
+  }
+
+  /** Returns the terms with an expiry that keeps the default time to live of a queue away. */
+  public MessageTerms withoutDefaultTtl(QueuePolicy policy) {
+    return expiresAt != null || policy.defaultTtlSeconds() == null
+        ? this
+        : new MessageTerms(
+            messageId,
+            digest,
+            bytes,
+            orderingKey,
+            notBefore,
+            AbsoluteExpiry.LAST,
+            origin,
+            keyIfNeeded,
+            subqueue,
+            replacement);
   }
 
   public MessageTerms withReplacement(ReplacementTerms other) {

@@ -56,6 +56,7 @@ record EnqueueCommand(
    * @param amqpKey the key of an AMQP message without an ordering key, in a queue with strict
    *     order; or null
    * @param lastValue the replacement for {@code _AMQ_LVQ_NAME}, or null
+   * @param neverExpires whether the sender has set an endless time to live
    * @param refusal why the message was refused before the transaction, or null
    */
   record Item(
@@ -66,6 +67,7 @@ record EnqueueCommand(
       OrderingKey orderingKey,
       DefaultKey amqpKey,
       ReplacementTerms lastValue,
+      boolean neverExpires,
       RestanteException refusal) {
     private boolean isUndecided() {
       return refusal == null;
@@ -181,7 +183,7 @@ record EnqueueCommand(
     return receipt(message, false, replaced);
   }
 
-  /** Returns the terms of an item, with the ordering key and the replace key for a policy. */
+  /** Returns the terms of an item, with the ordering key, expiry and replace key for a policy. */
   MessageTerms termsFor(Item item, QueuePolicy policy) {
     MessageTerms terms =
         item.terms().forQueue(policy, item.amqpKey() == null ? defaultKey : item.amqpKey());
@@ -189,6 +191,9 @@ record EnqueueCommand(
       WarningOnce.log(
           "The queue %s of the domain %s ignores JMSXGroupID. To keep the order of each group, give it the ordering STRICT_PER_KEY and messageGroups."
               .formatted(item.queue().address().queue(), item.queue().address().domain()));
+    }
+    if (item.neverExpires()) {
+      terms = terms.withoutDefaultTtl(policy);
     }
     if (item.lastValue() == null) {
       return terms;

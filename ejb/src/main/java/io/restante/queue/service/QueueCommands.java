@@ -419,6 +419,7 @@ public class QueueCommands {
         key,
         amqpKey(message, head),
         replacement(caller, queue, lastValue),
+        head != null && head.neverExpires(),
         null);
   }
 
@@ -448,7 +449,7 @@ public class QueueCommands {
 
   private static EnqueueCommand.Item refused(
       EnqueueCommand.OrderingKey key, RestanteException refusal) {
-    return new EnqueueCommand.Item(null, null, null, null, key, null, null, refusal);
+    return new EnqueueCommand.Item(null, null, null, null, key, null, null, false, refusal);
   }
 
   private SettleCommand.Item item(

@@ -2,6 +2,7 @@ package io.restante.protocol.resource;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
+import io.restante.engine.body.AbsoluteExpiry;
 import io.restante.engine.body.AmqpBodies;
 import io.restante.engine.body.AmqpMessage;
 import io.restante.engine.body.MessageBody;
@@ -11,6 +12,7 @@ import io.restante.engine.selector.PublisherIdentity;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Ids;
+import io.restante.identifier.Times;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.platform.config.WarningOnce;
@@ -180,7 +182,7 @@ public record InboundMessage(
                 () ->
                     new ValidationFailedException(
                         "body", "must be bytes for a mailbox: data, or a BytesMessage"));
-    Instant expiresAt = expiresAt(sent, now, null);
+    Instant expiresAt = sent.neverExpires() ? AbsoluteExpiry.LAST : expiresAt(sent, now, null);
     String type = Objects.toString(sent.properties().getContentType(), "");
     return new Submission(
         mailbox,
@@ -218,7 +220,7 @@ public record InboundMessage(
     if (!wanted.isAfter(now) && artemis.deliveryTime() != 0) {
       wanted = Instant.ofEpochMilli(artemis.deliveryTime());
     }
-    return wanted.isAfter(now) ? wanted : null;
+    return wanted.isAfter(now) ? Times.atMostLast(wanted) : null;
   }
 
   /** Returns 0 for null. */
