@@ -236,7 +236,7 @@ public final class Api implements AutoCloseable {
               " Check that the server runs, and the URL of " + endpoint.origin() + ".";
           case "TLS_FAILED" ->
               " The cause is: %s. For a CA of your own, use --ca-file."
-                  .formatted(failure.getCause().getMessage());
+                  .formatted(Failure.reason(failure.getCause()));
           case "UNAUTHENTICATED" -> " Check RESTANTE_TOKEN, --token-file or the context.";
           case "TIMEOUT" -> " To wait longer, use --timeout.";
           default -> "";

@@ -59,7 +59,7 @@ final class Archive {
       throw Failure.invalid("The file " + name + " does not exist.");
     } catch (IOException | UncheckedIOException | IllegalArgumentException broken) {
       throw Failure.invalid(
-          "%s cannot be read as an archive: %s.".formatted(name, broken.getMessage()));
+          "%s cannot be read as an archive: %s.".formatted(name, Failure.reason(broken)));
     }
   }
 

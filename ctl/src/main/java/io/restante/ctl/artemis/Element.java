@@ -78,7 +78,7 @@ record Element(
               .formatted(
                   file.name(),
                   Math.max(1, line),
-                  String.valueOf(malformed.getMessage()).replaceFirst("(?s).*Message: ", "")));
+                  Failure.reason(malformed).replaceFirst("(?s).*Message: ", "")));
     }
   }
 

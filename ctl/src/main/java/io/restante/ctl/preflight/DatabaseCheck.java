@@ -1,5 +1,6 @@
 package io.restante.ctl.preflight;
 
+import io.restante.ctl.terminal.Failure;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -102,7 +103,7 @@ public final class DatabaseCheck {
   }
 
   private String cause(SQLException e, Configuration one, String host) {
-    String message = String.valueOf(e.getMessage()).replaceFirst("^\\(conn=-?\\d+\\) ", "");
+    String message = Failure.reason(e).replaceFirst("^\\(conn=-?\\d+\\) ", "");
     Throwable root = e;
     while (root.getCause() != null) {
       root = root.getCause();

@@ -35,7 +35,7 @@ public final class MachineCheck {
     try {
       keyFile(variables.get("RESTANTE_KEYS_FILE", null));
     } catch (Failure | IOException unreadable) {
-      findings.fail(KEYS, unreadable.getMessage() + " Run preflight as the user of the server.");
+      findings.fail(KEYS, Failure.reason(unreadable) + " Run preflight as the user of the server.");
     }
     if (variables.has("RESTANTE_TLS_KEYSTORE")) {
       keystore(variables.get("RESTANTE_TLS_KEYSTORE", null));

@@ -1,5 +1,6 @@
 package io.restante.ctl.preflight;
 
+import io.restante.ctl.terminal.Failure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -44,7 +45,7 @@ public final class PortCheck {
       bindAmqp(amqp, plainAddress, "RESTANTE_AMQP_PORT");
       bindAmqp(amqps, address, "RESTANTE_AMQP_TLS_PORT");
     } catch (IOException e) {
-      findings.fail(CHECK, "This user cannot open a socket: " + e.getMessage() + ".");
+      findings.fail(CHECK, "This user cannot open a socket: " + Failure.reason(e) + ".");
     }
   }
 
@@ -70,7 +71,7 @@ public final class PortCheck {
           CHECK,
           ("%s cannot be opened: %s. Check the address, stop the"
                   + " program that has the port, or set %s.")
-              .formatted(place, e.getMessage(), variable));
+              .formatted(place, Failure.reason(e), variable));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.restante.ctl.terminal;
 
 import java.util.List;
+import java.util.Objects;
 
 /** Ends a command. Its lines name the cause and the next step. */
 public final class Failure extends RuntimeException {
@@ -22,6 +23,11 @@ public final class Failure extends RuntimeException {
   /** Returns the failure for a wrong command line or file. */
   public static Failure invalid(String message) {
     return new Failure(ExitCode.INVALID, message);
+  }
+
+  /** Returns the message of an exception, or the name of its class if it has none. */
+  public static String reason(Throwable cause) {
+    return Objects.requireNonNullElseGet(cause.getMessage(), cause::toString);
   }
 
   public ExitCode exitCode() {

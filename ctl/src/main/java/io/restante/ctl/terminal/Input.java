@@ -84,6 +84,6 @@ public record Input(String name, byte[] bytes) {
   }
 
   static Failure unreadable(String name, IOException cause) {
-    return Failure.invalid(name + " cannot be read: " + cause.getMessage() + ".");
+    return Failure.invalid(name + " cannot be read: " + Failure.reason(cause) + ".");
   }
 }

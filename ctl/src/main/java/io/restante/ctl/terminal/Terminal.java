@@ -124,7 +124,8 @@ public final class Terminal {
       out.write(bytes);
       out.flush();
     } catch (IOException e) {
-      throw new Failure(ExitCode.OUTPUT, "The output cannot be written: " + e.getMessage() + ".");
+      throw new Failure(
+          ExitCode.OUTPUT, "The output cannot be written: " + Failure.reason(e) + ".");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.restante.ctl.yaml;
 
+import io.restante.ctl.terminal.Failure;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -29,7 +30,7 @@ final class SyntaxErrors {
           "The character U+%04X is not allowed. Remove it.".formatted(bad.getCodePoint()));
     }
     if (!(error instanceof MarkedYamlEngineException marked)) {
-      return new YamlException(1, "This is not YAML: " + error.getMessage());
+      return new YamlException(1, "This is not YAML: " + Failure.reason(error));
     }
     int line = marked.getProblemMark().map(SyntaxErrors::line).orElse(1);
     int began = marked.getContextMark().map(SyntaxErrors::line).orElse(line);

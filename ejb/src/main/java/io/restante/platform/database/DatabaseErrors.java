@@ -6,6 +6,7 @@ import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.SystemException;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -114,8 +115,13 @@ public final class DatabaseErrors {
    */
   public static String message(Throwable failure) {
     return rootCause(failure)
-        .map(error -> error.getMessage().replaceFirst("^\\(conn=\\d+\\) ", ""))
-        .orElseGet(failure::getMessage);
+        .map(error -> messageOf(error).replaceFirst("^\\(conn=\\d+\\) ", ""))
+        .orElseGet(() -> messageOf(failure));
+  }
+
+  /** Returns the message of a failure, or the name of its class if it has none. */
+  public static String messageOf(Throwable failure) {
+    return Objects.requireNonNullElseGet(failure.getMessage(), failure::toString);
   }
 
   /** Returns the number of the innermost SQL error, or 0 if there is none. */

@@ -58,9 +58,9 @@ public final class Launcher {
     try {
       execute(List.of(arguments));
     } catch (IllegalArgumentException e) {
-      fail(e.getMessage(), 2);
+      fail(Output.reason(e), 2);
     } catch (IllegalStateException e) {
-      fail(e.getMessage(), 1);
+      fail(Output.reason(e), 1);
     } catch (UncheckedIOException e) {
       fail(describe(e), 1);
     }
@@ -142,7 +142,7 @@ public final class Launcher {
     if (e.getCause() instanceof FileAlreadyExistsException exists) {
       return exists.getFile() + " is not a directory. Choose another data directory";
     }
-    return "Cannot use a file: " + e.getCause().getMessage();
+    return "Cannot use a file: " + Output.reason(e.getCause());
   }
 
   private static void fail(String message, int code) {

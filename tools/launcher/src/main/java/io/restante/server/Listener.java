@@ -23,7 +23,7 @@ record Listener(String address, int port, String variable) {
   IllegalStateException cannotListen(IOException cause) {
     return new IllegalStateException(
         "Cannot listen on %s: %s. Correct the address, or choose another port with %s"
-            .formatted(authority(), cause.getMessage(), variable),
+            .formatted(authority(), Output.reason(cause), variable),
         cause);
   }
 

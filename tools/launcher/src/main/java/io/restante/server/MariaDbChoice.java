@@ -25,7 +25,7 @@ record MariaDbChoice(MariaDbPrograms programs, boolean embedded) {
     try {
       return Optional.of(probe(distribution));
     } catch (IllegalStateException e) {
-      Output.say("The embedded MariaDB cannot be used: " + e.getMessage());
+      Output.say("The embedded MariaDB cannot be used: " + Output.reason(e));
       return Optional.empty();
     }
   }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -133,7 +134,8 @@ record MariaDbPrograms(Path server, Series series) {
       }
       return new MariaDbPrograms(server, series);
     } catch (IOException e) {
-      throw new IllegalStateException(program + " does not run: " + e.getMessage(), e);
+      throw new IllegalStateException(
+          program + " does not run: " + Objects.toString(e.getMessage(), e.toString()), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.restante.server;
 
 import java.time.Instant;
+import java.util.Objects;
 
 /** The lines of the launcher itself, as text or in the form of WildFly's JSON log. */
 final class Output {
@@ -18,6 +19,11 @@ final class Output {
 
   static void error(String what) {
     System.err.println(json ? record("ERROR", what) : "restante: " + what);
+  }
+
+  /** Returns the message of an exception, or the name of its class if it has none. */
+  static String reason(Throwable cause) {
+    return Objects.requireNonNullElseGet(cause.getMessage(), cause::toString);
   }
 
   static String record(String level, String message) {

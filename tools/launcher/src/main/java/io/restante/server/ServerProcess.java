@@ -145,7 +145,7 @@ final class ServerProcess {
       String all = Files.readString(output, StandardCharsets.ISO_8859_1);
       return all.substring(Math.max(0, all.length() - TAIL));
     } catch (IOException e) {
-      return "(not readable: " + e.getMessage() + ")";
+      return "(not readable: " + Output.reason(e) + ")";
     }
   }
 }

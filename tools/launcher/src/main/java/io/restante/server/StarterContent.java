@@ -68,7 +68,7 @@ final class StarterContent implements AutoCloseable {
         shop =
             new Shop(root.resolve("v1"), adminToken, RunFile.DEMO_DOMAIN, InstantSource.system());
       } catch (IllegalStateException | UncheckedIOException e) {
-        report("The demo does not run until you correct this and start again. " + e.getMessage());
+        report("The demo does not run until you correct this and start again. " + Output.reason(e));
       }
     }
   }

@@ -3,6 +3,7 @@ package io.restante.driver;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.Objects;
 import java.util.Set;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Connection;
@@ -56,7 +57,8 @@ class CommitCheckingConnection extends Connection {
     return state.startsWith("08")
         ? failure
         : new SQLNonTransientConnectionException(
-            "The commit has failed, and the transaction may be stored: " + failure.getMessage(),
+            "The commit has failed, and the transaction may be stored: "
+                + Objects.toString(failure.getMessage(), failure.toString()),
             UNKNOWN,
             number,
             failure);

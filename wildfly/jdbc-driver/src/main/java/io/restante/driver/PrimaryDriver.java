@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -150,7 +151,8 @@ public final class PrimaryDriver implements Driver {
   private static String reason(SQLException failure) {
     return failure.getCause() instanceof SQLException cause
         ? reason(cause)
-        : String.valueOf(failure.getMessage()).replaceAll("^\\(conn=\\d+\\) |\\.$", "");
+        : Objects.toString(failure.getMessage(), failure.toString())
+            .replaceAll("^\\(conn=\\d+\\) |\\.$", "");
   }
 
   @Override

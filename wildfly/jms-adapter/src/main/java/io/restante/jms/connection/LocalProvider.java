@@ -9,6 +9,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.Objects;
 import org.apache.qpid.jms.JmsTemporaryDestination;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
@@ -132,7 +133,9 @@ final class LocalProvider extends AmqpProvider {
     } catch (Refusal refusal) {
       request.onFailure(new ProviderException(refusal.getMessage(), JmsExceptions.of(refusal)));
     } catch (JMSException failure) {
-      request.onFailure(new ProviderException(failure.getMessage(), failure));
+      request.onFailure(
+          new ProviderException(
+              Objects.toString(failure.getMessage(), failure.toString()), failure));
     }
   }
 }

@@ -131,10 +131,12 @@ final class LocalTransaction {
         });
   }
 
-  private static JMSException error(String code, String text, Exception failure) {
+  static JMSException error(String code, String text, Exception failure) {
     Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
     JMSException error =
-        JmsExceptions.of(new Refusal(code, text + " " + cause.getMessage(), false));
+        JmsExceptions.of(
+            new Refusal(
+                code, cause.getMessage() == null ? text : text + " " + cause.getMessage(), false));
     error.setLinkedException(failure);
     return error;
   }
