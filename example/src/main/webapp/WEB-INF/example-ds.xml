@@ -4,5 +4,10 @@
   <datasource jndi-name="java:jboss/datasources/BookingsDS" pool-name="BookingsDS">
     <connection-url>jdbc:h2:${jboss.server.data.dir}/bookings;WRITE_DELAY=0</connection-url>
     <driver>h2</driver>
+    <!-- With a database server, this replaces the connections that its restart has closed. -->
+    <validation>
+      <check-valid-connection-sql>SELECT 1</check-valid-connection-sql>
+      <validate-on-match>true</validate-on-match>
+    </validation>
   </datasource>
 </datasources>

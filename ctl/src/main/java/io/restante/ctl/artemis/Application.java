@@ -177,5 +177,10 @@ final class Application {
         definition.raw(classField).orElse(""),
         !definition.raw("transactional").orElse("").equals("false"),
         definition.where());
+    server.noValidation(
+        definition.raw("name").orElse(""),
+        definition.raw("url").orElse(""),
+        "WildFly does not validate such a definition. Define the datasource in the server, with validate-on-match, or set restante.jms.pause-on-outage=true.",
+        definition.where());
   }
 }

@@ -3,6 +3,7 @@ package io.restante.ctl.artemis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,9 @@ record ServerConfiguration(
 
   private static final List<String> DATABASES =
       List.of("postgresql", "mariadb", "mysql", "oracle", "sqlserver", "db2", "h2");
+
+  private static final Pattern EMBEDDED_H2 = Pattern.compile("jdbc:h2:(?!tcp:|ssl:)");
+  private static final List<String> TESTED_DATABASES = List.of("postgresql", "mariadb", "h2");
 
   ServerConfiguration(Expressions values, Destinations destinations, Report report) {
     this(values, destinations, report, new ServerFactories(values, report));
@@ -73,11 +77,15 @@ record ServerConfiguration(
                               .filter(text -> text.contains("jdbc:")))
                       .collect(Collectors.joining(" "))
                   + driverOf(source, parent);
-          datasource(
-              values.of(source, "jndi-name").orElse("without a name"),
-              hints,
-              !isFalse(source, "jta"),
-              source.where());
+          String name = values.of(source, "jndi-name").orElse("without a name");
+          datasource(name, hints, !isFalse(source, "jta"), source.where());
+          if (source.all("validation").stream().noneMatch(this::validatesOnMatch)) {
+            noValidation(
+                name,
+                hints,
+                "Set validate-on-match=true and valid-connection-checker-class-name=org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker.",
+                source.where());
+          }
         }
       }
     }
@@ -90,7 +98,7 @@ record ServerConfiguration(
    */
   void datasource(String name, String hints, boolean isJta, String where) {
     String subject = "datasource " + name;
-    if (name.startsWith("java:jboss/datasources/Restante")) {
+    if (isOfRestante(name)) {
       report.note(where, subject, "RESTANTE_DS: messages are written in its transaction.");
     } else if (!isJta) {
       report.note(
@@ -115,8 +123,33 @@ record ServerConfiguration(
           where,
           subject,
           "OWN_DATASOURCE: the messages commit only if this datasource commits. It needs XA only if the transaction has a second resource. Add the table: restantectl decision-table "
-              + database);
+              + database
+              + (TESTED_DATABASES.contains(database)
+                  ? ""
+                  : " (Restante is not tested with this database, only with PostgreSQL, MariaDB and H2)"));
     }
+  }
+
+  /** Notes a pool that may return dead connections. Those of an embedded H2 cannot die. */
+  void noValidation(String name, String hints, String advice, String where) {
+    if (!isOfRestante(name) && !EMBEDDED_H2.matcher(values.resolved(hints).orElse(hints)).find()) {
+      report.note(
+          where,
+          "no validation in the datasource " + name,
+          "After a restart of its database, its pool has dead connections, which can turn healthy messages into dead letters. "
+              + advice);
+    }
+  }
+
+  /** Without a checker or a statement, the pool takes each connection for valid. */
+  private boolean validatesOnMatch(Element validation) {
+    return values.of(validation, "validate-on-match").filter("true"::equalsIgnoreCase).isPresent()
+        && Stream.of("valid-connection-checker", "check-valid-connection-sql")
+            .anyMatch(part -> validation.raw(part).isPresent());
+  }
+
+  private static boolean isOfRestante(String datasource) {
+    return datasource.startsWith("java:jboss/datasources/Restante");
   }
 
   private static String driverOf(Element source, Element parent) {

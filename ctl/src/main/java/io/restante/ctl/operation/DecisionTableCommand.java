@@ -19,7 +19,7 @@ public final class DecisionTableCommand implements Action {
   @Parameters(
       index = "0",
       paramLabel = "DATABASE",
-      description = "mariadb, mysql, postgresql, h2, oracle, sqlserver or db2.")
+      description = "mariadb, postgresql or h2. Not tested: mysql, oracle, sqlserver or db2.")
   Product product;
 
   /** The names are those of the command line and of the files. */

@@ -126,6 +126,61 @@ class FromArtemisTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          postgresql://db/shop | true  |
+          postgresql://db/shop | true  | <validate-on-match>true</validate-on-match>
+          postgresql://db/shop | true  | <valid-connection-checker/><background-validation>true</background-validation>
+          postgresql://db/shop | true  | <valid-connection-checker/><validate-on-match>false</validate-on-match>
+          postgresql://db/shop | false | <valid-connection-checker/><validate-on-match>${v:true}</validate-on-match>
+          mariadb://db/shop    | false | <check-valid-connection-sql>DO 1</check-valid-connection-sql><validate-on-match>true</validate-on-match>
+          h2:tcp://db/shop     | true  |
+          h2:mem:test          | false |
+          """)
+  void datasourceThatMayKeepDeadConnectionsHasANote(String url, boolean hasNote, String validation)
+      throws IOException {
+    String more = validation == null ? "" : "<validation>" + validation + "</validation>";
+
+    assertThat(
+            checkDatasource(url, more)
+                .contains("NOTE no validation in the datasource java:/ShopDS"))
+        .isEqualTo(hasNote);
+  }
+
+  @Test
+  void datasourceThatAnArchiveDefinesHasNoValidation() throws IOException {
+    Files.write(
+        directory.resolve("shop.war"),
+        zip(
+            "WEB-INF/web.xml",
+            "<web-app><data-source><name>java:app/Shop</name></data-source></web-app>"
+                .getBytes(UTF_8)));
+
+    check(configuration(QUEUE).getBytes(UTF_8), "shop.war");
+
+    assertThat(printed.toString(UTF_8))
+        .contains("no validation in the datasource java:app/Shop", "pause-on-outage");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "postgresql, true",
+    "mariadb, true",
+    "h2, true",
+    "mysql, false",
+    "oracle, false",
+    "sqlserver, false",
+    "db2, false",
+    "derby, false"
+  })
+  void adviceForADatabaseSaysIfItIsNotTested(String product, boolean isTested) throws IOException {
+    assertThat(checkDatasource(product + "://db/shop", "").contains("not tested"))
+        .isNotEqualTo(isTested);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
   void fileIsReadAsWindowsSavesIt(String encoding) throws IOException {
     String text =
@@ -342,6 +397,16 @@ class FromArtemisTest {
         .object("main")
         .object("queues")
         .object("shop.orders");
+  }
+
+  private String checkDatasource(String url, String more) throws IOException {
+    String text =
+        configuration(QUEUE)
+            .replace(
+                "postgresql://db2/shop?password=secret</connection-url>",
+                url + "</connection-url>" + more);
+    assertThat(check(text.getBytes(UTF_8))).isZero();
+    return printed.toString(UTF_8);
   }
 
   private int check(byte[] configuration, String... more) throws IOException {
