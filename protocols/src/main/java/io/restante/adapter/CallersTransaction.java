@@ -97,7 +97,7 @@ class CallersTransaction {
     protocol =
         new CommitPathChooser.CommitProtocol(
             commits, databases, findings, outages, () -> state() == State.ACTIVE);
-    pausesBeans = outages.pausesBeans();
+    pausesBeans = databases.pausesBeans();
   }
 
   DatabaseOutages outages() {

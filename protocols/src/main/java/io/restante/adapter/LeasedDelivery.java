@@ -44,6 +44,7 @@ final class LeasedDelivery implements Delivery {
   private final AtomicBoolean settled = new AtomicBoolean();
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean joined;
+  private volatile long begin;
   private volatile Optional<OutagePause> pause = Optional.empty();
   private volatile Supplier<List<String>> datasources = List::of;
   private volatile CallersTransaction.TransactionEnd end;
@@ -106,6 +107,7 @@ final class LeasedDelivery implements Delivery {
       throw AdapterErrors.of(ApplicationAccess.stopping());
     }
     CurrentWriter.beginDelivery(source.address(), source.hasOneSlot(), inBatch.begin());
+    begin = System.nanoTime();
     pause = source.pause();
     if (transaction.state() != CallersTransaction.State.NONE) {
       joined = true;
@@ -181,11 +183,12 @@ final class LeasedDelivery implements Delivery {
     }
     if (failure.fault() == FailedDelivery.Fault.DELIVERY) {
       return pause
-          .flatMap(own -> own.excuse(identity, error, datasources.get()))
+          .flatMap(own -> own.excuse(identity, error, datasources.get(), begin))
           .map(
               text -> new FailedDelivery(failure.reason(), text, text, FailedDelivery.Fault.OUTAGE))
           .orElse(failure);
     }
+    pause.ifPresent(own -> own.flushAfterLoss(error, datasources.get(), begin));
     String text = InFlightCommit.REPEATED_LOSS.detail();
     return transaction
             .outages()

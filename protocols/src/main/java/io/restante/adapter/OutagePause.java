@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Pauses one bean while a database that it uses is down, with {@code restante.jms.pause-on-outage}.
- * After each failed delivery it asks these databases, because a bean may hide their errors.
+ * After each failed delivery it asks these databases, because a bean may hide their errors. After
+ * an outage or a lost connection, it flushes their pools, which may keep dead connections.
  */
 final class OutagePause {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -45,9 +46,13 @@ final class OutagePause {
    * Returns why a failed delivery costs no attempt. If a database is down, begins the pause.
    *
    * @param failure null if the bean has only asked for a rollback
+   * @param begin the {@code nanoTime} at which the delivery began
    */
   Optional<String> excuse(
-      DatabaseOutages.ReceivedMessageId message, Throwable failure, List<String> datasources) {
+      DatabaseOutages.ReceivedMessageId message,
+      Throwable failure,
+      List<String> datasources,
+      long begin) {
     boolean isLoss = DatabaseOutages.isLostConnection(failure);
     List<String> refusing =
         DatabaseErrors.causes(failure)
@@ -55,17 +60,28 @@ final class OutagePause {
             .filter(Matcher::lookingAt)
             .map(match -> match.group(1))
             .toList();
-    for (String name :
-        Stream.of(refusing, datasources, ofLastSuccess).flatMap(List::stream).distinct().toList()) {
+    List<String> names =
+        Stream.of(refusing, datasources, ofLastSuccess).flatMap(List::stream).distinct().toList();
+    for (String name : names) {
       Optional<String> outage = databases.outageOf(name, isLoss);
       if (outage.isPresent()) {
         unavailable = name;
         return Optional.of("The bean pauses. " + outage.get());
       }
     }
-    return isLoss && !outages.noteLoss(List.of(message))
+    flushAfterLoss(failure, names, begin);
+    // The node's own connection also notices a restart whose error the bean has hidden.
+    return (isLoss || names.stream().anyMatch(name -> databases.wasFlushedSince(name, begin)))
+            && !outages.noteLoss(List.of(message))
         ? Optional.of("The bean has lost a database connection. The attempt does not count.")
         : Optional.empty();
+  }
+
+  /** Flushes some pools if a delivery that began at a {@code nanoTime} has lost a connection. */
+  void flushAfterLoss(Throwable failure, List<String> datasources, long begin) {
+    if (DatabaseOutages.isLostConnection(failure)) {
+      datasources.forEach(name -> databases.flushPools(name, begin));
+    }
   }
 
   /** Returns true if the bean may receive. Otherwise returns after a second. */
@@ -75,6 +91,7 @@ final class OutagePause {
       return true;
     }
     if (databases.outageOf(name, true).isEmpty()) {
+      databases.flushPools(name, System.nanoTime());
       unavailable = null;
       return true;
     }

@@ -7,6 +7,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.start.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,20 @@ class CommitPathsIT extends OnH2 {
 
     assertReplies("x");
     assertThat(commits("OWN_DATASOURCE")).isEqualTo(before + 1);
+  }
+
+  @Test
+  void markerIsRenewedWhileNoCommitComes() {
+    withTable("Idle");
+    ledger.commit(Ledger.step("Idle", replies, "x"));
+    String hasSecondMarker =
+        "sql Idle SELECT 1 / (COUNT(*) - 1) FROM restante_decision WHERE outcome = 'aborted'";
+    assertThat(ledger.run(hasSecondMarker)).contains("Division by zero");
+
+    TestServer.advanceClock(Duration.ofSeconds(30));
+    Timers.trigger("delete old decisions");
+
+    patiently().untilAsserted(() -> ledger.commit(hasSecondMarker));
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.AfterEach;
@@ -360,7 +361,7 @@ class DatabaseSetupsIT {
     postgres.execute("ALTER DATABASE pooled SET default_transaction_isolation = serializable");
     String settings =
         "SELECT string_agg(name || '=' || setting, ' ') FROM pg_settings WHERE name ~ 'isolation|timeout|synchronous|messages'";
-    try (PgBouncer proxy = new PgBouncer(directory, postgres, "pooled")) {
+    try (PgBouncer proxy = new PgBouncer(directory, postgres, "pooled", 4)) {
       String before = proxy.inEachSession(settings).get(0);
       host.datasource("Pooled", proxy.url(), "shop", "unused");
 
@@ -371,6 +372,41 @@ class DatabaseSetupsIT {
       assertThat(Ledger.take(replies)).containsExactly(text);
       assertThat(before).contains("default_transaction_isolation=serializable");
       assertThat(proxy.inEachSession(settings)).containsOnly(before);
+    }
+  }
+
+  /** The first transactions hold all sessions of the proxy before the node has used the table. */
+  @ParameterizedTest
+  @CsvSource({"Pooled, 3, READ COMMITTED", "PooledXa, 3, SERIALIZABLE", "Pooled, 1, SERIALIZABLE"})
+  void beanWithMoreSessionsThanPgBouncerCommits(String datasource, int sessions, String isolation)
+      throws IOException {
+    RestQueue source = Ledger.queue(host, Map.of("maxAttempts", 1));
+    List<String> texts = IntStream.range(0, 12).mapToObj(i -> text + i).toList();
+    Ledger.enqueue(
+        source,
+        texts,
+        each ->
+            "sql %s SET TRANSACTION ISOLATION LEVEL %s;%s;open %s"
+                .formatted(datasource, isolation, Ledger.step(datasource, replies, each), each));
+    try (PgBouncer proxy = new PgBouncer(directory, postgres, "postgres", sessions)) {
+      host.datasource(datasource, proxy.url(), "shop", "unused");
+      Ledger bean = new Ledger(host, Map.of(source.name(), 8));
+      patiently().until(() -> bean.waiting().size() == sessions);
+
+      texts.forEach(bean::open);
+
+      patiently()
+          .atMost(Duration.ofSeconds(40))
+          .untilAsserted(
+              () ->
+                  assertThat(postgres.rows(text))
+                      .as("%s", host.bean(source.name()))
+                      .containsExactlyInAnyOrderElementsOf(texts));
+      Ledger.awaitEmpty(source);
+      awaitNoCommits();
+      assertThat(Ledger.take(replies)).containsExactlyInAnyOrderElementsOf(texts);
+      assertThat(host.bean(source.name()).path("lastError").asText())
+          .contains("PgBouncer", "one session for each concurrent transaction");
     }
   }
 

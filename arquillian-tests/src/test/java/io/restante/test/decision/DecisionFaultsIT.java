@@ -325,6 +325,10 @@ class DecisionFaultsIT {
         "INSERT INTO restante_decision VALUES ('%s', 'any', 'committed', 0) ON CONFLICT (id) DO UPDATE SET outcome = 'committed'"
             .formatted(ids.get(0)));
     postgres.execute("DELETE FROM restante_decision WHERE id = '%s'".formatted(ids.get(1)));
+    // Their marker is deleted too. The real one stays, because the commits of other tests name it.
+    ShopDatabase.column(
+        own::openDatabase,
+        "UPDATE prepared_part SET origin = JSON_REPLACE(origin, '$[5]', REPEAT('0', 30)) WHERE part = 0");
 
     own.admin(0).post("/admin/restored", Map.of()).expect(200);
     hosts.forEach(

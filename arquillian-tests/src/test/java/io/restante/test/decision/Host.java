@@ -90,6 +90,7 @@ public final class Host implements AutoCloseable {
 
   /**
    * Adds the datasource {@code java:jboss/datasources/<name>}. It is XA if its name ends with Xa.
+   * It validates its connections unless its name begins with Unchecked.
    */
   public Host datasource(String name, String url, String user, String password) {
     return datasource(name, new Login(url, user, password), name.endsWith("Xa"), 60);
@@ -131,7 +132,7 @@ public final class Host implements AutoCloseable {
             <security><user-name>%5$s</user-name><password>%6$s</password></security>
             <validation>
               <check-valid-connection-sql>SELECT 1</check-valid-connection-sql>
-              <validate-on-match>true</validate-on-match>
+              <validate-on-match>%8$s</validate-on-match>
             </validation>
           </%1$sdatasource>
         </datasources>
@@ -143,7 +144,8 @@ public final class Host implements AutoCloseable {
                 driver,
                 login.user(),
                 login.password(),
-                connections);
+                connections,
+                !name.startsWith("Unchecked"));
     deploy(
         ShrinkWrap.create(JavaArchive.class, name + ".jar")
             .addAsManifestResource(new StringAsset(descriptor), name + "-ds.xml"));

@@ -10,18 +10,22 @@ import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What operators do about the database of an application: a restore, a move, an outage, a decision.
@@ -29,8 +33,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @OnOwnServer
 @Tag("system")
 class OperatedRecoveryIT {
+  @TempDir private static Path directory;
   private static OwnServer own;
   private static ShopDatabase postgres;
+  private static ShopDatabase mariadb;
   private static Host lasting;
 
   private final Host host = Host.of(own, 0);
@@ -42,6 +48,8 @@ class OperatedRecoveryIT {
     own = OwnServer.builder().environment("RESTANTE_JMS_PAUSE_ON_OUTAGE", "true").start();
     postgres = ShopDatabase.postgres(false);
     postgres.execute(Ledger.table("postgresql"));
+    mariadb = ShopDatabase.mariadb(directory);
+    mariadb.execute(Ledger.table("mariadb"));
     lasting = Host.of(own, 0);
     List.of("Pg", "PgXa").forEach(name -> postgres.addTo(lasting, name));
   }
@@ -50,6 +58,7 @@ class OperatedRecoveryIT {
   static void stop() throws IOException {
     own.close();
     postgres.close();
+    mariadb.close();
   }
 
   @AfterEach
@@ -60,16 +69,31 @@ class OperatedRecoveryIT {
     host.close();
   }
 
-  @Test
-  void copyOfTheDatabaseDoesNotAnswerForTheOriginal() {
+  /** An old copy lacks the marker of the commit. A fresh one has it, and another name. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void copyOfTheDatabaseDoesNotAnswerForTheOriginal(boolean isFresh) {
     Ledger ledger = new Ledger(host, Map.of());
     ledger.commit(Ledger.step("Pg", replies, "before"));
+    String copy =
+        "INSERT INTO copy.restante_decision SELECT * FROM restante_decision ON CONFLICT DO NOTHING";
     postgres.execute(
-        "CREATE SCHEMA copy; CREATE TABLE copy.restante_decision (LIKE restante_decision INCLUDING ALL);"
-            + " INSERT INTO copy.restante_decision SELECT * FROM restante_decision");
+        "DROP SCHEMA IF EXISTS copy CASCADE; CREATE SCHEMA copy;"
+            + " CREATE TABLE copy.restante_decision (LIKE restante_decision INCLUDING ALL); "
+            + copy);
     postgres.addTo(lasting, "MovedXa");
     CompletableFuture<String> result =
-        ledger.start(Ledger.step("MovedXa", replies, text) + ";ended gate");
+        ledger.start(Ledger.step("MovedXa", replies, text) + ";prepared open;ended gate");
+    ledger.awaitGate("open");
+    if (isFresh) {
+      postgres.execute(copy);
+    } else {
+      // As for a copy with the same name on another server, only the marker tells them apart.
+      ShopDatabase.column(
+          own::openDatabase,
+          "UPDATE prepared_part SET origin = JSON_REPLACE(origin, '$[6]', NULL) WHERE part = 0");
+    }
+    ledger.open("open");
     ledger.awaitGate("gate");
     postgres.setReachable(false);
     ledger.open("gate");
@@ -84,6 +108,7 @@ class OperatedRecoveryIT {
 
     patiently().until(() -> prepared().isEmpty());
     assertThat(Ledger.take(replies)).containsExactly("before", text);
+    lasting.remove("MovedXa.jar");
   }
 
   @ParameterizedTest
@@ -112,7 +137,8 @@ class OperatedRecoveryIT {
 
   /** A kill leaves what a dump would have: prepared commits without their decisions. */
   @Test
-  void restoreLeavesOnlyTheCommitsOfOtherDatabasesToTheOperator() {
+  void restoreLeavesOnlyTheCommitsWhoseDecisionsMayBeDeletedToTheOperator() {
+    mariadb.addTo(host, "Maria");
     host.datasource(
         "SameSchema",
         own.database().jdbcUrl().replaceFirst("[?].*", ""),
@@ -121,7 +147,7 @@ class OperatedRecoveryIT {
     RestQueue source = Ledger.queue(host, Map.of());
     Ledger ledger = new Ledger(host, Map.of(source.name(), 4));
     String topic = "/domains/main/topics/" + text;
-    for (String name : List.of("RestanteDS", "SameSchema", "Pg")) {
+    for (String name : List.of("RestanteDS", "SameSchema", "Maria", "Pg")) {
       Ledger.enqueue(
           source, name, "sql %s SELECT 1;send %s x;prepared %1$s".formatted(name, topic));
       ledger.awaitGate(name);
@@ -129,13 +155,15 @@ class OperatedRecoveryIT {
 
     JsonNode restored = host.admin().post("/admin/restored", Map.of()).expect(200).json();
     own.node(0).kill();
+    // As an hour later, when the old rows are deleted.
+    postgres.execute("DELETE FROM restante_decision WHERE id <> '0'");
     own.startMissing();
 
-    for (String name : List.of("RestanteDS", "SameSchema")) {
+    for (String name : List.of("RestanteDS", "SameSchema", "Maria")) {
       ledger.open(name);
       patiently().until(() -> source.state(name).equals("ACKED"));
     }
-    assertThat(restored.path("preparedCommits").asInt()).isOne();
+    assertThat(restored.path("preparedCommits").asInt()).isEqualTo(2);
     JsonNode left = patiently().until(host::commits, all -> all.size() == 1).get(0);
     assertThat(left.findValuesAsText("address")).containsExactlyInAnyOrder(source.path(), topic);
     assertThat(left.findValuesAsText("messageId")).hasSize(2).contains("Pg");
@@ -174,6 +202,76 @@ class OperatedRecoveryIT {
     assertThat(Ledger.take(replies)).containsExactlyInAnyOrderElementsOf(texts);
     Ledger.enqueue(source, "bad", "sql " + datasource + " SELECT 1 / 0");
     patiently().until(() -> source.state("bad").equals("DEAD_LETTERED"));
+  }
+
+  /** A cut is a restart that no delivery has seen. */
+  @ParameterizedTest
+  @CsvSource({
+    "Pg,      sql,    restart",
+    "Pg,      sql,    cut",
+    "Pg,      hidden, cut",
+    "PgXa,    sql,    cut",
+    "Maria,   sql,    cut",
+    "MariaXa, sql,    cut"
+  })
+  void deadConnectionsOfAPoolCostNoAttempt(String kind, String step, String fault) {
+    String datasource = "Unchecked" + step + fault + kind;
+    boolean isPostgres = kind.startsWith("Pg");
+    ShopDatabase database = isPostgres ? postgres : mariadb;
+    database.addTo(lasting, datasource);
+    RestQueue source = Ledger.queue(host, Map.of("maxAttempts", 1));
+    Ledger ledger = new Ledger(host, Map.of(source.name(), 2));
+    String use = "sql " + datasource + " SELECT 1";
+    Ledger.enqueue(source, "first", use);
+    Ledger.awaitEmpty(source);
+    // The pool gets more connections than the MDB has sessions.
+    Stream.generate(() -> ledger.hold(use + ";send " + TestDomain.unique("q") + " x"))
+        .limit(5)
+        .toList()
+        .forEach(Ledger.Held::commit);
+    List<String> texts = IntStream.range(0, 6).mapToObj(i -> text + i).toList();
+    Runnable send =
+        () ->
+            Ledger.enqueue(
+                source,
+                texts,
+                each ->
+                    "%s %s SELECT 1;%s"
+                        .formatted(step, datasource, Ledger.step(datasource, replies, each)));
+
+    if (fault.equals("restart")) {
+      database.killDuring(
+          () -> {
+            send.run();
+            patiently().until(() -> host.bean(source.name()).toString().contains("pauses"));
+          });
+    } else {
+      database.relay().cut();
+      send.run();
+    }
+
+    patiently()
+        .until(
+            () -> texts.stream().allMatch(id -> source.state(id).matches("ACKED|DEAD_LETTERED")));
+    assertThat(texts.stream().map(source::state))
+        .as("%s", host.bean(source.name()))
+        .containsOnly("ACKED");
+    assertThat(database.rows(text)).containsExactlyInAnyOrderElementsOf(texts);
+    assertThat(Ledger.take(replies)).containsExactlyInAnyOrderElementsOf(texts);
+    CompletableFuture<String> bystander =
+        ledger.start(
+            "row %s by%s;open gate;row %1$s by%2$s;send %s x"
+                .formatted(datasource, text, replies.name()));
+    ledger.awaitGate("gate");
+    String kill =
+        isPostgres ? "SELECT pg_terminate_backend(pg_backend_pid())" : "KILL CONNECTION_ID()";
+    Ledger.enqueue(source, "poison", "sql " + datasource + " " + kill);
+    patiently().until(() -> source.state("poison").equals("DEAD_LETTERED"));
+    ledger.open("gate");
+    assertThat(bystander.join()).isEqualTo(Ledger.COMMITTED);
+    assertThat(database.rows("by" + text)).hasSize(2);
+    Ledger.enqueue(source, "last", use);
+    patiently().until(() -> source.state("last").equals("ACKED"));
   }
 
   private Reply end(String id, String how) {

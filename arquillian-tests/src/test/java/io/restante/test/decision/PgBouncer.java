@@ -15,12 +15,13 @@ import java.util.List;
 
 /** Debian's PgBouncer on loopback. Each transaction gets any of its server sessions. */
 final class PgBouncer implements AutoCloseable {
-  private static final int SESSIONS = 4;
-
+  private final int sessions;
   private final int port = Ports.free();
   private final Process process;
 
-  PgBouncer(Path directory, ShopDatabase postgres, String database) throws IOException {
+  PgBouncer(Path directory, ShopDatabase postgres, String database, int sessions)
+      throws IOException {
+    this.sessions = sessions;
     Path settings =
         Files.writeString(
             directory.resolve("pgbouncer.ini"),
@@ -41,7 +42,7 @@ final class PgBouncer implements AutoCloseable {
                     postgres.column("SHOW port").get(0),
                     database,
                     port,
-                    SESSIONS,
+                    sessions,
                     System.getProperty("user.name").equals("root") ? "user = postgres" : ""));
     process =
         new ProcessBuilder("/usr/sbin/pgbouncer", settings.toString())
@@ -60,7 +61,7 @@ final class PgBouncer implements AutoCloseable {
     List<Connection> clients = new ArrayList<>();
     List<String> values = new ArrayList<>();
     try {
-      while (clients.size() < SESSIONS) {
+      while (clients.size() < sessions) {
         Connection client = DriverManager.getConnection(url(), "shop", "unused");
         clients.add(client);
         client.setAutoCommit(false);

@@ -3,11 +3,15 @@ package io.restante.test.failover;
 import static io.restante.test.jms.Application.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.decision.Host;
+import io.restante.test.decision.Ledger;
+import io.restante.test.decision.ShopDatabase;
 import io.restante.test.durability.Clients;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
 import io.restante.test.jms.Application;
+import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class BeansRestoreIT {
   private static final String NAME = "ledger";
+
+  /** Datasources of an application: on a schema of its own, and on that of Restante. */
+  private static final List<String> DATASOURCES = List.of("Books", "SameSchema");
 
   @TempDir private Path directory;
 
@@ -57,7 +64,21 @@ class BeansRestoreIT {
       own.database().start();
       own.node(0).start().awaitReady();
       Application before = new Application(own, 0, NAME).bean().deploy();
+      createBooks(own);
+      RestQueue orders = Ledger.queue(Host.of(own, 0), Map.of());
+      RestQueue invoices = Ledger.queue(Host.of(own, 0), Map.of());
+      Ledger books = deployBooks(own, 0, url.get(), orders);
+      for (String name : DATASOURCES) {
+        Ledger.enqueue(
+            orders,
+            name,
+            "sql %s INSERT INTO books.entry VALUES ('%1$s');send %s %1$s;prepared %1$s"
+                .formatted(name, invoices.name()));
+      }
+      patiently().until(() -> books.waiting().containsAll(DATASOURCES));
       int sentBeforeTheBackup = backUpUnderLoad(own, before, page.block("Back up", 0));
+      DATASOURCES.forEach(books::open);
+      Ledger.awaitEmpty(orders);
       own.node(0).kill();
 
       run(own, page.block("Restore", 1));
@@ -72,7 +93,32 @@ class BeansRestoreIT {
       assertThat(rows.size()).isBetween(sentBeforeTheBackup, sent.size() - 50);
       assertThat(rows).containsExactlyInAnyOrderElementsOf(sent.subList(0, rows.size()));
       assertThat(after.takeReplies()).containsExactlyInAnyOrderElementsOf(rows);
+
+      DATASOURCES.forEach(deployBooks(own, 1, url.get() + "_restored", orders)::open);
+      Ledger.awaitEmpty(RestQueue.named(admin, "main", orders.name()));
+      assertThat(ShopDatabase.column(own::openDatabase, "SELECT text FROM books.entry"))
+          .containsExactlyInAnyOrderElementsOf(DATASOURCES);
+      assertThat(Ledger.take(RestQueue.named(admin, "main", invoices.name())))
+          .containsExactlyInAnyOrderElementsOf(DATASOURCES);
     }
+  }
+
+  private void createBooks(OwnServer own) {
+    run(own, "mariadb -e 'CREATE DATABASE books; GRANT ALL ON books.* TO restante@127.0.0.1'");
+    ShopDatabase.column(own::openDatabase, "CREATE TABLE books.entry (text VARCHAR(20))");
+    ShopDatabase.column(
+        own::openDatabase,
+        Ledger.table("mariadb").replace("restante_decision", "books.restante_decision"));
+  }
+
+  private static Ledger deployBooks(OwnServer own, int node, String url, RestQueue orders) {
+    String user = own.database().user();
+    String password = own.database().password();
+    return new Ledger(
+        Host.of(own, node)
+            .datasource("Books", url.replaceFirst("\\w+$", "books"), user, password)
+            .datasource("SameSchema", url, user, password),
+        Map.of(orders.name(), DATASOURCES.size()));
   }
 
   /** Returns the number of messages that were sent when the backup began. */

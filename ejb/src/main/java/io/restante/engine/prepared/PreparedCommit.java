@@ -15,6 +15,8 @@ import java.sql.SQLException;
  * @param isRestored whether it was prepared before a restore of Restante's database
  * @param marker the id of a row that tells its database from earlier copies. Null on {@code
  *     RestanteDS}, and for a commit of release 5
+ * @param table the names of its database and its table of decisions, which tell the database from a
+ *     copy with another name. Null on {@code RestanteDS}, and for a commit of release 5 or 6
  */
 public record PreparedCommit(
     CommitId id,
@@ -23,7 +25,8 @@ public record PreparedCommit(
     String node,
     ServerProcess process,
     boolean isRestored,
-    CommitId marker) {
+    CommitId marker,
+    String table) {
 
   public PreparedCommit(
       CommitId id,
@@ -32,11 +35,11 @@ public record PreparedCommit(
       String node,
       ServerProcess process,
       boolean isRestored) {
-    this(id, datasource, database, node, process, isRestored, null);
+    this(id, datasource, database, node, process, isRestored, null, null);
   }
 
   public PreparedCommit withMarker(CommitId row) {
-    return new PreparedCommit(id, datasource, database, node, process, isRestored, row);
+    return new PreparedCommit(id, datasource, database, node, process, isRestored, row, table);
   }
 
   /** One run of a server. */
@@ -57,7 +60,8 @@ public record PreparedCommit(
         origin.text(2),
         origin.text(3) == null ? null : new ServerProcess(origin.text(3), origin.text(4)),
         row.flag(),
-        origin.get(5, text -> CommitId.parse(text).orElse(null)));
+        origin.get(5, text -> CommitId.parse(text).orElse(null)),
+        origin.text(6));
   }
 
   RecoveryFacts origin() {
@@ -67,6 +71,7 @@ public record PreparedCommit(
         node,
         process == null ? null : process.server(),
         process == null ? null : process.run(),
-        marker == null ? null : marker.text());
+        marker == null ? null : marker.text(),
+        table);
   }
 }

@@ -89,6 +89,11 @@ public class PreparedStore {
             ('restante', COALESCE((SELECT installation FROM restante_decision WHERE id = '0'), ''))
           """);
 
+  /** A restore gives this schema a new name, so the stored name of the table no longer holds. */
+  private static final SqlStatement FORGET_OWN_TABLE =
+      new SqlStatement(
+          "UPDATE prepared_part SET origin = JSON_REPLACE(origin, '$[6]', NULL) WHERE part = 0 AND NOT restored");
+
   private static final SqlStatement COUNT_RESTORED =
       new SqlStatement("SELECT COUNT(*) FROM prepared_part WHERE restored");
   private static final SqlStatement COMMIT =
@@ -217,6 +222,7 @@ public class PreparedStore {
    */
   public void markRestored() {
     RESTORED.execute(entities);
+    FORGET_OWN_TABLE.execute(entities);
   }
 
   /** Returns the ids that some commits take in a resource. */

@@ -5,6 +5,7 @@ enum ServerFeature {
   TRANSACTIONS("Applications on this server cannot use Restante in their transactions."),
   DATASOURCES(
       "Only RestanteDS can commit together with messages, and MDBs do not pause in an outage of their database."),
+  POOL_FLUSHES("The dead connections of a datasource without validation are not flushed."),
   FAST_COMMITS("Commits on the datasources of applications need an additional query."),
   TIMER_WATCHDOG("Urgent tasks wait while the EJB timers are late."),
   ARTEMIS("Messages that wait in Artemis cause no finding, and cannot be moved."),

@@ -3,6 +3,7 @@ package io.restante.platform.server;
 import static io.restante.platform.server.ServerFeature.ARTEMIS;
 import static io.restante.platform.server.ServerFeature.DATASOURCES;
 import static io.restante.platform.server.ServerFeature.FAST_COMMITS;
+import static io.restante.platform.server.ServerFeature.POOL_FLUSHES;
 import static io.restante.platform.server.ServerFeature.TIMER_WATCHDOG;
 import static io.restante.platform.server.ServerFeature.TRANSACTIONS;
 
@@ -49,6 +50,8 @@ public enum ServerMember {
   MANAGER_POOL(DATASOURCES, ServerClass.MANAGER, "getPool", 0),
   MANAGER_SUBJECT(DATASOURCES, ServerClass.MANAGER, "getSubject", 0),
   SUBPOOLS(DATASOURCES, ServerClass.POOL, "getManagedConnectionPools", 0),
+  POOL_FLUSH(POOL_FLUSHES, ServerClass.POOL, "flush", ServerClass.FLUSH_MODE),
+  FLUSH_GRACEFULLY(POOL_FLUSHES, ServerClass.FLUSH_MODE, "GRACEFULLY"),
   LISTENER_RESOURCE(DATASOURCES, ServerClass.LISTENER, "getXAResource", 0),
   LISTENER_CONNECTION(DATASOURCES, ServerClass.LISTENER, "getManagedConnection", 0),
   LISTENER_STATE(DATASOURCES, ServerClass.LISTENER, "getState", 0),
@@ -70,12 +73,28 @@ public enum ServerMember {
   private final ServerClass owner;
   private final String identifier;
   private final int parameters;
+  private final ServerClass parameterType;
 
   ServerMember(ServerFeature feature, ServerClass owner, String field) {
     this(feature, owner, field, FIELD);
   }
 
   ServerMember(ServerFeature feature, ServerClass owner, String identifier, int parameters) {
+    this(feature, owner, identifier, parameters, null);
+  }
+
+  /** Declares one of several methods with one name and one parameter. */
+  ServerMember(ServerFeature feature, ServerClass owner, String method, ServerClass parameterType) {
+    this(feature, owner, method, 1, parameterType);
+  }
+
+  ServerMember(
+      ServerFeature feature,
+      ServerClass owner,
+      String identifier,
+      int parameters,
+      ServerClass parameterType) {
+    this.parameterType = parameterType;
     this.feature = feature;
     this.owner = owner;
     this.identifier = identifier;
@@ -92,6 +111,10 @@ public enum ServerMember {
 
   public Object read(Object target) throws ReflectiveOperationException {
     return fieldOf(target.getClass()).get(target);
+  }
+
+  public Object readStatic() throws ReflectiveOperationException {
+    return fieldOf(owner.load()).get(null);
   }
 
   public Field fieldOf(Class<?> type) throws NoSuchFieldException {
@@ -134,7 +157,7 @@ public enum ServerMember {
       return Stream.of(type.getDeclaredFields()).filter(each -> each.getName().equals(identifier));
     }
     return Stream.of(type.getDeclaredMethods())
-        .filter(
-            each -> each.getName().equals(identifier) && each.getParameterCount() == parameters);
+        .filter(each -> each.getName().equals(identifier) && each.getParameterCount() == parameters)
+        .filter(each -> parameterType == null || parameterType.is(each.getParameterTypes()[0]));
   }
 }

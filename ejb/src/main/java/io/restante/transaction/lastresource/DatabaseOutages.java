@@ -3,11 +3,9 @@ package io.restante.transaction.lastresource;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.identifier.Address;
-import io.restante.platform.config.SettingsReader;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import io.restante.transaction.lastresource.table.DecisionFailure;
-import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -36,7 +34,6 @@ public class DatabaseOutages {
       Pattern.compile("0800[1346]|08S01|57P0.|57014|70100");
 
   @Inject private ApplicationDatabases databases;
-  @Inject private SettingsReader settings;
 
   private final Cache<ReceivedMessageId, Boolean> losses =
       Caffeine.newBuilder()
@@ -44,19 +41,9 @@ public class DatabaseOutages {
           .expireAfterWrite(Duration.ofHours(1))
           .executor(Runnable::run)
           .build();
-  private boolean pausesBeans;
 
   /** Identifies a received message in all its deliveries. */
   public record ReceivedMessageId(Address source, String id) {}
-
-  @PostConstruct
-  void start() {
-    pausesBeans = settings.flag("restante.jms.pause-on-outage", false);
-  }
-
-  public boolean pausesBeans() {
-    return pausesBeans;
-  }
 
   /**
    * Returns false for a database that is full or read-only, because a new connection works there.

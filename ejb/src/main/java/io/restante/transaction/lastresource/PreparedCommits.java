@@ -200,6 +200,7 @@ public class PreparedCommits {
   private synchronized void prune() {
     readFeature();
     databases.compareIds();
+    databases.renewMarkers();
     Instant now = clock.instant();
     List<PreparedCommit> prepared = batches.commits(Instant.EPOCH);
     if (prepared.size() < SharedCommitBatches.MAX_COMMITS) {

@@ -60,6 +60,7 @@ final class Script {
         case "as" -> {}
         case "row" -> sql(words[1], "INSERT INTO entry (text) VALUES ('" + words[2] + "')");
         case "sql" -> sql(words[1], words[2]);
+        case "hidden" -> hidden(words[1], words[2]);
         case "caught" -> caught(words[1], words[2]);
         case "caughtLate" -> last(() -> caught(words[1], words[2]), () -> {});
         case "user" -> datasource(words[1]).getConnection(words[2], "other").close();
@@ -109,6 +110,16 @@ final class Script {
       return;
     }
     throw new IllegalStateException("The statement has not failed.");
+  }
+
+  /** Fails without a trace of the SQL error. */
+  @SuppressWarnings("UnusedException")
+  private static void hidden(String datasource, String sql) {
+    try {
+      sql(datasource, sql);
+    } catch (NamingException | SQLException cause) {
+      throw new IllegalStateException("The booking has failed.");
+    }
   }
 
   private static void sql(String datasource, String sql) throws NamingException, SQLException {

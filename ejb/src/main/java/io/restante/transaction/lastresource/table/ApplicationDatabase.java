@@ -7,6 +7,7 @@ import io.restante.platform.config.WarningOnce;
 import io.restante.platform.database.DatabaseErrors;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,6 +38,9 @@ public final class ApplicationDatabase implements DecisionLookup {
   private final Supplier<String> installation;
   private final DecisionConnection foreground;
   private final DecisionConnection background;
+  private final StarvationGuard guard;
+  private final PoolFlush flush;
+  private final Clock clock;
   private final DecisionTableCheck check;
   private final DatabaseMarkers markers;
   private final Queue<PendingRead> unread = new ConcurrentLinkedQueue<>();
@@ -45,17 +50,36 @@ public final class ApplicationDatabase implements DecisionLookup {
 
   private record PendingRead(CommitId id, CompletableFuture<Boolean> isSeen) {}
 
-  /** What all databases of a node share. */
+  /**
+   * What all databases of a node share.
+   *
+   * @param flushesPools whether a lost connection of the node flushes the pool of its datasource
+   */
   record NodeContext(
-      Supplier<String> installation, ThreadFactory threads, Clock clock, boolean createsTable) {}
+      Supplier<String> installation,
+      ThreadFactory threads,
+      Clock clock,
+      boolean createsTable,
+      boolean flushesPools) {}
 
   ApplicationDatabase(DecisionDatasource datasource, NodeContext shared) {
     this.datasource = datasource;
     this.installation = shared.installation();
-    this.foreground = new DecisionConnection(datasource, shared.threads());
-    this.background = new DecisionConnection(datasource, shared.threads());
+    this.clock = shared.clock();
+    this.flush = new PoolFlush(datasource, shared.threads());
+    Runnable onLoss = shared.flushesPools() ? () -> flushPool(System.nanoTime()) : () -> {};
+    this.foreground = new DecisionConnection(datasource, shared.threads(), onLoss);
+    this.background = new DecisionConnection(datasource, shared.threads(), onLoss);
+    this.guard =
+        new StarvationGuard(
+            this::prepareForCommits,
+            Duration.ofSeconds(DecisionConnection.STATEMENT_TIMEOUT_SECONDS),
+            CompletableFuture.delayedExecutor(
+                DecisionConnection.LOGIN_RETRY_DELAY.toMillis(),
+                TimeUnit.MILLISECONDS,
+                Runnable::run));
     this.check =
-        new DecisionTableCheck(datasource, foreground, shared.clock(), shared.createsTable());
+        new DecisionTableCheck(datasource, foreground, guard, clock, shared.createsTable());
     this.markers =
         new DatabaseMarkers(id -> foreground.run(table -> table.probe(id, installation.get())));
   }
@@ -78,7 +102,7 @@ public final class ApplicationDatabase implements DecisionLookup {
   }
 
   /**
-   * Returns the marker for a new commit. Waits only after a time without commits.
+   * Returns the marker for a new commit. Waits only if no recent marker is stored.
    *
    * @throws DecisionFailure if no marker can be stored
    */
@@ -86,13 +110,33 @@ public final class ApplicationDatabase implements DecisionLookup {
     lastId = databaseId;
     DatabaseMarkers.Marker marker = markers.forCommit(databaseId, now);
     try {
-      foreground.await(marker.stored());
+      if (!marker.isStored()) {
+        guard.await(() -> foreground.await(marker.stored()));
+      }
       return marker.id();
     } catch (DecisionFailure failure) {
       // The next check tells a lasting fault of the table from an outage.
       check.forget();
       throw failure;
     }
+  }
+
+  /** Keeps a marker ready for the next commit. */
+  void renewMarker() {
+    if (check.wasUsable()) {
+      markers.renew(clock.instant());
+    }
+  }
+
+  /** See {@link PoolFlush#retireAllFrom}. A database in memory may end with its last connection. */
+  void flushPool(long time) {
+    if (!foreground.isInMemory()) {
+      flush.retireAllFrom(time);
+    }
+  }
+
+  boolean wasFlushedSince(long time) {
+    return flush.hasRunSince(time);
   }
 
   /**
@@ -159,14 +203,9 @@ public final class ApplicationDatabase implements DecisionLookup {
     }
     // Release 5 has also marked the commits on RestanteDS, whose decisions are restored with them.
     if (commit.isRestored() && !(datasource instanceof DecisionDatasource.OfRestante)) {
-      return table
-          .confirm(commit.id())
-          .orElseThrow(
-              () ->
-                  new MissingDecision(
-                      "The commit is from before a restore, and has no decision. That may have been deleted."));
+      return decideRestored(commit, table);
     }
-    if (commit.marker() != null && table.confirm(commit.marker()).isEmpty()) {
+    if (commit.marker() != null && !isOriginal(commit, table)) {
       return table
           .confirm(commit.id())
           .filter(isCommitted -> isCommitted)
@@ -177,6 +216,31 @@ public final class ApplicationDatabase implements DecisionLookup {
                           .formatted(datasource.name())));
     }
     return table.probe(commit.id(), installation.get());
+  }
+
+  /**
+   * The decision may have been deleted since the backup. But rows are deleted in the order of their
+   * ids. So if an older marker is still there, a missing decision has never existed.
+   */
+  private boolean decideRestored(PreparedCommit commit, DecisionTable table) throws SQLException {
+    Optional<Boolean> stored = table.confirm(commit.id());
+    if (stored.isPresent()) {
+      return stored.get();
+    }
+    if (commit.marker() == null
+        || commit.marker().millis() >= commit.id().millis()
+        || !isOriginal(commit, table)) {
+      throw new MissingDecision(
+          "The commit is from before a restore, and has no decision. That may have been deleted.");
+    }
+    return table.probe(commit.id(), installation.get());
+  }
+
+  /** A copy has the marker if it is younger. Then only its name can tell it from the original. */
+  private static boolean isOriginal(PreparedCommit commit, DecisionTable table)
+      throws SQLException {
+    return (commit.table() == null || commit.table().equals(table.qualifiedName()))
+        && table.confirm(commit.marker()).isPresent();
   }
 
   @Override
@@ -199,7 +263,8 @@ public final class ApplicationDatabase implements DecisionLookup {
               .exceptionally(
                   failure -> {
                     WarningOnce.log(
-                        "Old decisions are not deleted. " + failure.getCause().getMessage());
+                        "Old decisions are not deleted. "
+                            + DatabaseErrors.messageOf(failure.getCause()));
                     return null;
                   });
     }
@@ -213,6 +278,23 @@ public final class ApplicationDatabase implements DecisionLookup {
   void close() {
     foreground.close();
     background.close();
+  }
+
+  /** Checks the table and stores a marker, so that the next commit waits for neither. */
+  private CompletableFuture<?> prepareForCommits() {
+    return check
+        .renew()
+        .thenCompose(
+            table -> {
+              if (table.obstacle() == null) {
+                return markers
+                    .forCommit(table.databaseId(), clock.instant())
+                    .stored()
+                    .thenRun(() -> {});
+              }
+              WarningOnce.log(table.obstacle());
+              return CompletableFuture.completedFuture(null);
+            });
   }
 
   private CompletableFuture<Void> pruneBatches(Function<String, Instant> before) {

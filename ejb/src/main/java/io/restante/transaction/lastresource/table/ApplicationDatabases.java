@@ -3,6 +3,7 @@ package io.restante.transaction.lastresource.table;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.engine.prepared.CommitId;
+import io.restante.platform.config.ProcessState;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.config.WarningOnce;
 import io.restante.platform.database.pool.ConnectionPools;
@@ -75,8 +76,14 @@ public class ApplicationDatabases {
             () -> installation,
             threads,
             clock,
-            settings.flag("restante.jms.create-decision-table", false));
+            settings.flag("restante.jms.create-decision-table", false),
+            settings.flag("restante.jms.pause-on-outage", false));
     own = database(DecisionDatasource.OfRestante.NAME, new DecisionDatasource.OfRestante());
+  }
+
+  /** Returns true if MDBs pause in an outage of their databases, and dead pools are flushed. */
+  public boolean pausesBeans() {
+    return shared.flushesPools();
   }
 
   /** Sets the id that the decisions of this installation have. */
@@ -138,14 +145,17 @@ public class ApplicationDatabases {
    */
   public DecisionLookup named(String name, Predicate<CommitId> exists) {
     try {
-      return new CandidateDatabases(
-          name,
-          behind(name).stream()
-              .map(
-                  each ->
-                      new CandidateDatabases.Candidate(
-                          commit -> each.recover(commit, exists), each::lastId))
-              .toList());
+      boolean isStarting = ProcessState.isStarting();
+      CandidateDatabases found =
+          new CandidateDatabases(
+              name,
+              behind(name).stream()
+                  .map(
+                      each ->
+                          new CandidateDatabases.Candidate(
+                              commit -> each.recover(commit, exists), each::lastId))
+                  .toList());
+      return isStarting ? found.duringStart() : found;
     } catch (ServerInternals.Missing missing) {
       return commit -> CompletableFuture.failedFuture(missing);
     }
@@ -177,15 +187,27 @@ public class ApplicationDatabases {
    *     none does
    */
   public Optional<String> outageOf(String name, boolean asksSeveral) {
-    try {
-      List<ApplicationDatabase> found = behind(name);
-      return asksSeveral || found.size() == 1
-          ? found.stream().flatMap(each -> each.outage().stream()).findFirst()
-          : Optional.empty();
-    } catch (ServerInternals.Missing missing) {
-      WarningOnce.log(missing.getMessage() + " No bean pauses in an outage of its database.");
-      return Optional.empty();
-    }
+    List<ApplicationDatabase> found = visibleBehind(name);
+    return asksSeveral || found.size() == 1
+        ? found.stream().flatMap(each -> each.outage().stream()).findFirst()
+        : Optional.empty();
+  }
+
+  /**
+   * Lets the pools behind a JNDI name close the connections that they had at a {@code nanoTime}.
+   */
+  public void flushPools(String name, long time) {
+    visibleBehind(name).forEach(each -> each.flushPool(time));
+  }
+
+  /** Returns true if a pool behind a JNDI name was flushed after a {@code nanoTime}. */
+  public boolean wasFlushedSince(String name, long time) {
+    return visibleBehind(name).stream().anyMatch(each -> each.wasFlushedSince(time));
+  }
+
+  /** Does {@link ApplicationDatabase#renewMarker} for each database that this node has used. */
+  public void renewMarkers() {
+    databases.values().forEach(ApplicationDatabase::renewMarker);
   }
 
   /** Begins to look for databases with one id. Only one thread may call this. */
@@ -338,6 +360,15 @@ public class ApplicationDatabases {
                             database(pooled.key(), pooled),
                             server.isXa(resource),
                             new AtomicReference<>())));
+  }
+
+  private List<ApplicationDatabase> visibleBehind(String name) {
+    try {
+      return behind(name);
+    } catch (ServerInternals.Missing missing) {
+      WarningOnce.log(missing.getMessage() + " No bean pauses in an outage of its database.");
+      return List.of();
+    }
   }
 
   private List<ApplicationDatabase> behind(String name) {

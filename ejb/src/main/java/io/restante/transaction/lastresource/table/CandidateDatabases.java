@@ -1,11 +1,11 @@
 package io.restante.transaction.lastresource.table;
 
 import io.restante.engine.prepared.PreparedCommit;
-import io.restante.error.ErrorCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Looks up the outcome of a {@linkplain PreparedCommit prepared commit} in all databases behind one
@@ -18,14 +18,27 @@ record CandidateDatabases(String name, List<Candidate> candidates) implements De
    * @param lastId returns the id that the database had at its last use, or null
    */
   record Candidate(DecisionLookup decisions, Supplier<String> lastId) {
+    /** A database whose id is unknown may be the original, unless it has no table of decisions. */
     private boolean mayHave(PreparedCommit commit, Throwable failure) {
       String id = lastId.get();
-      return id == null
-          ? commit.marker() == null
-              && failure instanceof DecisionFailure outage
-              && outage.code() == ErrorCode.UNAVAILABLE
-          : id.equals(commit.database());
+      return id == null ? !DecisionFailure.isOfMissingTable(failure) : id.equals(commit.database());
     }
+  }
+
+  /** Adds the databases of the deployments that a starting server may still lack. */
+  CandidateDatabases duringStart() {
+    Candidate missing =
+        new Candidate(
+            commit ->
+                CompletableFuture.failedFuture(
+                    DecisionFailure.outage(
+                        "The server still starts, so it may lack a datasource %s."
+                            .formatted(name))),
+            () -> null);
+    return name.matches("java:(app|module|comp)/.*")
+        ? new CandidateDatabases(
+            name, Stream.concat(Stream.of(missing), candidates.stream()).toList())
+        : this;
   }
 
   @Override

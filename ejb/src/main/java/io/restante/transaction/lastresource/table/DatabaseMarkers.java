@@ -14,7 +14,8 @@ import java.util.function.Function;
  * <p>A marker is a row "aborted" with a new id in the {@link DecisionTable}. Each commit names a
  * marker that was stored before it, so a copy from before that marker cannot answer for the commit.
  * The insert locks only its own key, and commits by itself. Markers are deleted as decisions are,
- * so they outlast their commits.
+ * so they outlast their commits. They are also renewed while no commit comes, because a commit that
+ * waits for a marker needs a second connection: see {@link StarvationGuard}.
  */
 final class DatabaseMarkers {
   /** A commit names no older marker. */
@@ -34,7 +35,7 @@ final class DatabaseMarkers {
           && Duration.between(id.time(), now).abs().compareTo(age) < 0;
     }
 
-    private boolean isStored() {
+    boolean isStored() {
       return stored.isDone() && !stored.isCompletedExceptionally();
     }
   }
@@ -54,6 +55,16 @@ final class DatabaseMarkers {
       latest = new Marker(id, databaseId, insert.apply(id));
     }
     return previous != null && previous.isValid(databaseId, now, LIFETIME) ? previous : latest;
+  }
+
+  /**
+   * Begins to store the next marker if it is due. After a failure, only a commit tries again: each
+   * insert that waits for a lost replica keeps a session of the database.
+   */
+  synchronized void renew(Instant now) {
+    if (latest != null && latest.isStored()) {
+      var unused = forCommit(latest.databaseId(), now);
+    }
   }
 
   synchronized Optional<Marker> lastStored() {

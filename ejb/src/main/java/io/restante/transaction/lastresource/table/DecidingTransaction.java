@@ -80,7 +80,9 @@ public final class DecidingTransaction {
         table.databaseId(),
         node,
         table.isInMemory() ? process : null,
-        false);
+        false,
+        null,
+        table.qualifiedName());
   }
 
   /**

@@ -25,13 +25,16 @@ import org.jboss.logging.Logger;
 final class DecisionConnection {
   private static final Logger LOG = Logger.getLogger("io.restante.decision.table.Line");
   private static final int MAX_WAITING_TASKS = 10_000;
-  private static final int STATEMENT_TIMEOUT_SECONDS = 2;
+
+  /** The shortest of the time limits. */
+  static final int STATEMENT_TIMEOUT_SECONDS = 2;
+
   private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
   /** After a failed login, the tasks of this time fail at once. */
-  private static final Duration LOGIN_RETRY_DELAY = Duration.ofSeconds(1);
+  static final Duration LOGIN_RETRY_DELAY = Duration.ofSeconds(1);
 
   /**
    * JDBC has no time limit for a single login. So a login that hangs keeps one of these threads.
@@ -39,10 +42,12 @@ final class DecisionConnection {
   private static final int MAX_LOGIN_THREADS = 8;
 
   private final DecisionDatasource datasource;
+  private final Runnable onLoss;
   private final ThreadPoolExecutor thread;
   private final ThreadPoolExecutor logins;
   private volatile DecisionDatasource.OpenedConnection opened;
   private volatile Deadline idle = Deadline.in(IDLE_TIMEOUT);
+  private volatile boolean isInMemory;
   private DecisionTable table;
   private DecisionFailure lastLogin;
   private Deadline pause;
@@ -52,7 +57,11 @@ final class DecisionConnection {
     T run(DecisionTable table) throws SQLException;
   }
 
-  DecisionConnection(DecisionDatasource datasource, ThreadFactory threads) {
+  /**
+   * @param onLoss runs when a connection that has worked has failed, before its task continues
+   */
+  DecisionConnection(DecisionDatasource datasource, ThreadFactory threads, Runnable onLoss) {
+    this.onLoss = onLoss;
     this.datasource = datasource;
     thread =
         new ThreadPoolExecutor(
@@ -98,6 +107,11 @@ final class DecisionConnection {
     }
   }
 
+  /** Returns true if the last connection has led to a database in memory. */
+  boolean isInMemory() {
+    return isInMemory;
+  }
+
   void closeIfIdle() {
     if (opened != null && idle.isOver()) {
       try {
@@ -127,6 +141,9 @@ final class DecisionConnection {
       // After a failover, the connection may also lead to a server that is now read-only.
       disconnect();
       if (isKept) {
+        if (DecisionFailure.isOutage(failure)) {
+          onLoss.run();
+        }
         return attempt(task);
       }
       throw DecisionFailure.of(datasource.name(), failure);
@@ -161,6 +178,7 @@ final class DecisionConnection {
       LOG.debugf("The driver of %s limits only statements.", datasource.name());
     }
     table = DecisionTable.of(SqlSession.committing(connection, STATEMENT_TIMEOUT_SECONDS));
+    isInMemory = table.isInMemory();
     return table;
   }
 

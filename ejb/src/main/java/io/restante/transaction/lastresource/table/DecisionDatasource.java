@@ -18,6 +18,9 @@ interface DecisionDatasource {
   /** Opens a connection for which no application can make Restante wait. */
   OpenedConnection open() throws SQLException;
 
+  /** Closes the idle connections of the pool, and each other one when it returns to the pool. */
+  void flushPool();
+
   /** Returns false once the server has removed the datasource. */
   boolean isUp();
 
@@ -43,6 +46,10 @@ interface DecisionDatasource {
       Connection connection = ConnectionPools.connection();
       return new OpenedConnection(connection, connection);
     }
+
+    /** Does nothing, because this pool validates each connection. */
+    @Override
+    public void flushPool() {}
 
     @Override
     public boolean isUp() {

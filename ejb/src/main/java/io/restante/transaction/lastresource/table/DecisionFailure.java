@@ -45,6 +45,10 @@ public final class DecisionFailure extends RestanteException {
    */
   private static final Set<String> AFTER_ROLLBACK_STATES = Set.of("25P02", "XAE07", "40000");
 
+  /** Of PostgreSQL; of MariaDB, MySQL and H2; two more of H2; of SQL Server; of Db2. */
+  private static final Set<String> MISSING_TABLE_STATES =
+      Set.of("42P01", "42S02", "42S03", "42S04", "S0002", "42704");
+
   DecisionFailure(ErrorCode code, String text, Throwable cause) {
     super(code, text, null, cause);
   }
@@ -106,6 +110,16 @@ public final class DecisionFailure extends RestanteException {
                     || cause instanceof SQLTransientConnectionException
                     || cause instanceof SQLNonTransientConnectionException
                     || (cause instanceof SQLException error && hasStateOfOutage(error)));
+  }
+
+  /** Returns true if the database has answered that it has no such table. */
+  static boolean isOfMissingTable(Throwable failure) {
+    return DatabaseErrors.rootCause(failure)
+        .filter(
+            error ->
+                MISSING_TABLE_STATES.contains(stateOf(error))
+                    || DatabaseErrors.messageOf(error).startsWith("ORA-00942"))
+        .isPresent();
   }
 
   /** Returns true if the server or the transaction may not write. */

@@ -9,7 +9,9 @@ import java.util.concurrent.CompletableFuture;
  * outcome stays in doubt.
  */
 public interface DecisionLookup {
-  /** Returns the decision about a commit. If it has none yet, aborts it, unless it is restored. */
+  /**
+   * Returns the decision about a commit. If it has none yet, and cannot have lost one, aborts it.
+   */
   CompletableFuture<Boolean> probe(PreparedCommit commit);
 
   /** Does the same for a commit that has probably succeeded, with one statement for many. */

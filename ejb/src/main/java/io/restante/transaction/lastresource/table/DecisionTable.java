@@ -94,11 +94,26 @@ record DecisionTable(SqlSession session, String name) {
     return isPostgres() && column("SHOW transaction_isolation", 0).contains("serializable");
   }
 
-  /** Identifies a database of a running PostgreSQL, without a read of a table. */
+  /**
+   * Identifies a database of a running PostgreSQL, without a read of a table. Is empty on other
+   * products.
+   */
   List<String> location() throws SQLException {
-    return column(
-        "SELECT concat(extract(epoch FROM pg_postmaster_start_time()), ' ', current_database())",
-        0);
+    return isPostgres()
+        ? column(
+            "SELECT concat(extract(epoch FROM pg_postmaster_start_time()), ' ', current_database())",
+            0)
+        : List.of();
+  }
+
+  /**
+   * Returns the names of the database and the table, which its replicas share. The catalog of
+   * PostgreSQL's driver can be the alias of a proxy.
+   */
+  String qualifiedName() throws SQLException {
+    String database =
+        isPostgres() ? column("SELECT current_database()", 0).get(0) : connection().getCatalog();
+    return Objects.toString(database, "") + " " + name;
   }
 
   /**

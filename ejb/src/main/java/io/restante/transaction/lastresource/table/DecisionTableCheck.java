@@ -27,10 +27,11 @@ final class DecisionTableCheck {
   private static final String CONFLICT_STATES = "(40|55)...";
 
   private static final Result OF_RESTANTE =
-      new Result(DecisionTable.NAME, SqlDialect.GENERIC, "restante", false, null);
+      new Result(DecisionTable.NAME, SqlDialect.GENERIC, "restante", null, List.of(), false, null);
 
   private final DecisionDatasource datasource;
   private final DecisionConnection connection;
+  private final StarvationGuard guard;
   private final Clock clock;
   private final boolean createsTable;
   private volatile Result last;
@@ -42,16 +43,26 @@ final class DecisionTableCheck {
   /**
    * The result of a check.
    *
+   * @param qualifiedName see {@link DecisionTable#qualifiedName}. Null on {@code RestanteDS}
+   * @param location see {@link DecisionTable#location}
    * @param obstacle why the table cannot be used, and the cure; or null
    */
   record Result(
-      String table, SqlDialect dialect, String databaseId, boolean isInMemory, String obstacle) {}
+      String table,
+      SqlDialect dialect,
+      String databaseId,
+      String qualifiedName,
+      List<String> location,
+      boolean isInMemory,
+      String obstacle) {}
 
   DecisionTableCheck(
       DecisionDatasource datasource,
       DecisionConnection connection,
+      StarvationGuard guard,
       Clock clock,
       boolean createsTable) {
+    this.guard = guard;
     this.datasource = datasource;
     this.connection = connection;
     this.clock = clock;
@@ -76,14 +87,19 @@ final class DecisionTableCheck {
       }
       return known;
     }
-    return connection.await(renew());
+    return guard.await(() -> connection.await(renew()));
   }
 
-  /** Returns the id of the database, if it has this {@link DecisionTable#location}. */
+  /**
+   * Returns the id of the database, if it has this {@link DecisionTable#location}. Waits only if
+   * the last check has seen another location, as after a restart of the database.
+   */
   Optional<String> databaseIdAt(List<String> location) {
-    return connection.await(
-        connection.run(
-            table -> table.location().equals(location) ? table.databaseId() : Optional.empty()));
+    Result known = last;
+    if (known == null || !known.location().equals(location)) {
+      known = guard.await(() -> connection.await(renew()));
+    }
+    return known.location().equals(location) ? Optional.of(known.databaseId()) : Optional.empty();
   }
 
   /** Returns a warning if a crash of the database could lose commits at the last check. */
@@ -107,7 +123,8 @@ final class DecisionTableCheck {
         : table.databaseId().orElse(null);
   }
 
-  private synchronized CompletableFuture<Result> renew() {
+  /** Begins a check, unless one runs. */
+  synchronized CompletableFuture<Result> renew() {
     if (running.isDone()) {
       fresh = Deadline.in(REFRESH_INTERVAL);
       running = connection.run(this::check).exceptionally(this::obstacle).thenApply(this::keep);
@@ -130,7 +147,14 @@ final class DecisionTableCheck {
     if (!table.isInMemory()) {
       checkFlush(table.session());
     }
-    return new Result(table.name(), table.session().dialect(), id, table.isInMemory(), null);
+    return new Result(
+        table.name(),
+        table.session().dialect(),
+        id,
+        table.qualifiedName(),
+        table.location(),
+        table.isInMemory(),
+        null);
   }
 
   /** A compatible product may lack these settings, and can still decide. */
@@ -156,6 +180,8 @@ final class DecisionTableCheck {
           null,
           null,
           null,
+          null,
+          List.of(),
           false,
           refusal.getMessage()
               + " The datasource needs SELECT, INSERT, UPDATE and DELETE on it. If it is missing, \"restantectl decision-table\" prints its SQL, or restante.jms.create-decision-table=true lets Restante create it. A database in memory, such as that of ExampleDS, needs this setting.");

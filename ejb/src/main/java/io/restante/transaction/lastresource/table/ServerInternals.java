@@ -250,6 +250,18 @@ final class ServerInternals {
     }
 
     @Override
+    public void flushPool() {
+      try {
+        call(
+            call(connections, ServerMember.MANAGER_POOL),
+            ServerMember.POOL_FLUSH,
+            ServerMember.FLUSH_GRACEFULLY.readStatic());
+      } catch (ReflectiveOperationException failure) {
+        throw new Missing(ServerMember.FLUSH_GRACEFULLY.label(), failure);
+      }
+    }
+
+    @Override
     public boolean isUp() {
       return ServerInternals.this.isUp(controller)
           && handles.equals(

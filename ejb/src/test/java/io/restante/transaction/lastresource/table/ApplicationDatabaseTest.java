@@ -22,6 +22,11 @@ class ApplicationDatabaseTest {
     public OpenedConnection open() throws SQLException {
       throw new SQLException("Refused", state);
     }
+
+    @Override
+    public void flushPool() {
+      throw new AssertionError("No connection was lost.");
+    }
   }
 
   @ParameterizedTest
@@ -32,7 +37,7 @@ class ApplicationDatabaseTest {
         new ApplicationDatabase(
             new Refusing("Shop", state, true),
             new ApplicationDatabase.NodeContext(
-                () -> "installation", Thread::new, Clock.systemUTC(), false));
+                () -> "installation", Thread::new, Clock.systemUTC(), false, false));
     try {
       assertThatThrownBy(() -> database.marker("id", Instant.now()))
           .hasFieldOrPropertyWithValue("code", ErrorCode.UNAVAILABLE)

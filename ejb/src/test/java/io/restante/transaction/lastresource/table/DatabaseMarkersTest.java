@@ -39,6 +39,32 @@ class DatabaseMarkersTest {
   }
 
   @Test
+  void commitAfterAnIdleTimeFindsAStoredMarker() {
+    markers.renew(Instant.EPOCH);
+    assertThat(inserts).isEmpty();
+    markerAt(0);
+
+    for (long second = 0; second < 300; second += 10) {
+      markers.renew(Instant.ofEpochSecond(second));
+      inserts.forEach(insert -> insert.complete(null));
+    }
+
+    assertThat(markers.forCommit("id", Instant.ofEpochSecond(300)).stored()).isCompleted();
+  }
+
+  @Test
+  void idleNodeDoesNotRepeatAFailedRenewal() {
+    markerAt(0);
+    inserts.get(0).complete(null);
+    markers.renew(Instant.ofEpochSecond(30));
+    inserts.get(1).completeExceptionally(DecisionFailure.outage("down"));
+
+    markers.renew(Instant.ofEpochSecond(40));
+
+    assertThat(inserts).hasSize(2);
+  }
+
+  @Test
   void databaseWithANewIdGetsANewMarker() {
     CommitId first = markers.forCommit("first", Instant.EPOCH).id();
     inserts.get(0).complete(null);
