@@ -45,11 +45,11 @@ final class Application {
   private final ResourceDefinitions definitions;
   private final JmsUsageCheck uses;
 
-  Application(ServerConfiguration server) {
+  Application(ServerConfiguration server, boolean hasSeveralNodes) {
     this.server = server;
     values = server.values();
     report = server.report();
-    beans = new Beans(server);
+    beans = new Beans(server, hasSeveralNodes);
     definitions = new ResourceDefinitions(server);
     uses = new JmsUsageCheck(server);
   }

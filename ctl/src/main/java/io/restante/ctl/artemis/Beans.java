@@ -21,6 +21,7 @@ final class Beans {
           "acknowledge-mode", "acknowledgeMode");
 
   private final ServerConfiguration server;
+  private final boolean hasSeveralNodes;
   private final Expressions values;
   private final Destinations destinations;
   private final Report report;
@@ -34,8 +35,9 @@ final class Beans {
   /** The activation properties that one file gives a bean. */
   private record Part(String where, Map<String, String> properties) {}
 
-  Beans(ServerConfiguration server) {
+  Beans(ServerConfiguration server, boolean hasSeveralNodes) {
     this.server = server;
+    this.hasSeveralNodes = hasSeveralNodes;
     values = server.values();
     destinations = server.destinations();
     report = server.report();
@@ -103,6 +105,7 @@ final class Beans {
             "It stays there. If its senders move to Restante, remove the name.");
       }
       checkProperties(bean);
+      checkOrder(bean);
       addConsumer(bean);
     }
   }
@@ -154,6 +157,32 @@ final class Beans {
     }
   }
 
+  /** Each node had its own queue in Artemis. A subscription that is not durable stays so. */
+  private void checkOrder(Part bean) {
+    if (!hasSeveralNodes || !get(bean, "maxSession").orElse("").matches("0*1")) {
+      return;
+    }
+    String subject = "an MDB with maxSession=1 on several nodes";
+    String cause =
+        "All nodes share its %s, so it gets messages in parallel, unless it is active on only one node. For FIFO order, ";
+    if (has(bean, "subscriptionDurability", "Durable")) {
+      report.problem(
+          bean.where(),
+          subject,
+          cause.formatted("subscription") + "give its group maxWindow: 1 in the definitions.");
+    } else if (!isOfTopic(bean)) {
+      report.problem(
+          bean.where(),
+          subject,
+          cause.formatted("queue")
+              + "give the queue ordering: STRICT_PER_KEY in the definitions, without messageGroups.");
+    }
+  }
+
+  private boolean isOfTopic(Part bean) {
+    return get(bean, "destinationType").orElse("").endsWith("Topic");
+  }
+
   private void addConsumer(Part bean) {
     String idProperty = bean.properties().containsKey("clientID") ? "clientID" : "clientId";
     Optional<String> clientId = get(bean, idProperty);
@@ -165,7 +194,7 @@ final class Beans {
             .flatMap(durable -> get(bean, "subscriptionName"))
             .map(name -> clientId.map(id -> id + ".").orElse("") + name)
             .orElse(null);
-    boolean isOfTopic = get(bean, "destinationType").orElse("").endsWith("Topic");
+    boolean isOfTopic = isOfTopic(bean);
     get(bean, "destinationLookup")
         .or(() -> get(bean, "destination"))
         .filter(name -> JmsUsageCheck.checkName(name, bean.where(), report))

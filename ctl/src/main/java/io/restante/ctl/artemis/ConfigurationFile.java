@@ -34,6 +34,13 @@ record ConfigurationFile(String profile, Set<String> givenProperties, Report rep
         .toList();
   }
 
+  /** Returns true for a domain or a cluster. Other servers do not show whether they have peers. */
+  static boolean hasSeveralNodes(Element server) {
+    return server.name().equals("domain")
+        || !server.all("cluster-connection").isEmpty()
+        || !subsystems(server, "jgroups").isEmpty();
+  }
+
   /** Returns an element with the properties, subsystems and socket bindings of one server. */
   Element read(Input file) {
     Element root = Element.read(file);

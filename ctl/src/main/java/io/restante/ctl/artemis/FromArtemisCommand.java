@@ -78,7 +78,9 @@ public final class FromArtemisCommand implements Action {
     Destinations destinations = new Destinations(new AddressSettings(values, report), report);
     ServerConfiguration reader = new ServerConfiguration(values, destinations, report);
     reader.read(server);
-    archives.forEach(archive -> new Application(reader).read(archive, terminal.path(archive)));
+    boolean hasSeveralNodes = ConfigurationFile.hasSeveralNodes(server);
+    archives.forEach(
+        archive -> new Application(reader, hasSeveralNodes).read(archive, terminal.path(archive)));
     Map<String, Object> definitions = destinations.definitions();
     if (output != null) {
       terminal.writeFile(output, YamlWriter.lines(definitions));

@@ -25,7 +25,29 @@ import org.objectweb.asm.Opcodes;
  * The findings in an unpacked EAR. {@code AdviceIT} has compiled classes, and follows the advice.
  */
 class ArchivesTest {
+  private static final String SERVER =
+      """
+      <server xmlns="urn:jboss:domain:20.0"><profile>
+      <subsystem xmlns="urn:jboss:domain:messaging-activemq:17.0"><server name="default">
+      <in-vm-connector name="in-vm" server-id="0"/>
+      <pooled-connection-factory name="activemq-ra" entries="java:/JmsXA" connectors="in-vm"/>
+      </server></subsystem></profile></server>
+      """;
+  private static final Map<String, String> SERVERS =
+      Map.of(
+          "single", SERVER,
+          "domain",
+              SERVER
+                  .replace("<server xmlns", "<domain xmlns")
+                  .replace("</profile></server>", "</profile></domain>"),
+          "cluster", SERVER.replace("<in-vm-c", "<cluster-connection name='c'/><in-vm-c"),
+          "jgroups",
+              SERVER.replace(
+                  "<profile>", "<profile><subsystem xmlns='urn:jboss:domain:jgroups:9.0'/>"));
+
   @TempDir Path directory;
+
+  private String server = SERVER;
 
   @ParameterizedTest
   @CsvSource({
@@ -50,6 +72,27 @@ class ArchivesTest {
     write("a.jar/META-INF/ejb-jar.xml", bean(name, value));
 
     assertFinding(finding);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "domain, maxSession, 1, ordering: STRICT_PER_KEY",
+    "cluster, maxSession, ${slots:1}, ordering: STRICT_PER_KEY",
+    "jgroups, maxSession, 01, ordering: STRICT_PER_KEY",
+    "domain, subscriptionDurability, Durable, maxWindow: 1",
+    "domain, destinationType, jakarta.jms.Topic,",
+    "domain, maxSession, 11,",
+    "single, maxSession, 1,"
+  })
+  void singleSessionKeepsNoOrderOnSeveralNodes(
+      String kind, String name, String value, String remedy) throws IOException {
+    server = SERVERS.get(kind);
+    write("a.jar/META-INF/ejb-jar.xml", bean(name, value));
+
+    assertFinding(remedy == null ? null : "PROBLEM an MDB with maxSession=1 on several nodes");
+    if (remedy != null) {
+      assertThat(check()).contains(remedy);
+    }
   }
 
   @Test
@@ -200,15 +243,7 @@ class ArchivesTest {
   }
 
   private String check(String... moreArchives) throws IOException {
-    Files.writeString(
-        directory.resolve("server.xml"),
-        """
-        <server xmlns="urn:jboss:domain:20.0"><profile>
-        <subsystem xmlns="urn:jboss:domain:messaging-activemq:17.0"><server name="default">
-        <in-vm-connector name="in-vm" server-id="0"/>
-        <pooled-connection-factory name="activemq-ra" entries="java:/JmsXA" connectors="in-vm"/>
-        </server></subsystem></profile></server>
-        """);
+    Files.writeString(directory.resolve("server.xml"), server);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), directory);
     Restantectl.run(
