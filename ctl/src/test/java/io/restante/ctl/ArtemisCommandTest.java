@@ -13,6 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ArtemisCommandTest extends StubbedNodeCase {
   private static final JsonObject BILLING =
       queue("billing", 2).with("name", "shop.billing").with("subscription", true);
+  private static final JsonObject FOR_PEER =
+      queue("", 7)
+          .with("name", "$.artemis.internal.sf.my-cluster.b2")
+          .with("subscription", true)
+          .with("consumers", 0)
+          .with("peerBrokerId", "b2");
   private static final JsonObject TOO_LARGE =
       JsonObject.of("code", "VALIDATION_FAILED").with("detail", "Too large.");
 
@@ -113,6 +119,34 @@ class ArtemisCommandTest extends StubbedNodeCase {
 
     assertThat(err.toString(UTF_8)).contains(advice);
     assertThat(posts).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"move --all --dry-run", "move orders"})
+  void messagesForANodeThatIsDownMakeTheMoveIncomplete(String command) {
+    lists(FOR_PEER, queue("orders", 1));
+    answers.add(moved(1, 0));
+
+    assertThat(run(command, 5))
+        .contains("1 message to /q", "my-cluster.b2", "brokerId b2. Start that node")
+        .doesNotContain("--to");
+    assertThat(posts).hasSize(1);
+  }
+
+  @Test
+  void namedQueueIsCompleteInSpiteOfAConnectedNodeOrAnotherBroker() {
+    lists(FOR_PEER.with("consumers", 1), FOR_PEER.with("brokerId", "b3"), queue("orders", 1));
+    answers.add(moved(1, 0));
+
+    assertThat(run("move orders", 0)).doesNotContain("my-cluster");
+  }
+
+  @Test
+  void listExplainsTheQueueForAnotherNode() {
+    lists(FOR_PEER);
+
+    assertThat(run("list", 0)).contains("my-cluster.b2");
+    assertThat(err.toString(UTF_8)).contains("Start that node");
   }
 
   @Test

@@ -49,7 +49,8 @@ public class ArtemisFindings implements ArtemisCheck {
     Predicate<String> isCovered =
         name -> isDefault || queuesOfBeans.contains(name.replaceFirst("^jms[.]queue[.]", ""));
     report(
-        EmbeddedBrokers.queues().filter(queue -> isCovered.test(queue.name())),
+        EmbeddedBrokers.queues()
+            .filter(queue -> queue.peerBrokerId() != null || isCovered.test(queue.name())),
         MessagingServices.queueDefinitions().stream()
             .filter(queue -> isCovered.test(queue.name())));
   }

@@ -11,6 +11,7 @@ import io.restante.platform.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,11 @@ final class ArtemisSource implements MoveSource {
           "Artemis has no queue %s. Use its core name, such as jms.queue.orders."
               .formatted(Identifiers.quote(name)));
     }
+    if (EmbeddedBrokers.peerOf(broker, queue).isPresent()) {
+      throw new ValidationFailedException(
+          "queue",
+          "must not be one whose messages wait for another node of the cluster. Start that node, and move them there");
+    }
     if (!EmbeddedBrokers.isOfApplications(queue)) {
       throw new ValidationFailedException(
           "queue", "must not be temporary, or a queue of Restante or of Artemis itself");
@@ -96,7 +102,7 @@ final class ArtemisSource implements MoveSource {
   }
 
   BrokerQueue describe() {
-    return BrokerQueue.of(broker.getConfiguration().getName(), queue);
+    return BrokerQueue.of(broker, queue);
   }
 
   @Override
@@ -127,6 +133,23 @@ final class ArtemisSource implements MoveSource {
           queue.flushExecutor();
           return !next(1, skipped).isEmpty() || !hasMore(skipped);
         });
+  }
+
+  /** The browser shows the messages in memory first, so it reads at most one page. */
+  @Override
+  public boolean isPausedWithPages() {
+    if (!queue.isPaused()) {
+      return false;
+    }
+    queue.flushExecutor();
+    Set<Long> inMemory = new HashSet<>();
+    synchronized (queue) {
+      try (LinkedListIterator<MessageReference> all = queue.iterator()) {
+        all.forEachRemaining(reference -> inMemory.add(reference.getMessageID()));
+      }
+    }
+    queue.getScheduledMessages().forEach(reference -> inMemory.add(reference.getMessageID()));
+    return hasMore(inMemory);
   }
 
   /** The pause is not stored, so a crash ends it. */

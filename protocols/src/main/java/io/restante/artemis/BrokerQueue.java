@@ -1,6 +1,7 @@
 package io.restante.artemis;
 
 import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.Queue;
 
 /**
@@ -8,6 +9,7 @@ import org.apache.activemq.artemis.core.server.Queue;
  *
  * @param name the core name, such as {@code jms.queue.orders}
  * @param messages includes scheduled, paged and unacknowledged messages
+ * @param peerBrokerId the broker of a cluster for which the messages wait, or null
  */
 public record BrokerQueue(
     String broker,
@@ -15,15 +17,17 @@ public record BrokerQueue(
     String address,
     boolean isSubscription,
     long messages,
-    int consumers) {
+    int consumers,
+    String peerBrokerId) {
 
-  static BrokerQueue of(String broker, Queue queue) {
+  static BrokerQueue of(ActiveMQServer broker, Queue queue) {
     return new BrokerQueue(
-        broker,
+        broker.getConfiguration().getName(),
         queue.getName().toString(),
         queue.getAddress().toString(),
         queue.getRoutingType() == RoutingType.MULTICAST,
         queue.getMessageCount(),
-        queue.getConsumerCount());
+        queue.getConsumerCount(),
+        EmbeddedBrokers.peerOf(broker, queue).orElse(null));
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.artemis;
 
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -28,12 +29,24 @@ final class EmbeddedBrokers {
     return brokers;
   }
 
-  /** Returns the queues of applications, in no order. Reads only counters in memory. */
+  /**
+   * Returns the queues of applications, and those in which messages wait for another broker of a
+   * cluster, in no order. Reads only counters in memory.
+   */
   static Stream<BrokerQueue> queues() {
-    return running().entrySet().stream()
-        .flatMap(
-            broker ->
-                queuesOf(broker.getValue()).map(queue -> BrokerQueue.of(broker.getKey(), queue)));
+    return running().values().stream()
+        .flatMap(broker -> queuesOf(broker).map(queue -> BrokerQueue.of(broker, queue)));
+  }
+
+  /**
+   * Returns the id of the broker to which a store-and-forward queue passes its messages. Only the
+   * name tells it, because Artemis has no bridge for a peer that was down at its start.
+   */
+  static Optional<String> peerOf(ActiveMQServer broker, Queue queue) {
+    String name = queue.getName().toString();
+    return name.startsWith(broker.getInternalNamingPrefix() + "sf.")
+        ? Optional.of(name.substring(name.lastIndexOf('.') + 1))
+        : Optional.empty();
   }
 
   /** Returns false for temporary queues, and for those of Restante and of Artemis itself. */
@@ -50,6 +63,10 @@ final class EmbeddedBrokers {
         .filter(binding -> binding.getType() == BindingType.LOCAL_QUEUE)
         .map(Binding::getBindable)
         .map(Queue.class::cast)
-        .filter(EmbeddedBrokers::isOfApplications);
+        .filter(
+            queue ->
+                peerOf(broker, queue).isPresent()
+                    ? queue.getMessageCount() > 0
+                    : isOfApplications(queue));
   }
 }

@@ -55,9 +55,12 @@ public class MoveService {
       boolean subscription,
       long messages,
       int consumers,
-      String target) {}
+      String target,
+      String peerBrokerId) {}
 
-  /** Returns the queues of applications, by broker and name. */
+  /**
+   * Returns the queues of applications, and those for peers that have messages, by broker and name.
+   */
   public List<ArtemisQueue> queues(Caller caller) {
     access.requireAdministrator(caller, "artemis.list");
     Map<String, String> ids = ArtemisSource.brokerIds();
@@ -74,7 +77,8 @@ public class MoveService {
                     queue.isSubscription(),
                     queue.messages(),
                     queue.consumers(),
-                    MoveTargets.defaultOf(queue).map(AmqpAddresses::of).orElse(null)))
+                    MoveTargets.defaultOf(queue).map(AmqpAddresses::of).orElse(null),
+                    queue.peerBrokerId()))
         .toList();
   }
 

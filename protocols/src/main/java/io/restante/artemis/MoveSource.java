@@ -18,6 +18,9 @@ interface MoveSource {
   /** Reads paged messages into memory. Returns false if some wait, and none can be reached. */
   boolean load(Set<Long> skipped);
 
+  /** Returns true if a move would end at the paged messages, which a paused queue does not load. */
+  boolean isPausedWithPages();
+
   /** Runs work while no consumer gets a message, and then waits until its removals are durable. */
   void whilePaused(Runnable work);
 

@@ -83,6 +83,9 @@ final class QueueMove {
     if (stop == null && !hasMore && source.hasUnsettled()) {
       stop(ErrorCode.CONFLICT, source.hasConsumer() ? CONSUMER : UNSETTLED);
     }
+    if (isDryRun && stop == null && !hasMore && source.isPausedWithPages()) {
+      stop(ErrorCode.CONFLICT, UNREACHABLE);
+    }
     long checked = isDryRun ? from.checked() + moved + duplicates + expired + failures.size() : 0;
     MoveCursor next =
         new MoveCursor(checked, from.messages() + moved, from.bytes() + bytes, failed);

@@ -78,6 +78,10 @@ final class UnconsumedQueues {
   }
 
   private static String detailOf(BrokerQueue queue) {
+    if (queue.peerBrokerId() != null) {
+      return "Messages wait in Artemis for another node of its cluster (messages: %d, broker: %s, brokerId of that node: %s). Start that node. Then run \"restantectl artemis move --all\" there."
+          .formatted(queue.messages(), queue.broker(), printable(queue.peerBrokerId()));
+    }
     return "The %s \"%s\" of Artemis has messages and no consumer (messages: %d, broker: %s). Let all senders use Restante. Then run \"restantectl artemis move NAME\" with this name, on this node. See the guide \"Move from Artemis\"."
         .formatted(
             queue.isSubscription() ? "subscription" : "queue",

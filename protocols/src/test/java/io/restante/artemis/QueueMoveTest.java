@@ -163,6 +163,16 @@ class QueueMoveTest {
   }
 
   @Test
+  void dryRunChecksAllMessagesOfAPausedQueueWithPagesAndStops() {
+    source.add(250, 10).isPausedWithPages = true;
+
+    MoveResult result = run(true, false).get(0);
+
+    assertThat(result.moved()).isEqualTo(250);
+    assertThat(result.stop().detail()).contains("Resume the queue");
+  }
+
+  @Test
   void idOfAMessageNeverChanges() {
     assertThat(ArtemisSource.id("broker jms.queue.orders", 17, "ID:1", 5))
         .isEqualTo("artemis-86b7310377cab87c0abd2fa9ff4ddbc4");
@@ -197,6 +207,7 @@ class QueueMoveTest {
     final List<String> expired = new ArrayList<>();
     boolean getsConsumer;
     boolean isPaused;
+    boolean isPausedWithPages;
 
     Artemis add(int count, int bytes) {
       IntStream.range(0, count).forEach(each -> add(bytes, 0, 0));
@@ -229,6 +240,11 @@ class QueueMoveTest {
     @Override
     public boolean load(Set<Long> skipped) {
       return true;
+    }
+
+    @Override
+    public boolean isPausedWithPages() {
+      return isPausedWithPages;
     }
 
     @Override

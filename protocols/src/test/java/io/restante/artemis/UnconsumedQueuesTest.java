@@ -53,11 +53,18 @@ class UnconsumedQueuesTest {
     assertThat(update(queue("shop\\.eu.a\nb", 1, 0)).get(0).detail()).contains("shop\\.eu.a?b");
   }
 
+  @Test
+  void messagesForAnotherNodeHaveTheirOwnAdvice() {
+    assertThat(update(new BrokerQueue("default", "sf", "sf", true, 3, 0, "b2")).get(0).detail())
+        .contains("b2", "Start that node")
+        .doesNotContain("subscription");
+  }
+
   private List<OverviewFinding> update(BrokerQueue... all) {
     return queues.update("nodes/a", Stream.of(all));
   }
 
   private static BrokerQueue queue(String name, long messages, int consumers) {
-    return new BrokerQueue("default", name, name, false, messages, consumers);
+    return new BrokerQueue("default", name, name, false, messages, consumers, null);
   }
 }

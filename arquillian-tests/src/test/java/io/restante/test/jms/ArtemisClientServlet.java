@@ -18,6 +18,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Objects;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -50,7 +52,7 @@ public class ArtemisClientServlet extends HttpServlet {
   @Override
   protected synchronized void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
-    try (JMSContext jms = artemis.createContext(JMSContext.SESSION_TRANSACTED)) {
+    try (JMSContext jms = factory(request).createContext(JMSContext.SESSION_TRANSACTED)) {
       String name = request.getParameter("queue");
       Queue queue = name == null ? own : jms.createQueue(name);
       switch (request.getPathInfo()) {
@@ -76,9 +78,15 @@ public class ArtemisClientServlet extends HttpServlet {
         default -> runXa(request.getPathInfo().equals("/prepare"), queue);
       }
       jms.commit();
-    } catch (JMSException | XAException e) {
+    } catch (JMSException | XAException | NamingException e) {
       throw new IOException(e);
     }
+  }
+
+  @SuppressWarnings("BanJNDI") // The names are those of the test.
+  private ConnectionFactory factory(HttpServletRequest request) throws NamingException {
+    String name = request.getParameter("factory");
+    return name == null ? artemis : InitialContext.doLookup("java:/" + name);
   }
 
   /** Sends numbers as texts. With {@code urgent=3}, each third one has a high priority. */

@@ -166,8 +166,12 @@ class MoveRequestsIT {
   @Test
   void pausedQueueStaysPausedAndNamesItsPagedMessages() {
     manage(Management.onArtemis("pause", "jms-queue", name));
-    send("to=1000");
+    send("to=5");
+    send("from=5000&to=5001&delay=3600000");
+    assertThat(stop(run(Map.of("dryRun", true)))).isEmpty();
+    send("from=5&to=1000");
 
+    assertThat(stop(run(Map.of("dryRun", true)))).contains("paged messages", "Resume");
     assertThat(stop(run(Map.of()))).contains("paged messages", "Resume");
 
     manage(Management.onArtemis("resume", "jms-queue", name));
@@ -292,6 +296,35 @@ class MoveRequestsIT {
   }
 
   @Test
+  void messagesForANodeThatIsDownAreListedAndDoNotMove() {
+    try (Management management = own.management(0);
+        ArtemisCluster cluster = new ArtemisCluster(management, name)) {
+      cluster.start();
+      String peer = listedIn(cluster.peer()).get(0).path("brokerId").asText();
+      Application.patiently()
+          .alias("a message is routed to the peer")
+          .until(
+              () -> {
+                send("to=2&factory=" + cluster.factory());
+                return listedIn(cluster.local()).size() > 1;
+              });
+      cluster.stopPeer();
+
+      JsonNode waiting = listed(peer);
+      assertThat(waiting.path("name").asText()).startsWith("$.artemis.internal.sf.");
+      assertThat(waiting.path("peerBrokerId").asText()).isEqualTo(peer);
+      assertThat(waiting.path("messages").asInt()).isPositive();
+      assertThat(waiting.has("target")).isFalse();
+      Application.patiently().until(() -> listed(peer).path("consumers").asInt() == 0);
+      brokerId = waiting.path("brokerId").asText();
+      assertThat(refusal(400, "queue", waiting.path("name").asText())).contains("Start that node");
+    } finally {
+      // Later tests list all brokers of this server.
+      Application.patiently().until(() -> listedIn(name + "-local").isEmpty());
+    }
+  }
+
+  @Test
   void wrongRequestsNameTheirCause() {
     assertThat(refusal(409, "brokerId", "of-another-node")).contains("load balancer");
     assertThat(refusal(404, "queue", name)).contains("core name");
@@ -344,6 +377,12 @@ class MoveRequestsIT {
       }
     }
     throw new AssertionError(ending + " is not in " + queues);
+  }
+
+  private List<JsonNode> listedIn(String broker) {
+    return admin.get("/admin/artemis/queues").expect(200).json().findParents("broker").stream()
+        .filter(queue -> queue.path("broker").asText().equals(broker))
+        .toList();
   }
 
   private List<Integer> taken() {

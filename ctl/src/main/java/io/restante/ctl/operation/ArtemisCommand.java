@@ -32,6 +32,16 @@ public final class ArtemisCommand {
         .formatted(queues.text("node"));
   }
 
+  /** Returns true for a queue whose messages wait for another node of a cluster of Artemis. */
+  static boolean isForPeer(JsonObject queue) {
+    return queue.has("peerBrokerId");
+  }
+
+  static String adviceOnPeer(JsonObject queue) {
+    return "These messages wait for another node of the cluster, with the brokerId %s. Start that node if it is down. When this queue is empty, run the move on that node."
+        .formatted(queue.text("peerBrokerId"));
+  }
+
   @Command(
       name = "list",
       description = "List the queues and subscriptions of Artemis by their core names.",
@@ -44,6 +54,11 @@ public final class ArtemisCommand {
       session.result(
           queues,
           Table.of("broker name address messages consumers target", queues.objects("items")));
+      for (JsonObject queue : queues.objects("items")) {
+        if (isForPeer(queue)) {
+          session.terminal().note(queue.text("name") + ": " + adviceOnPeer(queue));
+        }
+      }
       return ExitCode.OK;
     }
   }

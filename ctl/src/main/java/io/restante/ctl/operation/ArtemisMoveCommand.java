@@ -12,6 +12,7 @@ import io.restante.ctl.terminal.Texts;
 import io.restante.identifier.Identifiers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -105,9 +106,21 @@ final class ArtemisMoveCommand implements Action {
     if (broker != null && queues.isEmpty()) {
       throw new Failure(ExitCode.REFUSED, "No broker " + broker + " has queues." + SEE_LIST);
     }
-    return all
-        ? queues.stream().filter(queue -> queue.number("messages") > 0).toList()
-        : names.stream().map(name -> named(queues, name)).distinct().toList();
+    if (all) {
+      return queues.stream().filter(queue -> queue.number("messages") > 0).toList();
+    }
+    List<JsonObject> named = names.stream().map(name -> named(queues, name)).toList();
+    return Stream.concat(
+            named.stream(), queues.stream().filter(queue -> mayHoldPartOf(named, queue)))
+        .distinct()
+        .toList();
+  }
+
+  /** The messages for a node that is down share one queue, whatever their own queues are. */
+  private static boolean mayHoldPartOf(List<JsonObject> named, JsonObject queue) {
+    return ArtemisCommand.isForPeer(queue)
+        && queue.number("consumers") == 0
+        && !having(named, "brokerId", queue.text("brokerId")).isEmpty();
   }
 
   private static JsonObject named(List<JsonObject> queues, String name) {

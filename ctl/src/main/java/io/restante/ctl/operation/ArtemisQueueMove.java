@@ -33,11 +33,15 @@ final class ArtemisQueueMove {
   }
 
   void run(Session session) {
+    if (ArtemisCommand.isForPeer(queue)) {
+      stop("CONFLICT", ArtemisCommand.adviceOnPeer(queue));
+      return;
+    }
     if (queue.flag("subscription") && !request.has("to")) {
       String advice =
           "A subscription moves only into a queue that you name: restantectl artemis move '%s' --to QUEUE"
               .formatted(queue.text("name").replace("'", "'\\''"));
-      last = last.with("stop", JsonObject.of("code", "VALIDATION_FAILED").with("detail", advice));
+      stop("VALIDATION_FAILED", advice);
       return;
     }
     do {
@@ -55,6 +59,10 @@ final class ArtemisQueueMove {
         session.terminal().progress(summary());
       }
     } while (!hasEnded);
+  }
+
+  private void stop(String code, String detail) {
+    last = last.with("stop", JsonObject.of("code", code).with("detail", detail));
   }
 
   boolean isOf(JsonObject other) {
