@@ -21,6 +21,7 @@ choose_mode() {
 # Sets "micrometer" to what happens to the subsystem: add, remove or leave.
 choose_micrometer() {
   micrometer=leave
+  [ -z "$only" ] || return 0
   if has_subsystem micrometer && ! scripts_added_micrometer; then
     note "The Micrometer subsystem is the server's own, and stays as it is."
   elif [ "$action" != undo ] && wants_micrometer; then
@@ -64,7 +65,7 @@ choose_scripts() {
   scripts=
   for script in 08-*.cli [1-9]*.cli; do
     case $action:$script in
-    undo:*-undo.cli) ! fits_server "$script" || scripts="$script $scripts" ;;
+    undo:*-undo.cli) ! is_undone "$script" || scripts="$script $scripts" ;;
     undo:*) ;;
     *) ! { fits_server "$script" && is_wanted "$script"; } || scripts="$scripts $script" ;;
     esac
@@ -72,6 +73,14 @@ choose_scripts() {
   if $shared && [ "$action" != undo ] && [ -n "${RESTANTE_TLS_KEYSTORE-}" ]; then
     note "Warning: RESTANTE_TLS_KEYSTORE has no effect, because a shared server keeps its certificate."
   fi
+}
+
+is_undone() {
+  case $only in
+  '') fits_server "$1" ;;
+  *" $1 "*) ;;
+  *) return 1 ;;
+  esac
 }
 
 fits_server() {

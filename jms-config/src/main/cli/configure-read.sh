@@ -58,6 +58,9 @@ ask_server() {
 if (outcome == success && result == default) of /core-service=server-environment:read-attribute(name=stability)
   echo default-stability >> $answers
 end-if
+if (outcome == success) of /core-service=server-environment:read-attribute(name=home-dir)
+  /core-service=server-environment:read-attribute(name=home-dir) >> $answers
+end-if
 if (result == DOMAIN) of :read-attribute(name=launch-type)
 $(for group in $groups; do echo "  $query(select=[status],where={group=$group}) >> $answers"; done)
 end-if
@@ -68,6 +71,11 @@ END
 
 has_default_stability() {
   grep -qx default-stability "$work/answers"
+}
+
+# Prints the JBOSS_HOME of a running standalone server.
+home_of_server() {
+  sed -n 's,^ *"result"[ =>:]*"\(/[^"]*\)".*,\1,p' "$work/answers"
 }
 
 has_started_servers() {

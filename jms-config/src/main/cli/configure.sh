@@ -18,10 +18,12 @@ Usage: configure.sh COMMAND [OPTION...], with JBOSS_HOME set to the directory of
                       Later runs keep this choice, until one has --micrometer
   --profile=P         the profile in a managed domain
   --server-group=G,H  all server groups that use this profile
+  --only=S,T          lets "undo" undo only these optional scripts: 90-tls, 91-traces, 93-default-jms, 94-local-jms
   --connect           for a running server or domain. Further options go to jboss-cli.sh, such as --controller
 
 Without --connect, the server must be stopped. The configuration is then standalone-full.xml, domain.xml, or the file
-that RESTANTE_SERVER_CONFIG names. These variables add a step to "apply":
+that RESTANTE_SERVER_CONFIG names. If WildFly has last run with another configuration, the script refuses to guess.
+These variables add a step to "apply":
 
   RESTANTE_TLS_KEYSTORE=FILE   HTTPS with your certificate
   RESTANTE_OTLP_ENDPOINT=URL   traces
@@ -65,6 +67,15 @@ set_name() {
   esac
 }
 
+add_to_only() {
+  for script in $(echo "${1:-none}" | sed 's/[^a-z0-9,-]/_/g; s/^,/none,/; s/,/ /g'); do
+    case $script in
+    90-tls | 91-traces | 93-default-jms | 94-local-jms) only="$only $script-undo.cli " ;;
+    *) refuse_usage "--only takes 90-tls, 91-traces, 93-default-jms and 94-local-jms, as in --only=90-tls,91-traces." ;;
+    esac
+  done
+}
+
 is_named() {
   case " $groups " in *" $1 "*) ;; *) return 1 ;; esac
 }
@@ -83,7 +94,7 @@ if [ $# -eq 0 ]; then
 fi
 
 # Takes the arguments of this script. Those for jboss-cli.sh remain.
-action='' shared=false micrometer_option='' profile='' groups='' connect=false awaits_name=''
+action='' shared=false micrometer_option='' profile='' groups='' only='' connect=false awaits_name=''
 for argument; do
   shift
   if [ -n "$awaits_name" ]; then
@@ -107,6 +118,8 @@ for argument; do
     ;;
   --profile | --server-group | --server-groups) awaits_name=$argument ;;
   --profile=* | --server-group=* | --server-groups=*) set_name "${argument%%=*}" "${argument#*=}" ;;
+  --only) add_to_only '' ;;
+  --only=*) add_to_only "${argument#*=}" ;;
   --connect | -c) connect=true ;;
   *) set -- "$@" "$argument" ;;
   esac
@@ -116,9 +129,10 @@ done
 if $connect; then
   set -- --connect "$@"
 elif [ $# -gt 0 ]; then
-  refuse_usage "${1%%=*} is unknown. The options are --shared, --[no-]micrometer, --profile, --server-group and
---connect. Those of jboss-cli.sh need --connect."
+  refuse_usage "${1%%=*} is unknown. The options are --shared, --[no-]micrometer, --profile, --server-group,
+--only and --connect. Those of jboss-cli.sh need --connect."
 fi
+[ -z "$only" ] || [ "$action" = undo ] || refuse_usage '--only is an option of "undo".'
 if [ "$action" = modules ] && [ -n "$*$micrometer_option$profile$groups" ]; then
   refuse_usage '"modules" changes only the files in JBOSS_HOME. Its only option is --shared.'
 fi
@@ -134,6 +148,7 @@ trap 'rm -rf "$work"' EXIT
 trap 'note "configure.sh $action was interrupted. Repeat the command to complete it."; exit 1' HUP INT TERM
 
 . ./configure-read.sh
+. ./configure-target.sh
 . ./configure-check.sh
 . ./configure-plan.sh
 . ./configure-modules.sh
@@ -147,8 +162,10 @@ if [ "$action" = modules ]; then
 fi
 
 read_configuration "$@"
+check_intended_server
 check_target
 choose_mode
+[ -z "$only" ] || $installed || refuse "the scripts were not applied to $target."
 [ "$action" = undo ] || check_resources
 choose_micrometer
 choose_scripts
@@ -162,7 +179,7 @@ check_changeable
 echo "configure.sh $action: $target"
 if [ "$action" = apply ]; then
   install_modules
-else
+elif [ -z "$only" ]; then
   restore_undertow
 fi
 run_scripts "$@"
@@ -172,12 +189,13 @@ elif in_domain && [ "$action" = apply ]; then
   echo "The transaction node identifier is HOST:SERVER. If this has more than 23 bytes, set jboss.tx.node.id."
 fi
 
-next="You can start WildFly."
 if in_domain && [ "$action" = apply ]; then
   next='Run "configure.sh modules" on each other host. Then start or restart the servers.'
 elif in_domain; then
   next="You can start the servers."
 elif $connect; then
   next="Restart WildFly now."
+else
+  next="You can start WildFly with --server-config=$configuration."
 fi
 echo "configure.sh $action: done. $next"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +42,11 @@ class ConfigureScriptIT {
     assertRefused("apply --profile --shared", "--profile needs a name");
     assertRefused("apply --micrometer --no-micrometer", "contradicts");
     assertRefused("modules --no-micrometer", "only option is --shared");
+    assertRefused("apply --only=93-default-jms", "an option of \"undo\"");
+    assertRefused("undo --only=72-adapter", "--only takes 90-tls");
+    assertRefused("undo --only=", "--only takes 90-tls");
+    assertRefused("undo --only=,", "--only takes 90-tls");
+    assertRefused("undo --only=93-default-jms", "the scripts were not applied");
     server.environment.put("RESTANTE_DEFAULT_JMS", "perhaps");
     assertRefused("apply", "must be true or false");
   }
@@ -66,6 +72,36 @@ class ConfigureScriptIT {
     assertRefused("apply --micrometer", "no registry for Prometheus");
     Directories.delete(modules.resolve("io/micrometer"));
     assertRefused("apply", "lacks the module io.micrometer");
+  }
+
+  /** ManagedDomainIT has a real domain, which is running or stopped. */
+  @Test
+  void configurationIsNotGuessedIfWildFlyHasLastRunWithAnother() throws IOException {
+    String domain = "apply --profile=full --server-group=a";
+    Path hosts = Files.createDirectories(server.home.resolve("domain/configuration"));
+    String host = "<host><domain-controller><%s/></domain-controller></host>";
+    Files.writeString(hosts.resolve("domain.xml"), "<domain></domain>");
+    Files.writeString(hosts.resolve("host.xml"), host.formatted("local"));
+    Files.writeString(hosts.resolve("host-secondary.xml"), host.formatted("remote"));
+    recordStart("standalone", "standalone");
+    assertAcceptsTheDefault();
+
+    recordStart("standalone", "standalone-full-ha");
+    assertRefused("apply", "last run with standalone-full-ha.xml");
+    assertRefused("undo", "RESTANTE_SERVER_CONFIG");
+    recordStart("host", "host");
+    assertRefused("apply --shared", "last run as a managed domain");
+    assertRefused(domain, "the domain has no server group a");
+    server.environment.put("RESTANTE_SERVER_CONFIG", WildFlyHome.CONFIG);
+    assertAcceptsTheDefault();
+    server.environment.remove("RESTANTE_SERVER_CONFIG");
+    recordStart("standalone", "standalone-full");
+    assertAcceptsTheDefault();
+
+    recordStart("host", "host-secondary");
+    assertRefused(domain, "not the domain controller");
+    server.environment.put("JAVA_OPTS", "-Djboss.domain.base.dir=" + directory);
+    assertRefused("apply", "JAVA_OPTS names the directory of a managed domain");
   }
 
   @Test
@@ -169,6 +205,21 @@ class ConfigureScriptIT {
     assertThatThrownBy(() -> server.configure(arguments.split(" ", -1)))
         .hasMessageContainingAll("Nothing was changed", cause);
     assertThat(files()).isEqualTo(before);
+  }
+
+  private void assertAcceptsTheDefault() {
+    assertThat(server.configure("print")).contains("/standalone-full.xml.\n");
+  }
+
+  /** Copies a configuration as WildFly does at a start. */
+  private void recordStart(String kind, String name) throws IOException {
+    Path configurations =
+        server.home.resolve(kind.equals("host") ? "domain" : kind).resolve("configuration");
+    Files.copy(
+        configurations.resolve(name + ".xml"),
+        Files.createDirectories(configurations.resolve(kind + "_xml_history"))
+            .resolve(name + ".boot.xml"),
+        StandardCopyOption.COPY_ATTRIBUTES);
   }
 
   /** Returns the output of {@code print}, without the notes that precede it on standard error. */
