@@ -35,6 +35,18 @@ public final class Page {
     text = Files.readString(Path.of("../docs/operations", name));
   }
 
+  private Page(Page page, int start, int end) {
+    text = page.text.substring(start, end);
+  }
+
+  /** Returns a section of the second level as a page of its own, without replacements. */
+  public Page section(String heading) {
+    int start = text.indexOf("\n## " + heading + "\n");
+    assertThat(start).as("the heading %s", heading).isNotNegative();
+    int end = text.indexOf("\n## ", start + 1);
+    return new Page(this, start, end < 0 ? text.length() : end);
+  }
+
   /** Replaces a host, port or path of the page in all later blocks. */
   public void replace(String ofThePage, String local) {
     addresses.put(ofThePage, local);

@@ -66,8 +66,10 @@ class MoveGuideIT {
 
   @BeforeEach
   void prepare() throws Exception {
+    String guide = Files.readString(Path.of("../docs/guides/move-from-artemis.md"));
+    // ManagedDomainIT runs this section.
     BLOCK
-        .matcher(Files.readString(Path.of("../docs/guides/move-from-artemis.md")))
+        .matcher(guide.replaceFirst("(?s)\n## Move a managed domain\n.*?(?=\n## )", ""))
         .results()
         .forEach(block -> blocks.add(block.group(2)));
     postgres = new SystemPostgres("");
@@ -135,15 +137,27 @@ class MoveGuideIT {
     assertBeanCommits("RESTANTE_DS");
 
     run("cli 'undeploy shop.war'; cli 'deployment-overlay remove --name=shop'");
-    run(block("-undo.cli"));
+    String undo =
+        block("undo --only").strip()
+            + " --connect --timeout=60000 --controller=$(value consoleUrl | cut -d/ -f3)";
+    assertThat(run("! " + undo)).contains("Nothing was changed", "but JBOSS_HOME is");
+    assertThat(run("! JBOSS_HOME=$(value wildflyHome) ./configure.sh print"))
+        .contains("Nothing was changed", "jboss.server.base.dir");
+    run("JBOSS_HOME=$(value wildflyHome) " + undo);
     assertThat(read(".restante/wildfly/configuration/standalone-full.xml"))
         .doesNotContain("java:/artemis/JmsXA");
     assertOldMessagesStayAhead();
+    // ManagedDomainIT shows the effect on an MDB.
+    Files.writeString(directory.resolve("jboss-ejb3.xml"), block("<jboss:ejb-jar"));
+    run(block("add --name=backlog") + block("remove --name=backlog"));
 
     assertThat(run(block("  ./configure.sh apply --shared"))).contains("cannot be kept apart");
+    String own = "own/standalone/configuration/standalone-full.xml";
+    String onArtemis = read(own);
     run(block("true ./configure.sh"));
-    assertThat(read("own/standalone/configuration/standalone-full.xml"))
-        .contains("java:/artemis/JmsXA", "<http-acceptor");
+    assertThat(read(own)).contains("java:/artemis/JmsXA", "<http-acceptor");
+    run(block("undo --only"));
+    assertThat(read(own)).isEqualTo(onArtemis);
     assertThat(used).containsAll(blocks);
   }
 

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/operations/managed-domain.md, with two servers on one host. The tests run in the
- * order of the page, because they share the domain.
+ * Follows docs/operations/managed-domain.md, with two servers on one host, and in between the guide
+ * for the move from Artemis. The tests run in the order of the page, because they share the domain.
  */
 @OnOwnServer
 @Tag("system")
@@ -191,6 +191,33 @@ class ManagedDomainIT {
 
   @Test
   @Order(7)
+  void commandsForAStandaloneServerAreRefused() throws IOException {
+    String before = configuration();
+
+    new MoveInDomain(machine, one.node(), two.node()).assertStandaloneCommandsAreRefused();
+
+    assertThat(configuration()).isEqualTo(before);
+  }
+
+  @Test
+  @Order(8)
+  void applicationMovesFromArtemisAndBack() throws IOException {
+    MoveInDomain move = new MoveInDomain(machine, one.node(), two.node());
+    move.deployOnArtemisWithBacklog();
+    String onArtemis = configuration();
+
+    move.checkAndMoveTheBacklog();
+    move.switchToRestante();
+    move.assertOldMessagesComeFirstAndInOrder();
+    move.goBack();
+
+    move.assertRunsOnArtemisAgain();
+    assertThat(configuration()).isEqualTo(onArtemis);
+    move.undeploy();
+  }
+
+  @Test
+  @Order(9)
   void otherServerFinishesTheCommitsOfAKilledBean() {
     BeanOnOwnDatasource bean = new BeanOnOwnDatasource(machine, one.node());
     bean.deploy("full", GROUP);
@@ -205,14 +232,14 @@ class ManagedDomainIT {
   }
 
   @Test
-  @Order(8)
+  @Order(10)
   void undoRestoresTheConfiguration() {
     assertUndoRestores();
     assertThat(page.unusedCommands()).isEmpty();
   }
 
   @Test
-  @Order(9)
+  @Order(11)
   void groupThatIsNotSharedRunsTheEarThatTheConsoleHasDeployed() {
     machine.run(page.blockWith("configure.sh apply").replace(" --shared", ""));
     DomainConsole.deploy(machine, GROUP);
@@ -233,7 +260,7 @@ class ManagedDomainIT {
   }
 
   @Test
-  @Order(10)
+  @Order(12)
   void scriptsConfigureARunningServerAndRestoreAStoppedDomain() {
     String undo = page.blockWith("configure.sh undo").replace(" --connect", "");
     machine.cli("/host=primary/server-config=server-two:start(blocking=true)");
@@ -243,6 +270,8 @@ class ManagedDomainIT {
     assertThat(machine.run("! " + undo)).contains("would overwrite the changes");
     machine.cli("shutdown --host=primary");
     patiently().until(() -> !host.isAlive());
+    assertThat(machine.run("! restante-cli/configure.sh apply --shared"))
+        .contains("has last run as a managed domain");
     machine.run(undo);
 
     assertThat(configuration()).isEqualTo(original);
