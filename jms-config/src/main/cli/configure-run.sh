@@ -18,7 +18,8 @@ run_scripts() {
     done
   } >"$work/all.cli"
   # After a reload, the CLI would wait only six seconds for the server and its applications.
-  { jboss_cli --timeout=300000 "$@" --file="$work/all.cli" && echo COMPLETE; } | report_steps
+  case " $* " in *" --timeout="*) ;; *) set -- --timeout=300000 "$@" ;; esac
+  { jboss_cli "$@" --file="$work/all.cli" && echo COMPLETE; } | report_steps
 }
 
 # Replaces the successful responses of the CLI by a line for each step. All other output passes.
