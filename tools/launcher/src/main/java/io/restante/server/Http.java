@@ -38,6 +38,20 @@ final class Http {
     return send(HttpRequest.newBuilder(uri).timeout(LIMIT).build()).body();
   }
 
+  /** Returns true if a GET request with this token returns 401. */
+  static boolean refusesToken(URI uri, String token) {
+    HttpRequest request =
+        HttpRequest.newBuilder(uri)
+            .timeout(LIMIT)
+            .header("Authorization", "Bearer " + token)
+            .build();
+    try {
+      return send(request).statusCode() == 401;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /** Returns the response to a GET request, whatever its status. The caller closes its body. */
   static HttpResponse<InputStream> open(URI uri) throws IOException {
     return send(HttpRequest.newBuilder(uri).timeout(LIMIT).build(), BodyHandlers.ofInputStream());

@@ -24,6 +24,9 @@ public final class RunRestante {
    */
   private static final String AUTO_CREATE_FILE = "amqp-auto-create";
 
+  private static final String TOKEN_FILE = "admin-token";
+  private static final String TOKEN_PREFIX = "rst_";
+
   private final RunOptions options;
   private final MariaDbChoice mariaDb;
   private EmbeddedMariaDb database;
@@ -67,6 +70,10 @@ public final class RunRestante {
       startServer();
       startDatabase();
       server.awaitReady();
+      if (Http.refusesToken(server.rootUri().resolve("v1/whoami"), adminToken())) {
+        restartWithNewToken();
+        server.awaitReady();
+      }
       Dispatch state = Dispatch.ofNode(server.rootUri()).orElse(Dispatch.RUNNING);
       startContent(state);
       RunFile facts = new RunFile(file("run.json"), server, database, adminToken());
@@ -146,6 +153,15 @@ public final class RunRestante {
     server = builder.build().start();
   }
 
+  /** No start makes a revoked or erased token valid again, and a node reads its token only once. */
+  private synchronized void restartWithNewToken() {
+    requireNotStopping();
+    Output.say("The admin token is no longer valid. Restarting WildFly with a new administrator");
+    server.stop();
+    SecretFile.write(file(TOKEN_FILE), TOKEN_PREFIX + SecretFile.random());
+    startServer();
+  }
+
   /** Returns the variables that switch on optional scripts. This server has no certificate. */
   private static Map<String, String> switchesOfScripts() {
     Map<String, String> variables = new HashMap<>(System.getenv());
@@ -198,7 +214,7 @@ public final class RunRestante {
   }
 
   private String adminToken() {
-    return SecretFile.readOrCreate(file("admin-token"), "rst_");
+    return SecretFile.readOrCreate(file(TOKEN_FILE), TOKEN_PREFIX);
   }
 
   private Path file(String name) {

@@ -17,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,7 +50,7 @@ class RunFileIT {
   /** One test has all steps, because a start is expensive. */
   @Test
   void restoredInstallationStaysUpAndContinuesWithThePrintedCommands() throws Exception {
-    startRestoredWithDemo();
+    start(Map.of("RESTANTE_START_RESTORED", "true"), "-Drestante.demo");
     awaitOutput("Ctrl-C stops it.");
 
     assertThat(output())
@@ -75,7 +76,26 @@ class RunFileIT {
     assertThat(Http.put(ofShop, fact("adminToken"), "{}").statusCode()).isEqualTo(200);
   }
 
-  private void startRestoredWithDemo() throws IOException {
+  @Test
+  void startAfterTheErasureOfTheAdministratorGivesAWorkingToken() throws Exception {
+    start(Map.of());
+    awaitOutput("Ctrl-C stops it.");
+    String first = fact("adminToken");
+    // This is what the erasure of its principal leaves of a token.
+    execute("DELETE FROM access_token");
+    stop();
+
+    start(Map.of());
+    awaitOutput("Ctrl-C stops it.");
+
+    URI hello = URI.create(fact("baseUrl") + "/domains/main/mailboxes/hello");
+    assertThat(output()).contains("The admin token is no longer valid", fact("adminToken"));
+    assertThat(Http.put(hello, first, "{}").statusCode()).isEqualTo(401);
+    assertThat(Http.put(hello, fact("adminToken"), "{}").statusCode()).isEqualTo(200);
+    assertThat(read("data/admin-token")).isEqualTo(fact("adminToken"));
+  }
+
+  private void start(Map<String, String> environment, String... options) throws IOException {
     ProcessBuilder command =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
@@ -85,12 +105,12 @@ class RunFileIT {
                 "-D" + Distribution.PROPERTY + "=" + Distribution.current().directory(),
                 "-Drestante.ear=" + System.getProperty("restante.ear"),
                 "-Drestante.data.dir=" + directory.resolve("data"),
-                "-Drestante.http.port=" + Ports.free(),
-                "-Drestante.demo",
-                RunRestante.class.getName())
+                "-Drestante.http.port=" + Ports.free())
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("output").toFile());
-    command.environment().put("RESTANTE_START_RESTORED", "true");
+    command.command().addAll(List.of(options));
+    command.command().add(RunRestante.class.getName());
+    command.environment().putAll(environment);
     command.environment().put("RESTANTE_JAVA_OPTS", String.join(" ", WildFlyHome.SHORT_LIVED));
     launcher = command.start();
   }
