@@ -5,12 +5,17 @@ import * as store from "./store.mjs";
 
 /** @import { Account, Message } from "./store.mjs" */
 
+/** The limit that sign-up.mjs gives each mailbox. */
+const MAX_BODY_BYTES = 4_096;
+
 const element = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const input = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (element(id));
 const nameIn = (/** @type {string} */ id) => input(id).value.trim().toLowerCase();
 
 /** @type {Promise<string> | undefined} */
 let enteredToken;
+/** @type {Map<string, string>} for each device, why the messages to it are not sent yet */
+const delays = new Map();
 
 addEventListener("hashchange", () => location.reload());
 const current = store.accounts().find(({ name }) => `#${name}` === location.hash);
@@ -39,6 +44,7 @@ async function chat(account) {
     domain: "messenger",
     name: account.name,
     token: (refused) => (refused === account.token ? askForToken(account) : account.token),
+    onRetry: (error) => showDelay(account, error),
     times: { submitMillis: Infinity, maxBackoffMillis: 5_000 },
   });
   document.title = element("title").textContent = account.name;
@@ -51,6 +57,8 @@ async function chat(account) {
     const fields = { peer: nameIn("to"), text: input("text").value, at: new Date().toISOString() };
     /** @type {Message} */
     const message = { ...fields, messageId: crypto.randomUUID(), state: "sending" };
+    const excess = new Blob([bodyOf(account, message)]).size - MAX_BODY_BYTES;
+    if (excess > 0) throw new Error(`A message can have 4 KiB, and this one has ${excess} bytes more. Shorten it.`);
     // The id is stored first. If this tab closes now, the next tab repeats the submit, and Restante stores it once.
     save(account, message);
     input("text").value = "";
@@ -79,9 +87,9 @@ async function chat(account) {
  * @param {Message} message
  */
 async function send(device, account, message) {
-  const body = JSON.stringify({ from: account.name, text: message.text });
+  const fields = { messageId: message.messageId, contentType: "application/json" };
   try {
-    await device.submit(message.peer, body, { messageId: message.messageId, contentType: "application/json" });
+    await device.submit(message.peer, bodyOf(account, message), fields).finally(() => delays.delete(message.peer));
     save(account, { ...message, state: "sent" });
   } catch (error) {
     if (!(error instanceof RestanteError)) throw error;
@@ -89,6 +97,29 @@ async function send(device, account, message) {
     const failure = error.code === "NOT_FOUND" ? "No device has this name." : error.detail;
     save(account, { ...message, state: "failed", failure });
   }
+}
+
+/**
+ * @param {Account} account
+ * @param {Message} message
+ */
+function bodyOf(account, { text }) {
+  return JSON.stringify({ from: account.name, text });
+}
+
+/**
+ * Shows why a submit is retried. The later messages to the same device wait for the same reason.
+ *
+ * @param {Account} account
+ * @param {RestanteError} error
+ */
+function showDelay(account, error) {
+  console.warn(error);
+  const message = store.messages(account).find(({ messageId, sender }) => !sender && messageId === error.messageId);
+  if (!message) return;
+  const reason = error.code === "MAILBOX_FULL" ? "The mailbox is full." : error.detail;
+  delays.set(message.peer, `${reason} This page tries again.`);
+  showMessages(account);
 }
 
 /**
@@ -199,10 +230,12 @@ function showMessages(account) {
   [...list.children].filter(({ id }) => !messages.has(id)).forEach((item) => item.remove());
   for (const [id, message] of messages) {
     const item = document.getElementById(id) ?? list.appendChild(Object.assign(create("article", ""), { id }));
-    if (item.className === message.state) continue;
+    const caption = captionOf(message);
+    if (item.dataset.caption === caption) continue;
     const time = new Date(message.at).toLocaleTimeString([], { timeStyle: "short" });
     item.className = message.state;
-    item.replaceChildren(create("small", `${time} · ${captionOf(message)}`), create("p", message.text));
+    item.dataset.caption = caption;
+    item.replaceChildren(create("small", `${time} · ${caption}`), create("p", message.text));
   }
   list.scrollTop = list.scrollHeight;
 }
@@ -210,7 +243,7 @@ function showMessages(account) {
 /** @param {Message} message */
 function captionOf({ state, peer, failure }) {
   return {
-    sending: `Sending to ${peer}…`,
+    sending: `Sending to ${peer}… ${delays.get(peer) ?? ""}`.trim(),
     sent: `Sent to ${peer}`,
     failed: `Not sent to ${peer}. ${failure}`,
     received: `From ${peer}`,

@@ -9,6 +9,12 @@ const MAX_RETRY_AFTER_MILLIS = 3_600_000;
 /** The largest envelope has 4 MiB, and base64 adds a third. */
 const MAX_EVENT_CHARACTERS = 8 * 1024 * 1024;
 
+const TOO_LARGE = new Map([
+  [413, "The request is too large for a proxy. Send a smaller body, or raise the proxy's limit."],
+  [414, "The URL is too long for a proxy. Raise the proxy's limit."],
+  [431, "The headers are too large for a proxy. Use a shorter token, or raise the proxy's limit."],
+]);
+
 const DEFAULT_TIMES = {
   /** The time limit of one request, and of one call of the token function. */
   requestMillis: 30_000,
@@ -28,7 +34,8 @@ const DEFAULT_TIMES = {
  * @property {string} name the name of the device, which is also that of its mailbox
  * @property {string | ((refused?: string) => string | Promise<string>)} token a token, or a function that gets one.
  *   The function is called before the first request, and again with each token that Restante has refused
- * @property {(error: unknown) => void} [onRetry] gets each failure that is retried. The default logs a warning
+ * @property {(error: RestanteError) => void} [onRetry] gets each failure that is retried, with the `messageId` if it
+ *   is that of a submit. The default logs a warning
  * @property {Partial<typeof DEFAULT_TIMES>} [times]
  *
  * @typedef {object} SubmitFields
@@ -150,9 +157,7 @@ export class Device {
     try {
       return await submit;
     } catch (thrown) {
-      // A copy, because submits can share the error of the token function.
-      const error = asRestanteError(thrown);
-      throw new RestanteError({ ...error, messageId }, error.cause);
+      throw errorOfSubmit(thrown, messageId);
     } finally {
       this.#waitingSubmits--;
       if (this.#lastSubmits.get(mailbox) === submit) this.#lastSubmits.delete(mailbox);
@@ -205,7 +210,7 @@ export class Device {
 
   /**
    * @param {string} mailbox
-   * @param {object} envelope
+   * @param {{messageId: string}} envelope
    * @returns {Promise<Accepted>}
    */
   async #submitWithRetries(mailbox, envelope) {
@@ -215,7 +220,7 @@ export class Device {
         try {
           return await this.#post(`${segment(mailbox)}/envelopes`, envelope);
         } catch (error) {
-          await this.#backOff(error, failures, deadline);
+          await this.#backOff(errorOfSubmit(error, envelope.messageId), failures, deadline);
         }
       }
     } catch (error) {
@@ -476,7 +481,9 @@ async function errorOf(response) {
   const { status } = response;
   return new RestanteError({
     code: `HTTP_${status}`,
-    detail: "The answer is from a proxy, or from a server that starts or stops. If this lasts, check the base URL.",
+    detail:
+      TOO_LARGE.get(status) ??
+      "The answer is from a proxy, or from a server that starts or stops. If this lasts, check the base URL.",
     retryable: status < 400 || status >= 500 || [404, 408, 429].includes(status),
     retryAfterSeconds,
   });
@@ -487,6 +494,17 @@ function asRestanteError(thrown) {
   if (thrown instanceof RestanteError) return thrown;
   if (thrown instanceof SyntaxError) return retryable("BAD_RESPONSE", "The response is no JSON.", thrown);
   return retryable("NETWORK", "The connection has failed. In a browser, the cause can also be CORS.", thrown);
+}
+
+/**
+ * Returns a copy, because submits can share the error of the token function.
+ *
+ * @param {unknown} thrown
+ * @param {string} messageId
+ */
+function errorOfSubmit(thrown, messageId) {
+  const error = asRestanteError(thrown);
+  return new RestanteError({ ...error, messageId }, error.cause);
 }
 
 /**

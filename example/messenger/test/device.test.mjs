@@ -126,6 +126,27 @@ describe("submit", { timeout: 120_000 }, () => {
     await assert.rejects(submit, { code: "HTTP_503", retryable: true, messageId: "m" });
   });
 
+  test("names a request that is too large for a proxy, and does not repeat it", async (t) => {
+    const { device, next } = await setUp(t);
+    for (const status of [413, 414, 431]) {
+      const submit = device.submit("alice", "");
+      (await next()).response.writeHead(status, { "Content-Type": "text/html" }).end("<h1>nginx</h1>");
+      const detail = /too (large|long) for a proxy/;
+      await assert.rejects(submit, { code: `HTTP_${status}`, retryable: false, detail });
+    }
+  });
+
+  test("tells onRetry which submit has failed", async (t) => {
+    const failures = [];
+    const onRetry = ({ code, messageId }) => failures.push(`${code} ${messageId}`);
+    const { device, next } = await setUp(t, { onRetry, times: { firstBackoffMillis: 0 } });
+    const submit = device.submit("alice", "", { messageId: "m" });
+    (await next()).refuse(429, "MAILBOX_FULL", true);
+    (await next()).answer();
+    await submit;
+    assert.deepEqual(failures, ["MAILBOX_FULL m"]);
+  });
+
   test("limits the waiting submits, and close fails them", async (t) => {
     const { device, next } = await setUp(t);
     const waiting = Array.from({ length: 1_000 }, () => assert.rejects(device.submit("alice", ""), { code: "CLOSED" }));

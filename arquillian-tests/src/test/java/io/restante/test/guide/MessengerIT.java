@@ -183,6 +183,34 @@ class MessengerIT {
   }
 
   @Test
+  void textThatIsTooLongStaysInItsField() {
+    MessengerTab erin = tab().signUp("erin");
+    String longest = "x".repeat(4_096 - "{\"from\":\"erin\",\"text\":\"\"}".length());
+
+    erin.send("erin", longest + "ä").shows("this one has 2 bytes more");
+
+    assertThat(erin.page().locator("#text").inputValue()).isEqualTo(longest + "ä");
+    assertThat(erin.page().locator("article").count()).isZero();
+    erin.send("erin", longest).has("sent", longest).has("received", longest);
+  }
+
+  @Test
+  void messagesToAFullMailboxShowWhyTheyWait() {
+    MessengerTab frank = tab().signUp("frank");
+    String mailbox = DOMAIN + "/mailboxes/full";
+    admin.put(mailbox, Map.of("maxPendingCount", 1)).expect(201);
+
+    frank.send("full", "1", "2", "3").has("sent", "1").has("sending", "2", "3");
+
+    String reason = "Sending to full… The mailbox is full.";
+    frank.hasCaptions("Sent to full", reason, reason);
+    admin.put(mailbox, Map.of("maxPendingCount", 3)).expect(200);
+    // Otherwise the next attempt would follow after a minute.
+    frank.page().reload();
+    frank.hasCaptions("Sent to full", "Sent to full", "Sent to full");
+  }
+
+  @Test
   void nameIsTakenOnceAndItsNewestTabCanEraseIt() {
     MessengerTab older = tab().signUp("dave");
     MessengerTab newer = tab().enter("#name", "dave").shows("is taken").continueAs("dave");

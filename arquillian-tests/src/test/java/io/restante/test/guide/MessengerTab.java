@@ -48,6 +48,12 @@ record MessengerTab(Page page) {
     return this;
   }
 
+  /** Waits until the captions of the messages contain these texts, in this order. */
+  MessengerTab hasCaptions(String... parts) {
+    assertThat(page.locator("article small")).containsText(parts);
+    return this;
+  }
+
   MessengerTab shows(String text) {
     assertThat(page.getByText(text)).isVisible();
     return this;
