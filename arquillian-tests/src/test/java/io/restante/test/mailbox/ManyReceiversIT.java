@@ -17,6 +17,7 @@ import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
 import io.restante.test.webhook.EventStream;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -206,28 +207,62 @@ class ManyReceiversIT {
     mailbox.pull("").expect(200);
   }
 
-  /** A node with thousands of streams stops faster than it can end them all. */
+  /** A node with thousands of receivers stops faster than it can end all their requests. */
   @Test
-  void streamThatEndsAfterThePoolOfBuffersIsClosedLogsNoError() {
-    EventStream stream = stream(mailbox.path() + "/events");
+  void requestsThatEndAfterThePoolOfBuffersIsClosedLogNoError() {
+    HttpRequest.Builder events =
+        HttpRequest.newBuilder(URI.create(server.baseUri(0) + mailbox.path() + "/events"));
+    EventStream http2 =
+        closeLater(EventStream.open(HttpClient.newHttpClient(), events, receiver.token()));
+    EventStream http1 = stream(mailbox.path() + "/events");
+    RawHttp reset = get(mailbox, "/events");
+    assertThat(reset.readStatus()).isEqualTo(200);
     ServerLog log = ServerLog.fromNow(server);
     FaultServer.rules()
         .add(
             """
             RULE closed pool %d
-            CLASS io.undertow.conduits.ChunkedStreamSinkConduit
-            METHOD createLastChunk
+            CLASS io.undertow.server.DefaultByteBufferPool
+            METHOD allocate
             AT ENTRY
-            IF flag("closed pool")
+            IF callerEquals("AsyncContextImpl.onAsyncCompleteAndRespond", true, 50)
             DO throw new java.lang.IllegalStateException("UT000131: Buffer pool is closed")
             ENDRULE
             """
                 .formatted(FaultServer.rules().nextNumber()));
 
-    mailbox.delete(false).expect(204);
+    reset.cut();
+    stream(mailbox.path() + "/events?replace=true");
+    get(mailbox, "/envelopes?waitSeconds=2").readAll();
+    http1.awaitEnd();
+    // Without a buffer, HTTP/2 may not send its last frame. A real stop closes the connection.
+    await().atMost(LIMIT).until(() -> http2.values("event").contains("end"));
 
-    stream.awaitEnd();
+    FaultServer.rules().removeAll();
     assertThat(log.lines()).noneMatch(line -> line.contains("UT000131"));
+  }
+
+  @Test
+  void stopAfterThousandsOfStreamsWereResetLogsNoError() {
+    settings
+        .set("restante.stream.heartbeat", "PT15S")
+        .set("restante.stream.maximum", "6000")
+        .set("restante.stream.maximum-per-principal", "6000")
+        .apply();
+    List<RawHttp> streams = new ArrayList<>();
+    while (streams.size() < 5_000) {
+      List<RawHttp> more = Stream.generate(() -> get(mailbox, "/events")).limit(100).toList();
+      more.forEach(stream -> assertThat(stream.readStatus()).isEqualTo(200));
+      streams.addAll(more);
+    }
+    ServerLog log = ServerLog.fromNow(server);
+
+    streams.forEach(RawHttp::cut);
+    server.node(0).stop();
+
+    List<String> lines = log.lines();
+    server.startMissing();
+    assertThat(lines).noneMatch(line -> line.contains("UT000131") || line.contains(" ERROR "));
   }
 
   /** Damages a body, or repairs it again. */

@@ -80,6 +80,11 @@ public record TestCertificate(Path keystore, Path pem) {
     };
   }
 
+  /** Returns the TLS settings of a client that trusts this certificate. */
+  public SSLContext trust() throws IOException, GeneralSecurityException {
+    return context(this);
+  }
+
   private SSLContext context(TestCertificate trusted) throws IOException, GeneralSecurityException {
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(load(), PASSWORD.toCharArray());

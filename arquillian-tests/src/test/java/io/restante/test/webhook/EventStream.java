@@ -42,6 +42,10 @@ public final class EventStream implements AutoCloseable {
 
   /** Opens any event stream. */
   public static EventStream open(HttpRequest.Builder target, String token) {
+    return open(HTTP, target, token);
+  }
+
+  public static EventStream open(HttpClient client, HttpRequest.Builder target, String token) {
     HttpRequest request =
         target
             .header("Authorization", "Bearer " + token)
@@ -49,7 +53,7 @@ public final class EventStream implements AutoCloseable {
             .timeout(LIMIT)
             .build();
     try {
-      return new EventStream(HTTP.send(request, HttpResponse.BodyHandlers.ofInputStream()));
+      return new EventStream(client.send(request, HttpResponse.BodyHandlers.ofInputStream()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

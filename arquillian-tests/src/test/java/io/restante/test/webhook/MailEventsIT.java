@@ -48,7 +48,8 @@ class MailEventsIT {
     await().atMost(Duration.ofSeconds(20)).until(() -> stream.signsOfLife() > 0);
     assertThat(stream.response().headers().firstValue("Content-Type").orElseThrow())
         .startsWith("text/event-stream");
-    assertThat(stream.response().headers().firstValue("Cache-Control")).hasValue("no-store");
+    assertThat(stream.response().headers().firstValue("Cache-Control"))
+        .hasValue("no-store, no-transform");
 
     mailbox.submit("m1").expect(201);
 

@@ -7,6 +7,7 @@ public enum ServerClass {
   CONTROLLER("org.jboss.msc", "org.jboss.msc.service.ServiceControllerImpl"),
   SERVICE_NAME("org.jboss.msc", "org.jboss.msc.service.ServiceName"),
   TIMER("org.jboss.as.ejb3", "org.jboss.as.ejb3.timerservice.TimerImpl"),
+  HTTP2_STREAM("io.undertow.core", "io.undertow.server.protocol.http2.Http2ServerConnection"),
   TRANSACTION("org.wildfly.transaction.client", "org.wildfly.transaction.client.LocalTransaction"),
   NARAYANA("org.jboss.jts", "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple"),
   REGISTRY(

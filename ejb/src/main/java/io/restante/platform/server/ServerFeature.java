@@ -8,6 +8,7 @@ enum ServerFeature {
   POOL_FLUSHES("The dead connections of a datasource without validation are not flushed."),
   FAST_COMMITS("Commits on the datasources of applications need an additional query."),
   TIMER_WATCHDOG("Urgent tasks wait while the EJB timers are late."),
+  HTTP2_PINGS("Idle event streams over HTTP/2 end after the read-timeout of their listener."),
   ARTEMIS("Messages that wait in Artemis cause no finding, and cannot be moved."),
   PROCESS_STATE(
       "Long polls, streams and AMQP miss a suspension, and applications do not wait for the start of Restante.");

@@ -3,6 +3,7 @@ package io.restante.platform.server;
 import static io.restante.platform.server.ServerFeature.ARTEMIS;
 import static io.restante.platform.server.ServerFeature.DATASOURCES;
 import static io.restante.platform.server.ServerFeature.FAST_COMMITS;
+import static io.restante.platform.server.ServerFeature.HTTP2_PINGS;
 import static io.restante.platform.server.ServerFeature.POOL_FLUSHES;
 import static io.restante.platform.server.ServerFeature.TIMER_WATCHDOG;
 import static io.restante.platform.server.ServerFeature.TRANSACTIONS;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 public enum ServerMember {
   UNDERLYING_CONNECTION(TRANSACTIONS, ServerClass.HANDLE, "getUnderlyingConnection", 0),
   TIMER_IS_ACTIVE(TIMER_WATCHDOG, ServerClass.TIMER, "isActive", 0),
+  HTTP2_CHANNEL(HTTP2_PINGS, ServerClass.HTTP2_STREAM, "channel"),
   BROKER_VALUE(ARTEMIS, ServerClass.BROKER_SERVICE, "getValue", 0),
   BROKER_DELEGATE(ARTEMIS, ServerClass.BROKER, "getDelegate", 0),
   QUEUE_NAME(ARTEMIS, ServerClass.QUEUE_SERVICE, "queueName"),

@@ -52,7 +52,7 @@ class InternalsCheckTest {
 
     List<String> warnings = InternalsCheck.warnings(all, ServerClass::load);
 
-    assertThat(warnings).hasSize(6);
+    assertThat(warnings).hasSize(7);
     assertThat(String.join(" ", warnings)).contains(all.stream().map(ServerMember::label).toList());
   }
 }

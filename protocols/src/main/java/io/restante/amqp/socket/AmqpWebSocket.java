@@ -14,11 +14,13 @@ import io.undertow.websockets.core.WebSocketChannel;
 import io.undertow.websockets.core.protocol.Handshake;
 import io.undertow.websockets.core.protocol.version13.Hybi13Handshake;
 import jakarta.servlet.ServletContext;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.xnio.IoUtils;
+import org.xnio.Options;
 
 /**
  * The extension that serves AMQP at the path {@code /amqp}. Undertow finds it in {@code
@@ -76,6 +78,14 @@ public final class AmqpWebSocket implements ServletExtension {
 
   private static void accept(
       WebSocketChannel channel, AmqpNode node, String address, Optional<String> token) {
+    try {
+      // The timeouts of the listener would undercut restante.amqp.idle, which the node enforces.
+      channel.setOption(Options.READ_TIMEOUT, 0);
+      channel.setOption(Options.WRITE_TIMEOUT, 0);
+    } catch (IOException lost) {
+      IoUtils.safeClose(channel);
+      return;
+    }
     WebSocketTransport wire = new WebSocketTransport(channel);
     node.accept(wire, address, token)
         .ifPresentOrElse(wire::serve, () -> IoUtils.safeClose(channel));

@@ -100,7 +100,7 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
     requireOpen();
     long length = Buffers.remaining(sources, offset, count);
     if (stored.isEmpty()) {
-      next.write(sources, offset, count);
+      use(() -> next.write(sources, offset, count));
     }
     long left = Buffers.remaining(sources, offset, count);
     if (left > 0) {
@@ -155,7 +155,7 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
   @Override
   public synchronized boolean flush() throws IOException {
     requireOpen();
-    if (!waiting && !next.flush()) {
+    if (!waiting && !use(next::flush)) {
       startWaiting();
     }
     if (waiting && ended) {
@@ -223,7 +223,7 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
   private boolean sendStored() throws IOException {
     while (!stored.isEmpty()) {
       ByteBuffer oldest = stored.peek().getBuffer();
-      if (next.write(oldest) > 0) {
+      if (use(() -> next.write(oldest)) > 0) {
         memory.add(this);
       }
       if (oldest.hasRemaining()) {
@@ -234,19 +234,37 @@ final class DepartingResponse extends AbstractStreamSinkConduit<StreamSinkCondui
     if (ended) {
       passOnTheEnd();
     }
-    return next.flush();
+    return use(next::flush);
   }
 
   private void passOnTheEnd() throws IOException {
     if (!endPassedOn) {
       endPassedOn = true;
-      try {
-        next.terminateWrites();
-      } catch (IllegalStateException poolIsClosed) {
-        // A stopping server closes its pool of buffers, while thousands of streams may be ending.
-        close();
-        throw new IOException(poolIsClosed);
-      }
+      use(
+          () -> {
+            next.terminateWrites();
+            return true;
+          });
+    }
+  }
+
+  /** A call that may write to the connection. */
+  private interface Output<T> {
+    T call() throws IOException;
+  }
+
+  private <T> T use(Output<T> output) throws IOException {
+    if (!waiting && !callerResumed && !exchange.isResponseComplete()) {
+      // Stops the timer of the listener's write-timeout. It runs from the previous write, so it
+      // would take the pause before a heartbeat or the end of a long poll for a blocked client.
+      next.suspendWrites();
+    }
+    try {
+      return output.call();
+    } catch (IllegalStateException poolIsClosed) {
+      // A stopping server closes its pool of buffers, while thousands of streams may be ending.
+      close();
+      throw new IOException(poolIsClosed);
     }
   }
 

@@ -9,11 +9,13 @@ import io.undertow.servlet.api.DeploymentInfo;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import io.undertow.util.AttachmentKey;
 import jakarta.servlet.ServletContext;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * The extension that puts the handlers of this package in front of the application. Undertow finds
@@ -27,6 +29,7 @@ public final class SlowClients implements ServletExtension {
   /** A batch up to this size does not wait for the memory for large messages. */
   public static final int USUAL_BATCH = 8 << 20;
 
+  private static final Logger LOG = Logger.getLogger(SlowClients.class);
   private static final AttachmentKey<ClientMemory> MEMORY =
       AttachmentKey.create(ClientMemory.class);
 
@@ -51,6 +54,12 @@ public final class SlowClients implements ServletExtension {
                       next.handleRequest(exchange);
                     },
                     memory)));
+    deployment.addInitialHandlerChainWrapper(
+        next ->
+            exchange -> {
+              Http2Pings.during(exchange);
+              next.handleRequest(exchange);
+            });
   }
 
   /**
@@ -94,6 +103,22 @@ public final class SlowClients implements ServletExtension {
     }
     if (reason != null) {
       throw overloaded();
+    }
+  }
+
+  /**
+   * Closes the body of the current request, which will be answered later. Otherwise Undertow closes
+   * it after the response, with a buffer of its pool. If the client has disconnected, a stopping
+   * server does not wait for this, closes the pool, and logs an error for each such request.
+   */
+  public static void closeBody() {
+    ServletRequestContext current = ServletRequestContext.requireCurrent();
+    if (current.getExchange().isRequestComplete()) {
+      try {
+        current.getOriginalRequest().closeAndDrainRequest();
+      } catch (IOException clientIsGone) {
+        LOG.debug("The body of a request could not be closed.", clientIsGone);
+      }
     }
   }
 

@@ -60,12 +60,16 @@ public class ApiHeaders implements ServletExtension {
     }
   }
 
-  /** Without these headers, Python reads a stream as Latin-1, and nginx holds its events back. */
+  /**
+   * Without these headers, Python reads a stream as Latin-1. nginx and proxies that compress would
+   * hold its events back.
+   */
   private static void describeStream(HttpServerExchange exchange) {
     HeaderMap headers = exchange.getResponseHeaders();
     String type = headers.getFirst(Headers.CONTENT_TYPE);
     if (type != null && type.startsWith(MediaType.SERVER_SENT_EVENTS)) {
       headers.put(Headers.CONTENT_TYPE, MediaType.SERVER_SENT_EVENTS + ";charset=utf-8");
+      headers.put(Headers.CACHE_CONTROL, "no-store, no-transform");
       headers.put(HttpString.tryFromString("X-Accel-Buffering"), "no");
     }
   }

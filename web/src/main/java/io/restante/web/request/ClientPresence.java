@@ -7,7 +7,9 @@ import io.undertow.server.ServerConnection;
 import io.undertow.server.protocol.http.HttpServerConnection;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import org.xnio.IoUtils;
+import org.xnio.Options;
 
 /**
  * The connection of a client that waits for a response. Undertow does not read from an HTTP/1.1
@@ -59,7 +61,7 @@ public final class ClientPresence {
     PooledByteBuffer buffer = http.getByteBufferPool().allocate();
     boolean kept = false;
     try {
-      int read = http.getOriginalSourceConduit().read(buffer.getBuffer());
+      int read = readWithoutTimeout(http, buffer.getBuffer());
       if (read > 0) {
         buffer.getBuffer().flip();
         http.setExtraBytes(buffer);
@@ -75,6 +77,20 @@ public final class ClientPresence {
       if (!kept) {
         buffer.close();
       }
+    }
+  }
+
+  /**
+   * A client that waits sends nothing. With the listener's {@code read-timeout}, this read would
+   * start a timer that closes the connection, or fail because the last bytes are too old.
+   */
+  private static int readWithoutTimeout(HttpServerConnection http, ByteBuffer target)
+      throws IOException {
+    Integer timeout = http.setOption(Options.READ_TIMEOUT, 0);
+    try {
+      return http.getOriginalSourceConduit().read(target);
+    } finally {
+      http.setOption(Options.READ_TIMEOUT, timeout);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.web.servlet;
 
+import io.restante.web.connection.SlowClients;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import io.undertow.servlet.spec.AsyncContextImpl;
@@ -56,6 +57,7 @@ final class StageContext extends SynchronousExecutionContext {
     StageResponse(SynchronousDispatcher dispatcher, HttpRequest request, HttpResponse response) {
       super(dispatcher, request, response);
       suspended.setTimeout(0);
+      SlowClients.closeBody();
       // Replaces the task of Undertow, and does its work too.
       exchange.dispatch(
           SameThreadExecutor.INSTANCE,
