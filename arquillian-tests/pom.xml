@@ -385,6 +385,7 @@
             <restante.test.dir>${project.build.directory}/servers-${surefire.forkNumber}</restante.test.dir>
             <restante.test.soak>${restante.test.soak}</restante.test.soak>
             <restante.ctl>${maven.multiModuleProjectDirectory}/ctl/target/restantectl.jar</restante.ctl>
+            <restante.zip>${maven.multiModuleProjectDirectory}/release/target/restante-server-${project.version}.zip</restante.zip>
             <restante.example>${maven.multiModuleProjectDirectory}/example/target/example.war</restante.example>
             <restante.schema>${maven.multiModuleProjectDirectory}/db/schema.sql</restante.schema>
           </systemPropertyVariables>

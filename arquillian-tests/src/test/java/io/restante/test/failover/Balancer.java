@@ -4,7 +4,6 @@ import static io.restante.test.failover.Program.patiently;
 
 import io.restante.server.Ports;
 import io.restante.server.WildFlyServer;
-import io.restante.test.harness.OwnServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -27,7 +27,12 @@ final class Balancer implements AutoCloseable {
   private final int httpsPort = Ports.free();
   private final Program proxy;
 
-  Balancer(Page page, Path directory, OwnServer own) throws IOException {
+  /**
+   * @param nodePorts the HTTP ports of node1 and node2
+   * @param moreSections are appended to the configuration of the page
+   */
+  Balancer(Page page, Path directory, List<Integer> nodePorts, String moreSections)
+      throws IOException {
     this.page = page;
     this.directory = directory;
     Path socket = directory.resolve("admin.sock");
@@ -35,8 +40,8 @@ final class Balancer implements AutoCloseable {
     page.replace("bind 127.0.0.1:80", "bind 127.0.0.1:" + httpPort);
     page.replace("/etc/haproxy", directory.toString());
     page.replace("/run/haproxy/admin.sock", socket.toString());
-    for (int i = 0; i < own.size(); i++) {
-      page.replace(own.node(i).node() + ".example:8080", "127.0.0.1:" + own.node(i).httpPort());
+    for (int i = 0; i < nodePorts.size(); i++) {
+      page.replace("node%d.example:8080".formatted(i + 1), "127.0.0.1:" + nodePorts.get(i));
     }
     Files.writeString(directory.resolve("unavailable.json"), page.block(SECTION, 1));
     Program.shell(
@@ -48,7 +53,7 @@ final class Balancer implements AutoCloseable {
         """
             .formatted(directory),
         directory);
-    proxy = HaProxy.start(page.block(SECTION, 0), socket);
+    proxy = HaProxy.start(page.block(SECTION, 0) + moreSections, socket);
   }
 
   URI baseUri() {

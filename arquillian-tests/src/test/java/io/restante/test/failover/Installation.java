@@ -48,7 +48,8 @@ final class Installation implements AutoCloseable {
     settings.load(new StringReader(page.block(Balancer.SECTION, 2)));
     settings.stringPropertyNames().forEach(key -> builder.property(key, settings.getProperty(key)));
     own = builder.build();
-    balancer = new Balancer(page, directory, own);
+    List<Integer> ports = List.of(own.node(0).httpPort(), own.node(1).httpPort());
+    balancer = new Balancer(page, directory, ports, "");
   }
 
   private Path build(Baseline release) throws IOException, InterruptedException {

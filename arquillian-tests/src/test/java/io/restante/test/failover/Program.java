@@ -84,7 +84,7 @@ final class Program implements AutoCloseable {
     return "the end of %s:%n%s".formatted(log, all.substring(Math.max(0, all.length() - TAIL)));
   }
 
-  private String output() {
+  String output() {
     try {
       return Files.readString(log, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
