@@ -14,7 +14,6 @@ final class ServerClock {
 
   private final SystemProperties properties;
   private Duration offset = Duration.ZERO;
-  private Duration passed = Duration.ZERO;
 
   ServerClock(SystemProperties properties) {
     this.properties = properties;
@@ -29,8 +28,9 @@ final class ServerClock {
     offset = wanted;
   }
 
+  /** Adds to the server's own number, which an earlier test may have raised. */
   synchronized void pass(Duration time) {
-    passed = passed.plus(time);
-    properties.set(PASSED, Long.toString(passed.toMillis()));
+    long passed = properties.get(PASSED).map(Long::parseLong).orElse(0L);
+    properties.set(PASSED, Long.toString(passed + time.toMillis()));
   }
 }

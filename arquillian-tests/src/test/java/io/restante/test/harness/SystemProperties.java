@@ -1,5 +1,6 @@
 package io.restante.test.harness;
 
+import java.util.Optional;
 import org.jboss.dmr.ModelNode;
 
 /** System properties that are changed while the server runs. */
@@ -11,6 +12,11 @@ final class SystemProperties {
 
   SystemProperties(Management management) {
     this.management = management;
+  }
+
+  Optional<String> get(String name) {
+    ModelNode answer = management.answer(Management.operation("read-resource", TYPE, name));
+    return Optional.ofNullable(answer.get("result", "value").asStringOrNull());
   }
 
   void set(String name, String value) {
