@@ -8,6 +8,7 @@ import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import io.undertow.util.AttachmentKey;
+import io.undertow.util.Methods;
 import jakarta.servlet.ServletContext;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -107,13 +108,15 @@ public final class SlowClients implements ServletExtension {
   }
 
   /**
-   * Closes the body of the current request, which will be answered later. Otherwise Undertow closes
-   * it after the response, with a buffer of its pool. If the client has disconnected, a stopping
-   * server does not wait for this, closes the pool, and logs an error for each such request.
+   * Closes the body of the current request if it is a GET, whose body no route reads. Otherwise
+   * Undertow closes it after the response, with a buffer of its pool. If the client has
+   * disconnected, a stopping server does not wait for this, closes the pool, and logs an error for
+   * each such request.
    */
-  public static void closeBody() {
+  public static void closeBodyOfGet() {
     ServletRequestContext current = ServletRequestContext.requireCurrent();
-    if (current.getExchange().isRequestComplete()) {
+    HttpServerExchange exchange = current.getExchange();
+    if (exchange.getRequestMethod().equals(Methods.GET) && exchange.isRequestComplete()) {
       try {
         current.getOriginalRequest().closeAndDrainRequest();
       } catch (IOException clientIsGone) {

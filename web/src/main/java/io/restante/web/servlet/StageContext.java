@@ -57,7 +57,7 @@ final class StageContext extends SynchronousExecutionContext {
     StageResponse(SynchronousDispatcher dispatcher, HttpRequest request, HttpResponse response) {
       super(dispatcher, request, response);
       suspended.setTimeout(0);
-      SlowClients.closeBody();
+      SlowClients.closeBodyOfGet();
       // Replaces the task of Undertow, and does its work too.
       exchange.dispatch(
           SameThreadExecutor.INSTANCE,

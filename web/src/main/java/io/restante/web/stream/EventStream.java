@@ -101,7 +101,7 @@ final class EventStream implements OpenStreams.Member {
   void start(Subscription wanted) {
     readTokenExpiry();
     request.getResponse().setBufferSize(BUFFER_BYTES);
-    SlowClients.closeBody();
+    SlowClients.closeBodyOfGet();
     services.open().add(this, wanted.replaces(), services.limits().config());
     services.metrics().opened();
     List<OutboundSseEvent> greeting = new ArrayList<>(wanted.first());
