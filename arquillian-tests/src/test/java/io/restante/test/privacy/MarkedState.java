@@ -31,7 +31,7 @@ final class MarkedState {
     RestQueue target = RestQueue.in(fixture, Map.of("maxStoredMessages", 1));
     ScheduleCalls.create(target.as(fixture.admin().withKey(key)), mark);
     RestClient caller = fixture.admin().with("If-Match", "\"1\"");
-    Map<String, String> malformed = Map.of("mailbox", fixture.mailbox().name(), "body", mark);
+    Map<String, String> malformed = Map.of("mailbox", fixture.mailbox().name(), "body", mark + "!");
     Map<String, String> other = Map.of("queue", target.name(), "payload", mark + " another");
     return List.of(
         caller.put(ScheduleCalls.schedule(target), Map.of("send", malformed)).expect(400),

@@ -293,7 +293,7 @@ class PrivacyIT {
   private static void refusals() {
     String submits = mailbox.path() + "/envelopes";
     kept(client().post(submits, "{\"messageId\":\"" + ID_MARK + " \",\"body\":\"\"}")).expect(400);
-    kept(client().post(submits, "{\"messageId\":\"m\",\"body\":\"" + BODY_MARK + "\"}"))
+    kept(client().post(submits, "{\"messageId\":\"m\",\"body\":\"" + BODY_MARK + "!\"}"))
         .expect(400);
     kept(client().post(submits, "{\"messageId\":\"m\",\"body\":[\"" + BODY_MARK + "\"]}"))
         .expect(400);
