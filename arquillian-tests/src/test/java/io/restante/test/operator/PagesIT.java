@@ -65,7 +65,16 @@ class PagesIT extends BrowserCase {
     assertThat(tab.row("queues/shipping")).containsText("Stands still");
     assertThat(tab.row("Keys blocked")).containsText("queues/invoices");
     assertThat(tab.main().locator("canvas")).hasCount(4);
-    assertThat(tab.main().locator(".tiles")).containsText("in queues, 1 in groups");
+    // The shop's random failures depend on how many occurrences its schedules have sent so far.
+    int ofGroups =
+        domain
+            .admin()
+            .get("/domains/" + SHOP + "/overview")
+            .json()
+            .at("/totals/groupDeadLetters")
+            .asInt();
+    assertThat(tab.main().locator(".tiles"))
+        .containsText("in queues, %d in groups".formatted(Math.max(1, ofGroups)));
     assertThat(tab.row("queues/archive").locator(".badge.bad")).hasText("Full");
     assertThat(tab.row("Its forward")).containsText("to queues/archive fails. The target is full.");
     assertThat(tab.main().locator(".badge"))
