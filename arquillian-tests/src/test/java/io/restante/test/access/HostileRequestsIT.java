@@ -122,7 +122,9 @@ class HostileRequestsIT {
 
   private static void requireSuccessOrProblem(Reply reply) {
     assertThat(reply.status()).as(reply.toString()).isBetween(200, 499);
-    assertThat(reply.header("Cache-Control")).hasValue("no-store");
+    boolean isStream = reply.header("Content-Type").orElse("").startsWith("text/event-stream");
+    assertThat(reply.header("Cache-Control"))
+        .hasValue(isStream ? "no-store, no-transform" : "no-store");
     assertThat(reply.header("X-Content-Type-Options")).hasValue("nosniff");
     if (reply.status() >= 400) {
       Refusals.require(reply, reply.status(), reply.code());

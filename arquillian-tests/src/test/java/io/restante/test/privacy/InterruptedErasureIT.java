@@ -78,8 +78,8 @@ class InterruptedErasureIT {
     Hold hold = new Hold(directory);
     addRule(
         "mailbox.service.EnvelopeCommands",
-        "requireReceiver",
-        "INVOKE MailboxDirectory.require",
+        "receiverEntry",
+        "INVOKE java.util.function.Function.apply",
         "flag(\"%s\")".formatted(device.name),
         hold.until(device.name));
     CompletableFuture<Reply> drain =
