@@ -50,6 +50,15 @@ class StatusTest extends StubbedNodeCase {
         .contains("restantectl webhook show --all-mailboxes");
   }
 
+  @Test
+  void otherProblemOfAllMailboxesIsNoFailingWebhook() {
+    JsonObject other = JsonObject.of("reason", "NEARLY_FULL").with("resource", "mailboxes/*");
+
+    assertThat(status("RUNNING", IDLE.with("attention", List.of(other))))
+        .contains("NEARLY_FULL")
+        .doesNotContain("webhook");
+  }
+
   private String status(String dispatch, JsonObject overview) {
     answers.addAll(List.of(JsonObject.EMPTY, JsonObject.of("dispatch", dispatch), overview));
     return restantectl("status", 0);

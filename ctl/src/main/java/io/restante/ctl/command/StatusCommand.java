@@ -146,7 +146,7 @@ final class StatusCommand implements Action {
     if (entry.has("code") && entry.text("code").startsWith("maxPending")) {
       return Optional.of(limitOfMailbox(entry));
     }
-    if (entry.text("resource").equals("mailboxes/*")) {
+    if (entry.text("reason").equals("FAILING") && entry.text("resource").equals("mailboxes/*")) {
       return Optional.of(
           "The webhook of the domain fails. See: restantectl webhook show --all-mailboxes");
     }
