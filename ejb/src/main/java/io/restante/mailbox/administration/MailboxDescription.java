@@ -74,7 +74,9 @@ public class MailboxDescription
   public String tables() {
     return "mailbox r FORCE INDEX (mailbox_name)"
         + WEBHOOK
-        + " LEFT JOIN mailbox_receiver v ON v.mailbox_id = r.id";
+        + " LEFT JOIN mailbox_receiver v ON v.mailbox_id = r.id"
+        + " LEFT JOIN device ON device.mailbox_id = r.id"
+        + " LEFT JOIN principal ON principal.id = device.principal";
   }
 
   @Override
@@ -86,9 +88,7 @@ public class MailboxDescription
         + FULL_PERCENT
         + ", w.mailbox_id, w.failing_since, "
         + MailboxLimits.NEAR_LIMIT
-        + ", (SELECT 1 FROM device WHERE device.mailbox_id = r.id) IS NOT NULL"
-        + ", (SELECT principal.erasing_since FROM device JOIN principal"
-        + " ON principal.id = device.principal WHERE device.mailbox_id = r.id)";
+        + ", device.mailbox_id IS NOT NULL, principal.erasing_since";
   }
 
   @Override
