@@ -2,6 +2,7 @@ package io.restante.test.request;
 
 import static io.restante.test.request.OutdatedEntries.outdated;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
@@ -16,6 +17,7 @@ import io.restante.test.topic.RestTopic;
 import io.restante.test.webhook.EventStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +44,25 @@ class RecreatedResourcesIT {
     assertThat(outdated(mailbox).acknowledge(sender, "m1")).containsExactly("COMMITTED");
     outdated(mailbox).discard(sender, "m2", "OTHER").expect(200);
     assertThat(RestMailbox.ids(outdated(mailbox).drain(5))).containsExactly("m3");
+  }
+
+  @Test
+  void acknowledgementsReachTheNewMailbox() {
+    RestMailbox held = domain.mailbox(Map.of("acknowledgements", "FINALIZED"));
+    RestMailbox home = domain.mailbox();
+    Map<String, String> fields = Map.of("mailbox", held.name(), "acknowledgeTo", home.name());
+
+    outdated(home);
+    held.submit("alone", new byte[1], Map.of("acknowledgeTo", home.name())).expect(201);
+    outdated(home);
+    Map<String, Object> member = RestMailbox.envelope("member", new byte[1], fields);
+    admin.post(base + "/commands", Map.of("envelopes", List.of(member))).expect(200);
+    held.drain(2).expect(200);
+
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () -> assertThat(home.pendingIds()).containsExactlyInAnyOrder("alone", "member"));
   }
 
   @Test

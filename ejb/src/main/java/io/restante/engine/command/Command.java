@@ -88,6 +88,14 @@ public interface Command<T> {
   }
 
   /**
+   * Returns true if the command has the id of a resource that no longer exists. A new resource may
+   * have its name.
+   */
+  default boolean usesDeleted(UnitOfWork work) {
+    return resources().stream().anyMatch(work::isDeleted);
+  }
+
+  /**
    * Returns the command that runs in the caller's transaction in place of this one, which has
    * announced its rows to the unit of work. See {@link RebuildableCommand}.
    */

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs commands in a transaction.
@@ -138,7 +139,8 @@ public class CommandTransaction {
     List<ResourceId> resources = resources(commands);
     work.lock(resources, waiting);
     work.read(clock.instant());
-    resources.stream().filter(work::isDeleted).forEach(deleted -> caches.evict(deleted.change()));
+    Stream.concat(resources.stream().filter(work::isDeleted), work.deletedReferences())
+        .forEach(deleted -> caches.evict(deleted.change()));
     work.open(outbox.lockOpen(work.announcedEvents()));
     return work;
   }

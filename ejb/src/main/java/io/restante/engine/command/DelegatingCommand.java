@@ -32,6 +32,11 @@ public interface DelegatingCommand<T> extends Command<T> {
   }
 
   @Override
+  default boolean usesDeleted(UnitOfWork work) {
+    return command().usesDeleted(work);
+  }
+
+  @Override
   default boolean isLarge() {
     return command().isLarge();
   }

@@ -43,6 +43,11 @@ interface ForwardingCommand<T> extends Command<T> {
   }
 
   @Override
+  default boolean usesDeleted(UnitOfWork work) {
+    return command().usesDeleted(work);
+  }
+
+  @Override
   default T execute(UnitOfWork work) {
     return command().execute(work);
   }

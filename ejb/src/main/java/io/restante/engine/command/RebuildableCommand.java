@@ -18,8 +18,6 @@ public record RebuildableCommand<T>(Command<T> command, Supplier<? extends Comma
 
   @Override
   public Optional<Command<T>> rebuilt(UnitOfWork work) {
-    return resources().stream().anyMatch(work::isDeleted)
-        ? Optional.of(factory.get())
-        : Optional.empty();
+    return usesDeleted(work) ? Optional.of(factory.get()) : Optional.empty();
   }
 }

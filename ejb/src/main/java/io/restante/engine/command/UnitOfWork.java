@@ -209,6 +209,10 @@ public final class UnitOfWork {
         && !lockedByOthers.contains(resource);
   }
 
+  Stream<ResourceId> deletedReferences() {
+    return participants.values().stream().flatMap(UnitOfWorkParticipant::deletedReferences);
+  }
+
   void write() {
     prepared.write();
     participants.values().forEach(UnitOfWorkParticipant::write);

@@ -1,5 +1,6 @@
 package io.restante.engine.command;
 
+import io.restante.engine.resource.ResourceId;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +46,14 @@ public interface UnitOfWorkParticipant {
    */
   default boolean lacks(long id) {
     return false;
+  }
+
+  /**
+   * Returns the deleted ones of the resources whose ids the commands store without a lock. Call it
+   * after {@link #read}.
+   */
+  default Stream<ResourceId> deletedReferences() {
+    return Stream.empty();
   }
 
   /**

@@ -19,7 +19,7 @@ record UnlessDeletedCommand<T>(Command<T> command) implements ForwardingCommand<
 
   @Override
   public T execute(UnitOfWork work) {
-    if (resources().stream().anyMatch(work::isDeleted)) {
+    if (usesDeleted(work)) {
       throw new DeletedResourceException();
     }
     return command.execute(work);

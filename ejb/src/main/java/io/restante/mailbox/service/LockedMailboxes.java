@@ -3,6 +3,7 @@ package io.restante.mailbox.service;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.command.UnitOfWorkParticipant;
 import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -59,6 +61,10 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final Set<Identity> expected = new HashSet<>();
   private final Map<Identity, MailboxAddress> finalizing = new HashMap<>();
   private final Map<Long, MailboxSpace> neededRooms = new HashMap<>();
+
+  /** The mailboxes of {@code acknowledgeTo}. After {@link #read}, only the deleted ones. */
+  private final Set<Long> unconfirmed = new HashSet<>();
+
   private final Map<Long, Mailbox> mailboxes = new HashMap<>();
   private final Map<Identity, EnvelopeHead> heads = new HashMap<>();
   private final Map<Identity, StoredEnvelope> unchecked = new HashMap<>();
@@ -97,6 +103,11 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     senders.expect(identity, bytes);
   }
 
+  /** Announces the mailbox of an {@code acknowledgeTo}, which is not locked. */
+  void expectReferenced(long mailboxId) {
+    unconfirmed.add(mailboxId);
+  }
+
   /** Announces an envelope whose body no command needs. */
   void expect(Identity identity) {
     expected.add(identity);
@@ -113,10 +124,11 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     stores.mailboxes().lock(ids, waiting).forEach(mailbox -> mailboxes.put(mailbox.id(), mailbox));
     return waiting
         ? Set.of()
-        : UnitOfWorkParticipant.skipped(
-            ids,
-            mailboxes.keySet().stream(),
-            absent -> stores.mailboxes().entries(absent).stream().map(MailboxEntry::id).toList());
+        : UnitOfWorkParticipant.skipped(ids, mailboxes.keySet().stream(), this::existing);
+  }
+
+  private List<Long> existing(Collection<Long> ids) {
+    return stores.mailboxes().entries(ids).stream().map(MailboxEntry::id).toList();
   }
 
   @Override
@@ -125,7 +137,21 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   }
 
   @Override
+  public Stream<ResourceId> deletedReferences() {
+    return unconfirmed.stream().map(ResourceKind.MAILBOX::resource);
+  }
+
+  /** Returns true if a mailbox of {@link #expectReferenced} was deleted. The id may be null. */
+  boolean isDeletedReference(Long mailboxId) {
+    return unconfirmed.contains(mailboxId);
+  }
+
+  @Override
   public void read() {
+    unconfirmed.removeAll(mailboxes.keySet());
+    if (!unconfirmed.isEmpty()) {
+      existing(unconfirmed).forEach(unconfirmed::remove);
+    }
     long share = PageByteLimit.PULL.limit() / Math.max(1, finalizing.size());
     EnvelopeStore.LookupResult found =
         stores.envelopes().find(expected, finalizing.keySet(), share);

@@ -21,8 +21,10 @@ import io.restante.mailbox.store.StoredBody;
 import io.restante.mailbox.store.Tombstone;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A command that submits envelopes of one sender. Each has its own result. */
 record SubmitCommand(
@@ -84,6 +86,17 @@ record SubmitCommand(
     items.stream()
         .filter(Item::isUndecided)
         .forEach(item -> mailboxes.expectSubmitted(identity(item), item.body().length()));
+    acknowledgeTo().forEach(mailboxes::expectReferenced);
+  }
+
+  @Override
+  public boolean usesDeleted(UnitOfWork work) {
+    return ItemsCommand.super.usesDeleted(work)
+        || acknowledgeTo().anyMatch(LockedMailboxes.of(work)::isDeletedReference);
+  }
+
+  private Stream<Long> acknowledgeTo() {
+    return items.stream().map(Item::acknowledgeTo).filter(Objects::nonNull);
   }
 
   @Override
@@ -162,6 +175,11 @@ record SubmitCommand(
   /** Returns a new envelope, if the mailbox has room for it. */
   EnvelopeDraft draft(LockedMailboxes mailboxes, Item item) {
     Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
+    if (mailboxes.isDeletedReference(item.acknowledgeTo())) {
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE,
+          "The mailbox of acknowledgeTo was deleted just now. Nothing was changed. Try again.");
+    }
     mailboxes.requireFree(identity(item));
     mailbox.requireCanFit(item.body().length());
     EnvelopeDraft draft =

@@ -67,6 +67,11 @@ record AtomicCommand(
   }
 
   @Override
+  public boolean usesDeleted(UnitOfWork work) {
+    return Command.super.usesDeleted(work) || parts().anyMatch(part -> part.usesDeleted(work));
+  }
+
+  @Override
   public RequestSize size() {
     return parts()
         .map(Command::size)
