@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code restantectl send --payloads} sends each line as it would send one body. */
+/** {@code restantectl send} sends each line as it would send one body. */
 class SendPayloadsTest extends StubbedNodeCase {
   @ParameterizedTest
   @ValueSource(
@@ -48,6 +48,22 @@ class SendPayloadsTest extends StubbedNodeCase {
 
     assertThat(envelope.bytes("body")).asString(UTF_8).isEqualTo("hello");
     assertThat(envelope.json("wake")).isEqualTo("false");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Pz8/Pw==", "Pz8_Pw", "Pz8/\\r\\nPw==\\n"})
+  void bodyOfALineMayHaveEachFormOfBase64(String body) throws IOException {
+    JsonObject envelope = send("mailboxes/bob --lines", "{\"body\":\"" + body + "\"}", 1).get(0);
+
+    assertThat(envelope.text("body")).isEqualTo("Pz8/Pw==");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mailboxes/bob", "orders"})
+  void bodyThatIsNoBase64IsNamed(String target) throws IOException {
+    restantectl("send " + target + " --lines --file " + file("{\"body\":\"a b\"}"), 2);
+
+    assertThat(err.toString(UTF_8)).contains("lines:1:", "The field body must be base64.");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.restante.ctl.content;
 
 import io.restante.client.json.JsonObject;
+import io.restante.content.Base64Text;
 import io.restante.content.Payloads;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
@@ -16,7 +17,13 @@ public final class Content {
     requireComplete(item);
     return item.names().contains("payload")
         ? Payloads.bytes(item.text("contentType"), payload(item))
-        : Objects.requireNonNullElse(item.bytes("body"), new byte[0]);
+        : body(item);
+  }
+
+  /** Decodes the body of an envelope. A user may have written it in any form that the API takes. */
+  static byte[] body(JsonObject item) {
+    return Base64Text.decode(Objects.requireNonNullElse(item.text("body"), ""))
+        .orElseThrow(() -> Failure.invalid("The field body must be base64."));
   }
 
   static String payload(JsonObject item) {

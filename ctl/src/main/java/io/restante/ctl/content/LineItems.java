@@ -111,7 +111,7 @@ public final class LineItems implements LineConverter {
     }
     String ofBody = Objects.requireNonNullElse(type, "application/octet-stream");
     return JsonObject.of("contentType", ofBody)
-        .withJson("payload", Payloads.ofBytes(Payloads.requireType(ofBody), line.bytes("body")));
+        .withJson("payload", Payloads.ofBytes(Payloads.requireType(ofBody), Content.body(line)));
   }
 
   private static List<String> words(String text) {
