@@ -237,7 +237,9 @@ public final class Api implements AutoCloseable {
           case "TLS_FAILED" ->
               " The cause is: %s. For a CA of your own, use --ca-file."
                   .formatted(Failure.reason(failure.getCause()));
-          case "UNAUTHENTICATED" -> " Check RESTANTE_TOKEN, --token-file or the context.";
+          case "UNAUTHENTICATED" ->
+              " Check RESTANTE_TOKEN, --token-file or the context. Without them, the token is from"
+                  + " the run.json of a development server.";
           case "TIMEOUT" -> " To wait longer, use --timeout.";
           default -> "";
         };

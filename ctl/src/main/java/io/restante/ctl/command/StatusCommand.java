@@ -132,8 +132,8 @@ final class StatusCommand implements Action {
     return switch (Objects.requireNonNullElse(state, "RUNNING")) {
       case "PAUSED" ->
           Optional.of(
-              "The installation is paused, so it delivers nothing. An administrator resumes it"
-                  + " with: restantectl resume installation");
+              "The installation is paused, so queues and groups deliver nothing, and no webhook is"
+                  + " called. An administrator resumes it with: restantectl resume installation");
       case "RESTORED" ->
           Optional.of(
               "The database was restored, so the installation has stopped. Before an"

@@ -40,7 +40,8 @@ public class AdministratorBootstrap {
     if (token.isPresent() && !retry.call(() -> principals.ensureAdministrator(token.get()))) {
       LOG.warn(
           "The token in restante.admin.token gives no access: it is revoked or expired, or its"
-              + " principal was disabled or erased. Remove the setting. To create another"
+              + " principal was disabled or erased. Remove the setting, which usually comes from"
+              + " RESTANTE_ADMIN_TOKEN or RESTANTE_ADMIN_TOKEN_FILE. To create another"
               + " administrator, start with a new token.");
     }
   }

@@ -266,7 +266,8 @@ public class Mailbox {
     if (submission.acknowledgeTo() != null && !sendsAcknowledgements()) {
       throw new RestanteException(
           ErrorCode.UNSUPPORTED_CAPABILITY,
-          "The mailbox sends no acknowledgements. Submit without acknowledgeTo.");
+          "The mailbox sends no acknowledgements. Submit without acknowledgeTo, or ask for the"
+              + " setting acknowledgements: FINALIZED on this mailbox.");
     }
   }
 
