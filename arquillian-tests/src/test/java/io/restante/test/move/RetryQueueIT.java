@@ -38,7 +38,12 @@ record RetryQueueIT(TestDomain domain, RestQueue orders, RestQueue retry) {
     assertThat(orders.take(Map.of("waitSeconds", 20)).payload().path("of").asText())
         .isEqualTo("later");
     assertThat(retry.counter("deadLetterMessages")).isOne();
-    retry.as(domain.principalWith("queue:manage")).put(Map.of("maxMoves", 4)).expect(403);
+    RestQueue readerOfOrders =
+        retry.as(
+            domain.principal(
+                domain.grant("queue:manage", retry.resource()),
+                domain.grant("queue:read", orders.resource())));
+    readerOfOrders.put(Map.of("maxMoves", 4)).expect(403);
     retry.put(Map.of("maxMoves", 4)).expect(200);
     assertThat(orders.take(Map.of("waitSeconds", 20)).id()).startsWith("4x-moved-");
   }
