@@ -53,7 +53,7 @@ class BothKindsKillIT {
         new Beginning(
             "io.restante.engine.command.CommandTransaction",
             "run(java.util.List, io.restante.engine.pipeline.BatchTransaction$Attempt)",
-            "$1.toString().startsWith(\"[AtomicCommand[\")"));
+            "$1.toString().contains(\"AtomicCommand[\")"));
 
     private final Beginning transaction;
 
