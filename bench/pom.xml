@@ -128,6 +128,7 @@
         <bench.settle />
         <bench.window />
         <bench.galera />
+        <bench.sustain />
         <!-- The cases of the forms topics, topic-growth and commands that run. By default, all of them run. -->
         <bench.cases />
         <!-- The systems of the forms amqp and step that run. By default, all of them run. -->
@@ -185,6 +186,7 @@
                     <argument>-Dbench.settle=${bench.settle}</argument>
                     <argument>-Dbench.window=${bench.window}</argument>
                     <argument>-Dbench.galera=${bench.galera}</argument>
+                    <argument>-Dbench.sustain=${bench.sustain}</argument>
                     <argument>-Dbench.cases=${bench.cases}</argument>
                     <argument>-Dbench.systems=${bench.systems}</argument>
                     <argument>-Dbench.jvm=${bench.jvm}</argument>

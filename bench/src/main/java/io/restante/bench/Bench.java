@@ -3,6 +3,7 @@ package io.restante.bench;
 import io.restante.bench.atomic.CommandBench;
 import io.restante.bench.client.ClientBench;
 import io.restante.bench.fleet.FleetBench;
+import io.restante.bench.fleet.FollowUpBench;
 import io.restante.bench.queue.AmqpBench;
 import io.restante.bench.queue.AmqpSystems;
 import io.restante.bench.queue.ElasticMqSystem;
@@ -54,6 +55,7 @@ public final class Bench {
       case "metrics" -> new MetricsBench(form, figures).run(directory);
       case "start" -> new StartBench(form, figures).run(nodes);
       case "growth" -> new QueueGrowth(form, figures).run(nodes);
+      case "follow-up" -> FollowUpBench.run(form, figures, directory);
       case "fleet" -> {
         try (Servers servers =
             System.getProperty("bench.earlier", "").isEmpty()

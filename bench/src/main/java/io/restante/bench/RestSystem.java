@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The mailboxes of Restante, used over REST with a token. */
 public final class RestSystem {
@@ -89,15 +91,8 @@ public final class RestSystem {
     return new Rest() {
       @Override
       public int work() {
-        StringBuilder items = new StringBuilder(150_000).append("{\"items\":[");
-        for (int i = 0; i < 100; i++) {
-          items.append(i == 0 ? "" : ",").append(envelope(prefix + random.nextInt(mailboxes)));
-        }
-        byte[] content = bytes(items.append("]}").toString());
-        connection.expect(200, "POST", "/restante/v1/domains/main/envelopes", JSON, content);
-        if (new String(connection.body(), StandardCharsets.UTF_8).contains("problem")) {
-          throw new IllegalStateException("An item was refused.");
-        }
+        submitToAll(
+            connection, Stream.generate(() -> prefix + random.nextInt(mailboxes)).limit(100));
         return 100;
       }
     };
@@ -127,8 +122,13 @@ public final class RestSystem {
    */
   public static int pullAndAcknowledge(
       HttpConnection connection, String mailbox, int limit, Consumer<String> received) {
-    String path = mailbox(mailbox);
-    connection.expect(200, "GET", path + "/envelopes?limit=" + limit, null, new byte[0]);
+    return pullAndAcknowledge(connection, mailbox, "limit=" + limit, received);
+  }
+
+  /** Does the same with the parameters of a query, such as {@code limit=10&waitSeconds=1}. */
+  public static int pullAndAcknowledge(
+      HttpConnection connection, String mailbox, String query, Consumer<String> received) {
+    connection.expect(200, "GET", mailbox(mailbox) + "/envelopes?" + query, null, new byte[0]);
     JsonNode envelopes = parse(connection.body()).path("envelopes");
     List<String> identities = new ArrayList<>();
     envelopes.forEach(envelope -> identities.add(identity(envelope, received)));
@@ -164,6 +164,22 @@ public final class RestSystem {
   public void submit(HttpConnection connection, String mailbox, String id) {
     connection.expect(
         201, "POST", mailbox(mailbox) + "/envelopes", JSON, bytes(envelope(null, id)));
+  }
+
+  /** Submits one envelope with more fields, such as {@code "ttlSeconds":60}. */
+  public void submit(HttpConnection connection, String mailbox, String id, String fields) {
+    String json = "{" + fields + "," + envelope(null, id).substring(1);
+    connection.expect(201, "POST", mailbox(mailbox) + "/envelopes", JSON, bytes(json));
+  }
+
+  /** Submits an envelope to each of up to a hundred mailboxes, with one request. */
+  public void submitToAll(HttpConnection connection, Stream<String> mailboxes) {
+    String items =
+        mailboxes.map(this::envelope).collect(Collectors.joining(",", "{\"items\":[", "]}"));
+    connection.expect(200, "POST", "/restante/v1/domains/main/envelopes", JSON, bytes(items));
+    if (new String(connection.body(), StandardCharsets.UTF_8).contains("problem")) {
+      throw new IllegalStateException("An item was refused.");
+    }
   }
 
   /** Returns a client that reads the first page of a hundred envelopes. */

@@ -34,12 +34,12 @@ public final class Servers implements AutoCloseable {
   private final Path directory;
   private final Path ear;
   private final String urlOptions;
-  private final UnaryOperator<WildFlyServer.Builder> options;
   private final EmbeddedMariaDb database;
   private final List<EmbeddedMariaDb> databases;
-  private final WildFlyServer server;
   private final List<WildFlyServer> nodes = new ArrayList<>();
   private final int amqpPort = Ports.free();
+  private UnaryOperator<WildFlyServer.Builder> options;
+  private WildFlyServer server;
 
   Servers(Path directory) {
     this(directory, UnaryOperator.identity());
@@ -48,7 +48,7 @@ public final class Servers implements AutoCloseable {
   /**
    * @param options changes the configuration of each node
    */
-  Servers(Path directory, UnaryOperator<WildFlyServer.Builder> options) {
+  public Servers(Path directory, UnaryOperator<WildFlyServer.Builder> options) {
     this(directory, Path.of(System.getProperty("restante.ear")), "", options);
   }
 
@@ -68,7 +68,7 @@ public final class Servers implements AutoCloseable {
   }
 
   /** Starts the build that the properties {@code bench.earlier…} describe. */
-  static Servers earlier(Path directory, UnaryOperator<WildFlyServer.Builder> options) {
+  public static Servers earlier(Path directory, UnaryOperator<WildFlyServer.Builder> options) {
     String modules = System.getProperty("bench.earlier-modules", "");
     return new Servers(
         directory.resolve("earlier"),
@@ -110,6 +110,16 @@ public final class Servers implements AutoCloseable {
         .longLived()
         .build()
         .start();
+  }
+
+  /** Replaces all nodes by one that has a further system property. It may have another port. */
+  public void restartWith(String property, String value) {
+    UnaryOperator<WildFlyServer.Builder> before = options;
+    options = node -> before.apply(node).property(property, value);
+    nodes.forEach(WildFlyServer::stop);
+    nodes.clear();
+    server = start("node1", "wildfly", amqpPort).awaitReady();
+    nodes.add(server);
   }
 
   /** Returns the token of the administrator. */

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** A receiver that counts the calls of webhooks or pushes. */
 public final class WebhookReceiver implements AutoCloseable {
@@ -20,6 +21,13 @@ public final class WebhookReceiver implements AutoCloseable {
   private final HttpServer server;
 
   public WebhookReceiver() {
+    this(body -> {});
+  }
+
+  /**
+   * @param listener gets the body of each call
+   */
+  public WebhookReceiver(Consumer<byte[]> listener) {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1_000);
     } catch (IOException e) {
@@ -30,7 +38,7 @@ public final class WebhookReceiver implements AutoCloseable {
         "/",
         exchange -> {
           try (exchange) {
-            exchange.getRequestBody().readAllBytes();
+            listener.accept(exchange.getRequestBody().readAllBytes());
             calls.incrementAndGet();
             exchange.sendResponseHeaders(204, -1);
           }

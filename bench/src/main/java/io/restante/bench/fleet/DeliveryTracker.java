@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -24,18 +25,29 @@ final class DeliveryTracker {
   private final Histogram micros = new ConcurrentHistogram(3);
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong duplicates = new AtomicLong();
+  private volatile Consumer<String> listener = id -> {};
 
   /** Waits for room in the window, and returns the id of the next message. */
   String begin() {
+    return begin(RestSystem.newId());
+  }
+
+  /** Does the same for a message with the given id. */
+  String begin(String id) {
     long start = System.nanoTime();
     acquire(1);
-    String id = RestSystem.newId();
     sentAt.put(id, start);
     sent.incrementAndGet();
     return id;
   }
 
+  /** Sets who gets the id of each message that arrives. */
+  void onArrival(Consumer<String> next) {
+    listener = next;
+  }
+
   void received(String id) {
+    listener.accept(id);
     Long start = sentAt.remove(id);
     if (start == null) {
       duplicates.incrementAndGet();

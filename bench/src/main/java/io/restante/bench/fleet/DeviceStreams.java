@@ -184,7 +184,7 @@ final class DeviceStreams implements AutoCloseable {
           "GET %s/events%s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n\r\n"
               .formatted(
                   path,
-                  hasContent ? "?content=true" : "",
+                  hasContent ? "?content=true&replace=true" : "",
                   node.getAuthority(),
                   StoredDevices.token(number));
       // The empty buffer of a new socket takes the whole request.

@@ -12,7 +12,6 @@ import io.restante.bench.Servers;
 import io.restante.bench.WarmUp;
 import io.restante.bench.queue.ManyQueues;
 import io.restante.server.WildFlyServer;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -21,23 +20,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
 /** The cases of the form {@code fleet}. They share the servers, the devices and their streams. */
 public final class FleetBench {
-  private static final int DEVICES = BenchForm.number("bench.devices", 10_000);
+  private static final int DEVICES = Fleet.DEVICES;
   private static final int ENROLLED = BenchForm.number("bench.enrolled", 100_000);
 
   /** Release 5 has neither streams with content nor enrolment. */
   private static final boolean EARLIER = !System.getProperty("bench.earlier", "").isEmpty();
 
   private static final int FEW = 10;
-  private static final int PACED_PER_SECOND = 100;
   private static final int PROBES_PER_SECOND = 5;
   private static final String BUSY = "busy-";
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
@@ -51,36 +47,31 @@ public final class FleetBench {
   private final Figures figures;
   private final Path directory;
   private final IdleCosts idle;
-  private final StoredDevices stored;
-  private final String senderToken;
-  private final DeliveryTracker deliveries = new DeliveryTracker();
-  private final DeviceReceivers receivers = new DeviceReceivers(DEVICES, deliveries);
-  private final DeviceStreams streams;
-  private String previousCase = "";
-  private List<URI> streamNodes = List.of();
-  private int connected;
+  private final Fleet fleet;
 
-  private FleetBench(BenchForm form, Costs costs, Path directory) throws IOException {
+  private String previousCase = "";
+
+  private FleetBench(BenchForm form, Costs costs, Path directory) {
     this.form = form;
     this.costs = costs;
     this.directory = directory;
     servers = costs.servers();
     figures = costs.figures();
     idle = new IdleCosts(servers, figures, directory);
-    stored = new StoredDevices(servers, Math.max(DEVICES + 1, form.stored()[0]), DEVICES);
     servers.rest().makeMailboxes(BUSY, form.connections());
-    senderToken = stored.store();
-    streams = new DeviceStreams(DEVICES, receivers);
+    fleet = new Fleet(form, servers);
   }
 
-  /** Raises the limits of a node for connections and streams. */
+  /** Raises the limits of a node for connections, streams and webhook calls. */
   public static WildFlyServer.Builder configured(WildFlyServer.Builder node) {
-    return node.alsoConfiguredBy("fleet").property("restante.stream.maximum", "100000");
+    return node.alsoConfiguredBy("fleet")
+        .property("restante.stream.maximum", "100000")
+        .property("restante.webhook.calls-per-host", "32");
   }
 
-  public static void run(BenchForm form, Costs costs, Path directory) throws IOException {
+  public static void run(BenchForm form, Costs costs, Path directory) {
     FleetBench bench = new FleetBench(form, costs, directory);
-    try (bench.streams) {
+    try (bench.fleet) {
       bench.runCases();
     }
   }
@@ -99,9 +90,10 @@ public final class FleetBench {
     cases.put("four-nodes", name -> nodes(name, 4));
     cases.put("restart", this::restart);
     cases.put("enrolment", this::enrolment);
+    cases.put("ordinary", name -> new OrdinaryFleet(form, costs, fleet).run(name));
     cases.put("consumers", this::idleConsumers);
     if (EARLIER) {
-      cases.keySet().removeAll(List.of("content", "enrolment"));
+      cases.keySet().removeAll(List.of("content", "enrolment", "ordinary"));
     }
     return cases;
   }
@@ -113,14 +105,14 @@ public final class FleetBench {
     figures.note(
         "stored",
         "%,d devices, of which %,d connect. Database servers: %d"
-            .formatted(stored.count(), DEVICES, servers.databases().size()));
+            .formatted(fleet.stored().count(), DEVICES, servers.databases().size()));
     // Most devices stay unknown to the node, so that the heap of a stream includes its caches.
-    connect(servers.scaleTo(1), Math.max(FEW, DEVICES / 100));
+    fleet.connect(servers.scaleTo(1), Math.max(FEW, DEVICES / 100), 0);
     Load.repeatFor(
         form.warmUp(),
         () -> {
           envelopes(form.round());
-          deliver(streamNodes, this::closed);
+          fleet.deliver(fleet.nodes(), fleet::closed);
         });
     figures.note(
         "features",
@@ -133,7 +125,7 @@ public final class FleetBench {
         figures.note(name, "Failed: " + e);
         failures.addSuppressed(e);
       }
-      figures.note(name + ".reconnects", streams.takeRetries().toString());
+      figures.note(name + ".reconnects", fleet.streams().takeRetries().toString());
       previousCase = name;
     }
     if (failures.getSuppressed().length > 0) {
@@ -195,7 +187,7 @@ public final class FleetBench {
 
   /** A round includes one heartbeat of each stream. */
   private void envelopesBeside(int devices, String figure) {
-    if (devices != connected) {
+    if (devices != fleet.connected()) {
       connectToOneNode(devices);
       envelopes(AFTER_HEARTBEAT);
     }
@@ -206,28 +198,32 @@ public final class FleetBench {
     connectToOneNode(DEVICES);
     measure(
         name,
-        () -> closed(i -> sender(streamNodes.get(0), DEVICES, stored.count(), RestSystem::newId)));
+        () ->
+            fleet.closed(
+                i ->
+                    fleet.sender(
+                        fleet.nodes().get(0), DEVICES, fleet.stored().count(), RestSystem::newId)));
   }
 
   private void nodes(String name, int count) {
-    connect(servers.scaleTo(count), DEVICES);
-    measure(name, () -> deliver(streamNodes, this::closed));
+    fleet.connect(servers.scaleTo(count), DEVICES, 0);
+    measure(name, () -> fleet.deliver(fleet.nodes(), fleet::closed));
     checkBooks(name);
   }
 
   private void otherNode(String name) {
     List<URI> nodes = servers.scaleTo(2);
-    connect(nodes.subList(0, 1), DEVICES);
-    warmUp(name, () -> deliver(nodes.subList(1, 2), this::closed));
-    measureLatency(name, () -> deliver(nodes.subList(1, 2), this::paced));
+    fleet.connect(nodes.subList(0, 1), DEVICES, 0);
+    warmUp(name, () -> fleet.deliver(nodes.subList(1, 2), fleet::closed));
+    measureLatency(name, () -> fleet.deliver(nodes.subList(1, 2), fleet::paced));
     figures.print(name + ".");
     checkBooks(name);
   }
 
   private void enrolment(String name) {
     connectToOneNode(0);
-    String token = stored.principal("sign-up", "APPLICATION", "device:enrol", "*");
-    SignUpService signUp = new SignUpService(streamNodes.get(0), token);
+    String token = fleet.stored().principal("sign-up", "APPLICATION", "device:enrol", "*");
+    SignUpService signUp = new SignUpService(fleet.nodes().get(0), token);
     Load load = costs.measure(name, () -> signUp.enrol(ENROLLED));
     long found = new StatementRunner(servers.database()).number("SELECT COUNT(*) FROM device");
     if (found != ENROLLED) {
@@ -241,7 +237,7 @@ public final class FleetBench {
   /** Each side has half of the devices, so that no stream opens or closes between the rounds. */
   private void contentBesideHints(String name) {
     int half = DEVICES / 2;
-    connectToOneNode(DEVICES, half);
+    fleet.connectToOneNode(DEVICES, half);
     Side content = new Side(name + ".stream", 0, half);
     Side hints = new Side(name + ".hintAndPull", half, DEVICES);
     if (!form.warmUp().isZero()) {
@@ -260,24 +256,24 @@ public final class FleetBench {
   }
 
   private void besideArtemis(String name) {
-    connectToOneNode(DEVICES, EARLIER ? 0 : DEVICES);
+    fleet.connectToOneNode(DEVICES, EARLIER ? 0 : DEVICES);
     try (ArtemisServer artemis = new ArtemisServer(directory.resolve("artemis"))) {
       artemis.awaitReady();
       if (!artemis.hasAio()) {
         throw new IllegalStateException("Artemis needs its AIO journal. Install libaio1.");
       }
       try (ArtemisDevices peer = new ArtemisDevices(artemis, DEVICES, form.connections())) {
-        Supplier<Load> ours = () -> deliver(streamNodes, this::closed);
-        Supplier<Load> theirs = () -> servers.whileStopped(() -> peer.round(this::closed));
-        Load.repeatFor(form.warmUp(), () -> peer.round(this::closed));
+        Supplier<Load> ours = () -> fleet.deliver(fleet.nodes(), fleet::closed);
+        Supplier<Load> theirs = () -> servers.whileStopped(() -> peer.round(fleet::closed));
+        Load.repeatFor(form.warmUp(), () -> peer.round(fleet::closed));
         warmUp(name + ".artemis", theirs);
         warmUp(name, ours);
         form.alternate(
             () -> costs.measure(name, ours),
             () -> costs.measureOther(name + ".artemis", artemis::cpu, theirs));
         figures.ratio(name + ".vsArtemis", name + ".restante", name + ".artemis");
-        measureLatency(name + ".artemis", () -> peer.round(this::paced));
-        measureLatency(name + ".restante", () -> deliver(streamNodes, this::paced));
+        measureLatency(name + ".artemis", () -> peer.round(fleet::paced));
+        measureLatency(name + ".restante", () -> fleet.deliver(fleet.nodes(), fleet::paced));
         figures.print(name + ".");
       }
     }
@@ -291,7 +287,7 @@ public final class FleetBench {
     CompletableFuture<Long> allOpen =
         CompletableFuture.supplyAsync(
             () -> {
-              streams.connect(streamNodes, DEVICES, 0, DEVICES);
+              fleet.streams().connect(fleet.nodes(), DEVICES, 0, DEVICES);
               return System.nanoTime();
             });
     Client probe =
@@ -302,7 +298,7 @@ public final class FleetBench {
     figures.add(name + ".slowestProbeMillis", probes.micros().getMaxValue() / 1e3);
     figures.print(name + ".");
     connectToOneNode(DEVICES);
-    deliver(streamNodes, this::closed);
+    fleet.deliver(fleet.nodes(), fleet::closed);
     checkBooks(name);
   }
 
@@ -324,27 +320,12 @@ public final class FleetBench {
   }
 
   private void connectToOneNode(int devices) {
-    connectToOneNode(devices, 0);
-  }
-
-  private void connectToOneNode(int devices, int withContent) {
-    connect(List.of(servers.wildFly().rootUri()), devices, withContent);
-    servers.scaleTo(1);
-  }
-
-  private void connect(List<URI> nodes, int devices) {
-    connect(nodes, devices, 0);
-  }
-
-  private void connect(List<URI> nodes, int devices, int withContent) {
-    streamNodes = nodes;
-    connected = devices;
-    streams.connect(nodes, devices, withContent, form.connections());
+    fleet.connectToOneNode(devices, 0);
   }
 
   private void checkBooks(String name) {
-    stored.checkBooks(deliveries.sent());
-    figures.note(name, "The books hold for %,d envelopes.".formatted(deliveries.sent()));
+    fleet.stored().checkBooks(fleet.deliveries().sent());
+    figures.note(name, "The books hold for %,d envelopes.".formatted(fleet.deliveries().sent()));
   }
 
   private void measure(String name, Supplier<Load> load) {
@@ -369,35 +350,6 @@ public final class FleetBench {
     return Load.closed(form.connections(), time, i -> servers.rest().life(BUSY + i, 1));
   }
 
-  /** Submits at these nodes to random connected devices, which pull and acknowledge. */
-  private Load deliver(List<URI> nodes, Function<IntFunction<Client>, Load> load) {
-    IntFunction<Client> senders =
-        i -> sender(nodes.get(i % nodes.size()), 0, connected, deliveries::begin);
-    return receivers.round(streamNodes, () -> load.apply(senders));
-  }
-
-  private Client sender(URI node, int firstDevice, int endDevice, Supplier<String> ids) {
-    RestSystem rest = servers.rest();
-    HttpConnection connection = new HttpConnection(node, senderToken).withRetries();
-    return Client.of(
-        () -> {
-          int device = ThreadLocalRandom.current().nextInt(firstDevice, endDevice);
-          rest.submit(connection, StoredDevices.mailbox(device), ids.get());
-          return 1;
-        },
-        connection::close);
-  }
-
-  private Load closed(IntFunction<Client> clients) {
-    return Load.closed(form.connections(), form.round(), clients);
-  }
-
-  /** Takes as long as all rounds, because a 99th percentile needs many samples. */
-  private Load paced(IntFunction<Client> clients) {
-    return Load.paced(
-        form.connections(), form.round().multipliedBy(form.rounds()), PACED_PER_SECOND, clients);
-  }
-
   /** A range of connected devices, which is compared with another one. */
   private final class Side {
     private final String name;
@@ -408,7 +360,9 @@ public final class FleetBench {
 
     Side(String name, int firstDevice, int endDevice) {
       this.name = name;
-      senders = i -> sender(streamNodes.get(0), firstDevice, endDevice, deliveries::begin);
+      senders =
+          i ->
+              fleet.sender(fleet.nodes().get(0), firstDevice, endDevice, fleet.deliveries()::begin);
     }
 
     void warmUp(Figures dropped) {
@@ -425,16 +379,15 @@ public final class FleetBench {
     }
 
     void addLatency() {
-      figures.addMillis(name, new Load(PACED_PER_SECOND, micros.getTotalCount(), micros));
+      figures.addMillis(name, new Load(0, micros.getTotalCount(), micros));
     }
 
     private Load closedRound() {
-      return receivers.round(streamNodes, () -> closed(senders));
+      return fleet.round(() -> fleet.closed(senders));
     }
 
     private Load pacedRound(Duration time) {
-      return receivers.round(
-          streamNodes, () -> Load.paced(form.connections(), time, PACED_PER_SECOND, senders));
+      return fleet.round(() -> fleet.paced(time, senders));
     }
   }
 }

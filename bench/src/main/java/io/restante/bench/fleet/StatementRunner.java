@@ -5,6 +5,10 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 
 /** Single statements on one database server, each with its own connection and commit. */
 record StatementRunner(EmbeddedMariaDb database) {
@@ -23,6 +27,25 @@ record StatementRunner(EmbeddedMariaDb database) {
     } catch (SQLException e) {
       throw new IllegalStateException(sql, e);
     }
+  }
+
+  void inTransaction(String... statements) {
+    try (Connection connection = database.connect();
+        Statement statement = connection.createStatement()) {
+      connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+      connection.setAutoCommit(false);
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
+      connection.commit();
+    } catch (SQLException e) {
+      throw new IllegalStateException(statements[0], e);
+    }
+  }
+
+  /** Returns a time as the tables have it, in quotes. */
+  static String literal(Instant time) {
+    return "'" + LocalDateTime.ofInstant(time, ZoneOffset.UTC).truncatedTo(ChronoUnit.MILLIS) + "'";
   }
 
   long number(String query) {

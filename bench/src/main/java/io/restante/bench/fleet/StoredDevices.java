@@ -7,6 +7,8 @@ import io.restante.client.RestanteClient;
 import io.restante.client.json.JsonObject;
 import io.restante.client.request.PrincipalRequests;
 import io.restante.server.EmbeddedMariaDb;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,12 @@ record StoredDevices(Servers servers, int count, int connected) {
 
   /** Stores the devices. Returns the token of an application that may submit to all of them. */
   String store() {
-    String sender = principal("sender", "APPLICATION", "mailbox:submit", "*");
+    String sender =
+        principal(
+            "sender",
+            "APPLICATION",
+            Map.of("mailbox:submit", "*", "mailbox:receive", Receipts.MAILBOX + "*"));
+    servers.rest().makeMailboxes(Receipts.MAILBOX, Receipts.MAILBOXES);
     principal(ORIGINAL + 0, "DEVICE", "mailbox:receive", ORIGINAL + 0);
     servers.rest().makeMailboxes(ORIGINAL, 2);
     try (HttpConnection connection = new HttpConnection(servers.wildFly().rootUri(), sender)) {
@@ -81,17 +88,53 @@ record StoredDevices(Servers servers, int count, int connected) {
     }
   }
 
+  /** Adds an envelope with a time of expiry to each of the first sleeping devices. */
+  void addExpiring(int devices, Instant expiry) {
+    StatementRunner sql = new StatementRunner(servers.database());
+    String range =
+        " BETWEEN %d AND %d".formatted(FIRST_ID + connected, FIRST_ID + connected + devices - 1);
+    long filled = sql.number("SELECT id FROM mailbox WHERE name = '" + ORIGINAL + "1'");
+    String copy =
+        copy(
+            sql,
+            "envelope",
+            "mailbox_id = " + filled,
+            Map.of(
+                "mailbox_id", "m_id",
+                "sequence", "m_sequence",
+                "message_id", "CONCAT('expiring-', m_sequence)",
+                "expires_at", StatementRunner.literal(expiry)));
+    sql.inTransaction(
+        copy.formatted(
+            "(SELECT id AS m_id, next_sequence AS m_sequence FROM mailbox WHERE id"
+                + range
+                + ") m"),
+        """
+        UPDATE mailbox m JOIN envelope e ON e.mailbox_id = m.id AND e.sequence = m.next_sequence
+          SET m.next_sequence = m.next_sequence + 1, m.pending_count = m.pending_count + 1,
+            m.pending_bytes = m.pending_bytes + e.body_bytes WHERE m.id
+        """
+            + range);
+  }
+
   /** Creates a principal with one grant, and returns its token. */
   String principal(String name, String kind, String capability, String mailboxes) {
+    return principal(name, kind, Map.of(capability, mailboxes));
+  }
+
+  private String principal(String name, String kind, Map<String, String> mailboxesByCapability) {
     try (RestanteClient client = servers.client()) {
       PrincipalRequests principals = client.principals();
       String id =
           principals.create(JsonObject.of("name", name).with("kind", kind)).text("principalId");
-      JsonObject grant =
-          JsonObject.of("domain", "main")
-              .with("capability", capability)
-              .with("resource", "mailboxes/" + mailboxes);
-      principals.putGrants(id, 1, List.of(grant));
+      List<JsonObject> grants = new ArrayList<>();
+      mailboxesByCapability.forEach(
+          (capability, mailboxes) ->
+              grants.add(
+                  JsonObject.of("domain", "main")
+                      .with("capability", capability)
+                      .with("resource", "mailboxes/" + mailboxes)));
+      principals.putGrants(id, 1, grants);
       return principals.issueToken(id, JsonObject.of("label", name)).text("token");
     }
   }
@@ -124,7 +167,11 @@ record StoredDevices(Servers servers, int count, int connected) {
             "access_token",
             "principal = " + principal,
             Map.of("id", id, "principal", id, "token_id", uuid, "token_hash", hash)),
-        copy(sql, "mailbox", "id = " + mailbox, Map.of("id", id, "name", name, "opaque_id", uuid)),
+        copy(
+            sql,
+            "mailbox",
+            "id = " + mailbox,
+            Map.of("id", id, "name", name, "opaque_id", uuid, "acknowledgements", "'FINALIZED'")),
         copy(
             sql,
             "envelope",
