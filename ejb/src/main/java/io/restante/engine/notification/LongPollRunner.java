@@ -66,14 +66,27 @@ public class LongPollRunner {
   }
 
   /**
-   * Reads for an event stream. If it finds nothing, waits for one notification, and returns the
-   * result of another read, which may also be empty.
+   * Reads for the event streams of a topic. If it finds nothing, waits for one notification, and
+   * returns the result of another read, which may also be empty.
    *
    * @param pollInterval see {@link ArrivalNotifier#idleWait}
    */
   public <T> CompletionStage<T> watch(Poll<T> poll, Duration pollInterval, WaitingClient client) {
-    return round(
-        poll, begin(arrivals.idleWait(pollInterval), client), () -> readOnce(poll, client));
+    return round(poll, beginIdleWait(pollInterval, client), () -> readOnce(poll, client));
+  }
+
+  LongPoll beginIdleWait(Duration pollInterval, WaitingClient client) {
+    return begin(arrivals.idleWait(pollInterval), client);
+  }
+
+  /** Begins to listen, before a read. The client can end the wait. */
+  ArrivalNotifier.Waiter listen(Poll<?> poll, ResourceId resource, LongPoll time) {
+    ArrivalNotifier.Waiter waiter =
+        poll.caller()
+            .map(caller -> arrivals.listen(resource, caller, withToken(time, poll::check)))
+            .orElseGet(() -> arrivals.listen(resource));
+    time.client().waits(waiter::leave);
+    return waiter;
   }
 
   private <T> CompletionStage<T> repeat(Poll<T> poll, LongPoll time) {
@@ -85,7 +98,7 @@ public class LongPollRunner {
   }
 
   /** Reads, and checks the caller again before it gets content. */
-  private static <T> CompletionStage<Attempt<T>> read(
+  static <T> CompletionStage<Attempt<T>> read(
       Poll<T> poll, ResourceId resource, WaitingClient client) {
     return poll.read(resource)
         .thenApply(
@@ -100,11 +113,7 @@ public class LongPollRunner {
   private <T> CompletionStage<T> round(
       Poll<T> poll, LongPoll time, Supplier<CompletionStage<T>> nextRound) {
     ResourceId resource = poll.resource();
-    ArrivalNotifier.Waiter waiter =
-        poll.caller()
-            .map(caller -> arrivals.listen(resource, caller, withToken(time, poll::check)))
-            .orElseGet(() -> arrivals.listen(resource));
-    time.client().waits(waiter::leave);
+    ArrivalNotifier.Waiter waiter = listen(poll, resource, time);
     return CompletableFuture.completedStage(resource)
         .thenCompose(same -> read(poll, resource, time.client()))
         .thenCompose(
@@ -122,7 +131,7 @@ public class LongPollRunner {
         .whenComplete((result, failure) -> waiter.leave());
   }
 
-  private static Runnable withToken(LongPoll time, Runnable check) {
+  static Runnable withToken(LongPoll time, Runnable check) {
     return () -> {
       time.client().authenticate();
       check.run();

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.engine.notification.LongPollRunner;
 import io.restante.engine.notification.LongPollRunner.Attempt;
 import io.restante.engine.notification.StreamLimits;
+import io.restante.engine.notification.StreamReader;
 import io.restante.engine.notification.WaitingClient;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
@@ -69,10 +70,11 @@ public class MailWatchService {
   }
 
   /** A caller that watches a mailbox. It has one wait at a time. */
-  public abstract class Watch<T> implements LongPollRunner.Poll<T> {
+  public abstract class Watch<T> implements StreamReader.Source<T> {
     final MailboxAddress address;
     final ResourceId mailbox;
     private final Caller caller;
+    private final StreamReader<T> reads = new StreamReader<>(this, polls);
     private volatile long seenAtMillis;
 
     private Watch(Caller caller, MailboxAddress address) {
@@ -87,7 +89,7 @@ public class MailWatchService {
      * the mailbox was deleted, or if the caller may no longer receive from it.
      */
     public CompletionStage<T> next(WaitingClient client) {
-      return polls.watch(this, limits.config().heartbeat(), client);
+      return reads.next(limits.config().heartbeat(), client);
     }
 
     @Override
@@ -129,6 +131,16 @@ public class MailWatchService {
     }
 
     @Override
+    public Boolean nothing() {
+      return false;
+    }
+
+    @Override
+    public boolean hasMore() {
+      return false;
+    }
+
+    @Override
     public CompletionStage<Attempt<Boolean>> read(ResourceId resource) {
       return pulls
           .nextSequence(resource.id())
@@ -148,6 +160,7 @@ public class MailWatchService {
    */
   private final class EnvelopeWatch extends Watch<Step> {
     private volatile long position;
+    private volatile boolean hasMore;
 
     /** When the last read began. */
     private volatile long readAt;
@@ -166,6 +179,16 @@ public class MailWatchService {
     }
 
     @Override
+    public Step nothing() {
+      return new Step(List.of(), false);
+    }
+
+    @Override
+    public boolean hasMore() {
+      return hasMore;
+    }
+
+    @Override
     public CompletionStage<Attempt<Step>> read(ResourceId resource) {
       long began = changes.now();
       return pulls
@@ -179,9 +202,10 @@ public class MailWatchService {
       boolean restarts = page.beyondEnd() || isPositionOutdated();
       readAt = began;
       position = restarts ? 0 : page.position();
+      hasMore = restarts || page.hasMore();
       return new Attempt<>(
           new Step(restarts ? List.of() : page.envelopes(), restarts),
-          restarts || pulled.found() || page.hasMore(),
+          hasMore || pulled.found(),
           pulled.sequence());
     }
 

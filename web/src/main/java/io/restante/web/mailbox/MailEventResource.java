@@ -5,9 +5,8 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.MailWatchService;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
-import io.restante.web.stream.EventData;
 import io.restante.web.stream.EventStreams;
-import io.restante.web.stream.Heartbeat;
+import io.restante.web.stream.ServerEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -18,7 +17,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
 import java.time.Duration;
@@ -87,17 +85,16 @@ public class MailEventResource {
       @Context SseEventSink sink,
       @Context Sse sse) {
     Caller caller = call.caller();
-    streams.begin(call.http(), sink, sse, () -> open(caller, call.address(), options, sse));
+    streams.begin(call.http(), sink, sse, () -> open(caller, call.address(), options));
   }
 
-  private EventStreams.Subscription open(
-      Caller caller, MailboxAddress address, Options options, Sse sse) {
+  private EventStreams.Subscription open(Caller caller, MailboxAddress address, Options options) {
     return new EventStreams.Subscription(
         address,
         options.content
-            ? source(watches.envelopes(caller, address), step -> envelopes(step, sse))
-            : source(watches.notifications(caller, address), isNew -> notification(isNew, sse)),
-        options.content ? signal("start", sse) : List.of(),
+            ? source(watches.envelopes(caller, address), MailEventResource::envelopes)
+            : source(watches.notifications(caller, address), MailEventResource::notification),
+        options.content ? signal("start") : List.of(),
         options.replace,
         options.content || options.replace);
   }
@@ -107,26 +104,24 @@ public class MailEventResource {
     return client -> watch.next(client).thenApply(page);
   }
 
-  private static EventStreams.Page notification(boolean hasNewMail, Sse sse) {
+  private static EventStreams.Page notification(boolean hasNewMail) {
     return hasNewMail
-        ? new EventStreams.Page(signal("mail", sse), Heartbeat.WITHOUT_ID, PAUSE)
-        : new EventStreams.Page(List.of(), Heartbeat.WITHOUT_ID, Duration.ZERO);
+        ? new EventStreams.Page(signal("mail"), ServerEvent.HEARTBEAT, PAUSE)
+        : new EventStreams.Page(List.of(), ServerEvent.HEARTBEAT, Duration.ZERO);
   }
 
   /** Envelopes have no id, because a client that resumed after one could skip others (ADR 10). */
-  private static EventStreams.Page envelopes(MailWatchService.Step step, Sse sse) {
-    List<OutboundSseEvent> events =
+  private static EventStreams.Page envelopes(MailWatchService.Step step) {
+    List<ServerEvent> events =
         step.restarts()
-            ? signal("start", sse)
+            ? signal("start")
             : step.envelopes().stream()
-                .map(envelope -> EventData.of(EnvelopeView.of(envelope)))
-                .map(data -> sse.newEventBuilder().data(data).build())
+                .map(envelope -> ServerEvent.of(EnvelopeView.of(envelope)))
                 .toList();
-    return new EventStreams.Page(events, Heartbeat.WITHOUT_ID, Duration.ZERO);
+    return new EventStreams.Page(events, ServerEvent.HEARTBEAT, Duration.ZERO);
   }
 
-  private static List<OutboundSseEvent> signal(String name, Sse sse) {
-    return List.of(
-        sse.newEventBuilder().name(name).reconnectDelay(RETRY_MILLIS).data("{}").build());
+  private static List<ServerEvent> signal(String name) {
+    return List.of(ServerEvent.signal(name, RETRY_MILLIS));
   }
 }

@@ -14,13 +14,10 @@ import io.restante.web.stream.EventStreams.Subscription;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.sse.OutboundSseEvent;
-import jakarta.ws.rs.sse.Sse;
-import jakarta.ws.rs.sse.SseEventSink;
 import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,6 +29,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
+import org.jboss.resteasy.spi.AsyncOutputStream;
 
 /**
  * One event stream. It holds no thread while it waits for events or for its client. It asks for
@@ -51,9 +49,8 @@ final class EventStream implements OpenStreams.Member {
 
   private final Services services;
   private final Source source;
-  private final SseEventSink sink;
+  private final AsyncOutputStream body;
   private final AsyncContext request;
-  private final Sse sse;
   private final OpenStreams.Key key;
   private final boolean reportsEnd;
   private final String requestId;
@@ -66,7 +63,7 @@ final class EventStream implements OpenStreams.Member {
   private volatile long tokenExpirySecond;
 
   /** Null while events are written, because the id of a heartbeat must follow their ids. */
-  private Heartbeat heartbeat;
+  private ServerEvent heartbeat;
 
   /** The response ends only after a probe, which could otherwise read the next request. */
   private volatile CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
@@ -79,17 +76,13 @@ final class EventStream implements OpenStreams.Member {
       Executor executor,
       OpenStreams<EventStream> open) {}
 
-  /** The current request, and the means to write its events. */
-  record Output(HttpServletRequest http, SseEventSink sink, Sse sse) {}
-
-  EventStream(Services services, Subscription wanted, Output output) {
-    HttpServletRequest http = output.http();
+  EventStream(
+      Services services, Subscription wanted, HttpServletRequest http, AsyncOutputStream body) {
     RequestFacts facts = RequestFacts.of(http);
     this.services = services;
     this.source = wanted.source();
     this.reportsEnd = wanted.reportsEnd();
-    this.sse = output.sse();
-    this.sink = output.sink();
+    this.body = body;
     this.request = http.getAsyncContext();
     this.key = new OpenStreams.Key(facts.caller().principalId(), wanted.address());
     this.requestId = facts.requestId();
@@ -97,16 +90,22 @@ final class EventStream implements OpenStreams.Member {
     this.client = new StreamClient(services.authentication().tokenCheck(http));
   }
 
-  /** Takes a place within the limits, and begins the response. */
-  void start(Subscription wanted) {
+  /**
+   * Takes a place within the limits, and begins the response.
+   *
+   * @param greeting writes the head of the response, and a comment
+   */
+  void start(Subscription wanted, Supplier<CompletionStage<?>> greeting) {
     readTokenExpiry();
     request.getResponse().setBufferSize(BUFFER_BYTES);
     SlowClients.closeBodyOfGet();
     services.open().add(this, wanted.replaces(), services.limits().config());
     services.metrics().opened();
-    List<OutboundSseEvent> greeting = new ArrayList<>(wanted.first());
-    greeting.add(0, sse.newEventBuilder().comment("restante").build());
-    send(new Page(greeting, Heartbeat.WITHOUT_ID, Duration.ZERO));
+    CompletionStage<?> greeted =
+        CompletableFuture.completedStage(greeting).thenCompose(this::unlessEnded);
+    endIfFails(
+        write(greeted, wanted.first())
+            .thenRunAsync(() -> await(ServerEvent.HEARTBEAT), services.executor()));
   }
 
   void sendHeartbeatIfDue(long nanos, long interval) {
@@ -142,7 +141,7 @@ final class EventStream implements OpenStreams.Member {
   }
 
   private void send(Page page) {
-    Heartbeat next = page.heartbeat();
+    ServerEvent next = page.heartbeat();
     setHeartbeat(page.events().isEmpty() ? next : null);
     endIfFails(write(page.events()).thenRunAsync(() -> await(next), after(page.pause())));
   }
@@ -154,15 +153,19 @@ final class EventStream implements OpenStreams.Member {
     }
   }
 
-  private synchronized void setHeartbeat(Heartbeat next) {
+  private synchronized void setHeartbeat(ServerEvent next) {
     heartbeat = next;
   }
 
   /** Does not block. Completes when the connection has accepted the events. */
-  private CompletionStage<Void> write(List<OutboundSseEvent> events) {
-    CompletableFuture<?> written = CompletableFuture.completedFuture(null);
-    for (OutboundSseEvent event : events) {
-      written = written.thenCompose(previous -> writeUnlessEnded(event));
+  private CompletionStage<Void> write(List<ServerEvent> events) {
+    return write(CompletableFuture.completedFuture(null), events);
+  }
+
+  private CompletionStage<Void> write(CompletionStage<?> before, List<ServerEvent> events) {
+    CompletableFuture<?> written = before.toCompletableFuture();
+    for (ServerEvent event : events) {
+      written = written.thenCompose(previous -> unlessEnded(() -> writeAndFlush(event)));
     }
     return written
         .thenCompose(last -> sent.get())
@@ -170,10 +173,18 @@ final class EventStream implements OpenStreams.Member {
   }
 
   /** On a closed connection, RESTEasy would wait, and keep the page until the write timeout. */
-  private CompletionStage<?> writeUnlessEnded(OutboundSseEvent event) {
+  private CompletionStage<?> unlessEnded(Supplier<CompletionStage<?>> write) {
     return ended.get() || !presence.isOpen()
         ? CompletableFuture.failedStage(new ClosedChannelException())
-        : sink.send(event);
+        : write.get();
+  }
+
+  /** Takes the same lock as RESTEasy, which writes the greeting. */
+  private CompletionStage<?> writeAndFlush(ServerEvent event) {
+    byte[] bytes = event.text().getBytes(StandardCharsets.UTF_8);
+    synchronized (body) {
+      return body.asyncWrite(bytes).thenCompose(written -> body.asyncFlush());
+    }
   }
 
   private Executor after(Duration pause) {
@@ -184,7 +195,7 @@ final class EventStream implements OpenStreams.Member {
   }
 
   /** Sends on the thread that has read the events, so that pages do not queue up in memory. */
-  private void await(Heartbeat next) {
+  private void await(ServerEvent next) {
     if (!presence.isOpen()) {
       end(StreamEnd.DISCONNECTED);
       return;
@@ -224,7 +235,7 @@ final class EventStream implements OpenStreams.Member {
    * Ends the response, and does not wait. The caller may be the thread that stops the node, that of
    * a connection, or that of all time-outs in the JVM.
    *
-   * <p>{@link SseEventSink#close} is no option: RESTEasy 6.2 waits there without a limit for a
+   * <p>{@code SseEventSink.close} is no option: RESTEasy 6.2 waits there without a limit for a
    * flush, which never ends if the connection was closed before it became writable.
    */
   private void endWith(EndView last) {
@@ -249,8 +260,7 @@ final class EventStream implements OpenStreams.Member {
       return CompletableFuture.completedFuture(null);
     }
     return CompletableFuture.completedFuture(last)
-        .thenApply(view -> sse.newEventBuilder().name("end").data(EventData.of(view)).build())
-        .thenCompose(event -> sink.send(event))
+        .thenCompose(view -> writeAndFlush(ServerEvent.named("end", view)))
         .orTimeout(LAST_EVENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 

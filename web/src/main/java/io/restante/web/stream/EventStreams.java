@@ -17,9 +17,10 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.NotAllowedException;
-import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
+import org.jboss.resteasy.spi.AsyncOutputStream;
+import org.jboss.resteasy.spi.HttpResponse;
+import org.jboss.resteasy.spi.ResteasyProviderFactory;
 
 /**
  * Starts event streams, and ends them when the node stops. One thread writes the heartbeats of all
@@ -66,7 +70,7 @@ public class EventStreams {
    * @param heartbeat is repeated after the events, until the next page
    * @param pause the time before the source is asked for the next page
    */
-  public record Page(List<OutboundSseEvent> events, Heartbeat heartbeat, Duration pause) {}
+  public record Page(List<ServerEvent> events, ServerEvent heartbeat, Duration pause) {}
 
   /**
    * The stream that a client asks for.
@@ -80,7 +84,7 @@ public class EventStreams {
   public record Subscription(
       Record address,
       Source source,
-      List<OutboundSseEvent> first,
+      List<ServerEvent> first,
       boolean replaces,
       boolean reportsEnd) {
     public Subscription(Record address, Source source) {
@@ -100,7 +104,18 @@ public class EventStreams {
       throw new NotAllowedException(HttpMethod.GET, new String[] {HttpMethod.OPTIONS});
     }
     Subscription wanted = opening.get();
-    new EventStream(services, wanted, new EventStream.Output(http, sink, sse)).start(wanted);
+    new EventStream(services, wanted, http, bodyOfResponse())
+        .start(wanted, () -> sink.send(sse.newEventBuilder().comment("restante").build()));
+  }
+
+  private static AsyncOutputStream bodyOfResponse() {
+    try {
+      return ResteasyProviderFactory.getInstance()
+          .getContextData(HttpResponse.class)
+          .getAsyncOutputStream();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** A managed executor would log an error for each run while the server is suspended. */

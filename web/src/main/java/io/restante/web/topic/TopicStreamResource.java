@@ -2,14 +2,12 @@ package io.restante.web.topic;
 
 import io.restante.access.Caller;
 import io.restante.topic.EventQuery;
-import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.stream.TopicWatches;
 import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
-import io.restante.web.stream.EventData;
 import io.restante.web.stream.EventStreams;
-import io.restante.web.stream.Heartbeat;
+import io.restante.web.stream.ServerEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -21,11 +19,9 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
@@ -102,24 +98,19 @@ public class TopicStreamResource {
         sse,
         () ->
             new EventStreams.Subscription(
-                address, source(watches.open(caller, address, selection.query()), sse)));
+                address, source(watches.open(caller, address, selection.query()))));
   }
 
-  private static EventStreams.Source source(TopicWatches.Watch watch, Sse sse) {
-    return client -> watch.next(client).thenApply(step -> page(step, sse));
+  private static EventStreams.Source source(TopicWatches.Watch watch) {
+    return client -> watch.next(client).thenApply(TopicStreamResource::page);
   }
 
-  private static EventStreams.Page page(TopicWatches.Step step, Sse sse) {
-    List<OutboundSseEvent> events = new ArrayList<>();
-    for (PublishedEvent event : step.events()) {
-      events.add(
-          sse.newEventBuilder()
-              .id(Long.toString(event.position()))
-              .data(EventData.of(EventView.of(event)))
-              .build());
-    }
+  private static EventStreams.Page page(TopicWatches.Step step) {
+    List<ServerEvent> events =
+        step.events().stream()
+            .map(event -> ServerEvent.withId(event.position(), EventView.of(event)))
+            .toList();
     // With the id, a client resumes after the events that its filter has excluded.
-    return new EventStreams.Page(
-        events, new Heartbeat(Long.toString(step.position())), Duration.ZERO);
+    return new EventStreams.Page(events, ServerEvent.heartbeat(step.position()), Duration.ZERO);
   }
 }
