@@ -144,6 +144,15 @@ groups:
           summary: "Outbox events of the type {{ $labels.type }} wait for more than ten minutes."
           description: Read the checks messaging and dispatch.
           runbook: on-call.md#the-broker-is-away
+      - alert: RestanteTaskBehind
+        expr: >-
+          max by (job, task) (restante_task_oldest_due_seconds > 600 and delta(restante_task_oldest_due_seconds[5m]) > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The task {{ $labels.task }} falls behind, by {{ $value | humanizeDuration }}."
+          description: Check that its timer is not suspended, and the load of the database.
+          runbook: background-work.md#keeping-up
   - name: restante-resources
     rules:
       - alert: RestanteQueueNearlyFull

@@ -9,7 +9,6 @@ import io.restante.test.decision.Host;
 import io.restante.test.decision.Ledger;
 import io.restante.test.decision.ShopDatabase;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.harness.Management;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.flywaydb.core.Flyway;
-import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +45,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Isolated
 @Tag("system")
 class RollingUpgradesIT {
-  private static final String EAR = "restante.ear";
   private static final int EARLIER = 0;
   private static final int LATER = 1;
   private static final int ROUNDS = Integer.getInteger("restante.test.upgrades", Soak.size(1, 10));
@@ -120,14 +117,14 @@ class RollingUpgradesIT {
       List<String> texts = new ArrayList<>();
       List<Runnable> steps =
           List.of(
-              () -> deploy(LATER, Installation.THIS_BUILD),
+              () -> own.deploy(LATER, Installation.THIS_BUILD),
               () -> {
                 later.admin().post(enable, null).expect(503);
                 awaitPath(later, source, "TWO_PHASES");
               },
               () -> {
-                remove(EARLIER);
-                deploy(EARLIER, Installation.THIS_BUILD);
+                own.undeploy(EARLIER);
+                own.deploy(EARLIER, Installation.THIS_BUILD);
               },
               () -> patiently().until(() -> later.admin().post(enable, null).status() == 204),
               () ->
@@ -169,7 +166,7 @@ class RollingUpgradesIT {
   /** The first release cannot create its schema on Galera, so one session leaves the cluster. */
   private static void install(Path release, String lastMigration) throws IOException, SQLException {
     for (int node : List.of(EARLIER, LATER)) {
-      remove(node);
+      own.undeploy(node);
       Files.deleteIfExists(own.node(node).dataDirectory().resolve("restante-beat"));
     }
     GaleraServer server = galera.servers().get(0);
@@ -182,7 +179,7 @@ class RollingUpgradesIT {
         .load()
         .migrate();
     server.execute(page.block("An existing database", 0));
-    deploy(EARLIER, release);
+    own.deploy(EARLIER, release);
   }
 
   private static long upgrade() throws IOException {
@@ -197,7 +194,7 @@ class RollingUpgradesIT {
         books.start();
         books.awaitProgress();
 
-        deploy(LATER, Installation.THIS_BUILD);
+        own.deploy(LATER, Installation.THIS_BUILD);
         books.awaitProgress();
 
         balancer.redirect(own.node(LATER).httpPort());
@@ -205,32 +202,12 @@ class RollingUpgradesIT {
         books.awaitProgress();
         books.slowlyDuring(
             () -> {
-              remove(EARLIER);
-              deploy(EARLIER, Installation.THIS_BUILD);
+              own.undeploy(EARLIER);
+              own.deploy(EARLIER, Installation.THIS_BUILD);
             });
 
         books.verify();
         return books.steps();
-      }
-    }
-  }
-
-  private static void deploy(int node, Path ear) {
-    ModelNode add = Management.operation("add", "deployment", EAR);
-    ModelNode content = add.get("content").add();
-    content.get("path").set(ear.toAbsolutePath().toString());
-    content.get("archive").set(true);
-    add.get("enabled").set(true);
-    try (Management management = own.management(node)) {
-      management.execute(add);
-    }
-    own.node(node).awaitReady();
-  }
-
-  private static void remove(int node) {
-    try (Management management = own.management(node)) {
-      if (management.exists("deployment", EAR)) {
-        management.remove(EAR);
       }
     }
   }

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
+import org.jboss.dmr.ModelNode;
 
 /**
  * A MariaDB and one or more WildFly nodes for one test, which may kill and restart them: {@code
@@ -33,6 +34,7 @@ import org.awaitility.Awaitility;
  */
 public final class OwnServer implements AutoCloseable {
 
+  private static final String EAR = "restante.ear";
   private static final AtomicInteger COUNT = new AtomicInteger();
 
   private final String adminToken = "rst_" + Secrets.random();
@@ -182,6 +184,28 @@ public final class OwnServer implements AutoCloseable {
   /** Opens the management interface of a node. The caller must close it. */
   public Management management(int index) {
     return new Management(node(index));
+  }
+
+  /** Deploys an EAR on a node that has none, and waits until the node is ready. */
+  public void deploy(int index, Path ear) {
+    ModelNode add = Management.operation("add", "deployment", EAR);
+    ModelNode content = add.get("content").add();
+    content.get("path").set(ear.toAbsolutePath().toString());
+    content.get("archive").set(true);
+    add.get("enabled").set(true);
+    try (Management management = management(index)) {
+      management.execute(add);
+    }
+    node(index).awaitReady();
+  }
+
+  /** Removes the EAR of a node, if it has one. */
+  public void undeploy(int index) {
+    try (Management management = management(index)) {
+      if (management.exists("deployment", EAR)) {
+        management.remove(EAR);
+      }
+    }
   }
 
   /** Returns the settings that the test can change while a node runs. */

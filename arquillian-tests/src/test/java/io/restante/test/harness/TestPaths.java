@@ -3,11 +3,11 @@ package io.restante.test.harness;
 import java.nio.file.Path;
 
 /** The paths of the build. Failsafe passes them as system properties. */
-final class TestPaths {
+public final class TestPaths {
 
   private TestPaths() {}
 
-  static Path ear() {
+  public static Path ear() {
     return path("restante.ear");
   }
 

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -72,8 +73,11 @@ final class AcknowledgedEnvelopes {
   }
 
   void acknowledge(String[] ids, int node) {
-    assertThat(held.as(own.admin(node)).acknowledge(sender.id(), ids))
-        .isSubsetOf("COMMITTED", "ALREADY_COMMITTED");
+    for (int from = 0; from < ids.length; from += 100) {
+      String[] page = Arrays.copyOfRange(ids, from, Math.min(ids.length, from + 100));
+      assertThat(held.as(own.admin(node)).acknowledge(sender.id(), page))
+          .isSubsetOf("COMMITTED", "ALREADY_COMMITTED");
+    }
   }
 
   /** Drains the acknowledgements that have arrived. */

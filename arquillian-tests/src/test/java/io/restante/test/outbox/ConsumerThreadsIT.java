@@ -69,8 +69,14 @@ class ConsumerThreadsIT {
       FaultServer.rules()
           .add(RULES.formatted(released, acknowledgements.until(released), orders.until(released)));
 
-      envelopes.finalizeSome(4 * SESSIONS);
-      acknowledgements.awaitThreads(SESSIONS);
+      // The events of one request share a message, which occupies one session.
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () -> {
+                envelopes.finalizeSome(1);
+                return acknowledgements.threads() == SESSIONS;
+              });
       shop.order("order=beside-acknowledgements&count=" + ORDERS).expect(200);
 
       orders.awaitThreads(ORDERS);

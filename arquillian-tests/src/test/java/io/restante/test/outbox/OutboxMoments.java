@@ -19,7 +19,7 @@ import java.util.List;
 /** Outbox events between their commit and their effect. Each must take effect once. */
 public final class OutboxMoments implements HeldMoment {
   private static final Duration LIMIT = Duration.ofMinutes(1);
-  private static final int EVENTS = 20;
+  private static final int EVENTS = 8;
   private static final String[] ACK_QUEUE = {
     "subsystem", "messaging-activemq", "server", "default", "jms-queue", "restante.ack"
   };
@@ -28,7 +28,7 @@ public final class OutboxMoments implements HeldMoment {
   private final Hold hold;
   private final boolean losesJournal;
   private final AcknowledgedEnvelopes envelopes;
-  private String[] ids;
+  private String[] lastIds;
 
   private OutboxMoments(OwnServer own, Path directory, boolean losesJournal) {
     this.own = own;
@@ -58,14 +58,24 @@ public final class OutboxMoments implements HeldMoment {
     if (losesJournal) {
       fillPausedQueue();
     }
-    List<Moment> moments =
+    // The last moments hold the dispatcher and the worker of the mailboxes.
+    List<List<Moment>> batches =
         losesJournal
-            ? List.of(Moment.CLAIMED)
-            : List.of(Moment.PUBLISHED, Moment.RECEIVED, Moment.HANDLED, Moment.DONE);
-    ids = envelopes.submitSome(EVENTS, 0);
-    FaultServer.rules().add(moments.stream().map(each -> each.rule(hold)).collect(joining()));
-    envelopes.acknowledge(ids, 0);
-    hold.awaitThreads(moments.size());
+            ? List.of(List.of(Moment.CLAIMED))
+            : List.of(
+                List.of(Moment.RECEIVED),
+                List.of(Moment.DONE),
+                List.of(Moment.PUBLISHED, Moment.HANDLED));
+    List<String[]> ids = batches.stream().map(each -> envelopes.submitSome(EVENTS, 0)).toList();
+    int held = 0;
+    for (int i = 0; i < batches.size(); i++) {
+      FaultServer.rules()
+          .add(batches.get(i).stream().map(each -> each.rule(hold)).collect(joining()));
+      envelopes.acknowledge(ids.get(i), 0);
+      held += batches.get(i).size();
+      hold.awaitThreads(held);
+    }
+    lastIds = ids.get(ids.size() - 1);
   }
 
   @Override
@@ -78,7 +88,7 @@ public final class OutboxMoments implements HeldMoment {
   /** Triggers the reconciler, which otherwise runs every ten seconds. */
   @Override
   public void verify() throws SQLException {
-    envelopes.acknowledge(ids, 0);
+    envelopes.acknowledge(lastIds, 0);
     envelopes.passTime(AcknowledgedEnvelopes.LONG);
     try (Management management = own.management(0)) {
       Timers.trigger(management, "reconcile outbox events");

@@ -59,6 +59,7 @@ class HotStatementsIT {
           "compare the counters of older resources",
           "examine new grants",
           "store samples",
+          "measure the oldest due work",
           // Each second, it looks for one queue in each domain.
           "publish delayed events",
           "recover prepared commits",

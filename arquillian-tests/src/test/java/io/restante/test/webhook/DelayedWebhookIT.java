@@ -57,9 +57,10 @@ class DelayedWebhookIT extends WakeUpCase {
     for (int i = 1; i <= 6; i++) {
       mailbox.submit("m" + i).expect(201);
       mailbox.acknowledge(sender, "m" + (i - 1));
-      long done = events("o.state = 'DONE'");
       pass(160);
-      await().atMost(LIMIT).until(() -> events("o.state = 'DONE'") > done);
+      awaitEvents(
+          OPEN + " AND o.available_at <= '" + TestServer.now().toString().replace("Z", "") + "'",
+          0);
       awaitEvents(OPEN + " AND o.attempts > 0", 0);
       assertThat(events(OPEN)).isBetween(1L, 2L);
     }
@@ -85,9 +86,10 @@ class DelayedWebhookIT extends WakeUpCase {
     assertThat(events("TRUE")).isZero();
 
     mailbox.submit("brief", BODY, Map.of("ttlSeconds", 60)).expect(201);
+    assertThat(events(OPEN)).isOne();
     passDelay();
 
-    assertThat(events("TRUE")).isOne();
+    assertThat(events("TRUE")).as("an event without a call is deleted").isZero();
     assertThat(gateway.calls()).isEmpty();
   }
 
@@ -138,7 +140,8 @@ class DelayedWebhookIT extends WakeUpCase {
     mailbox.acknowledge(sender, "m1");
 
     passDelay();
-    assertThat(events("o.state = 'DONE'")).isOne();
+    assertThat(events("o.state = 'DEAD'")).isZero();
+    assertThat(gateway.calls()).hasSizeLessThan(10);
   }
 
   @Test

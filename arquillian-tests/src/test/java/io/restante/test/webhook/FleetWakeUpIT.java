@@ -9,6 +9,8 @@ import io.restante.test.request.Rows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +60,7 @@ class FleetWakeUpIT extends WakeUpCase {
           .pollInterval(Duration.ofSeconds(2))
           .until(() -> events("o.finished_at IS NULL"), open -> open == 0);
     }
-    assertThat(events("o.state = 'DONE'")).isEqualTo(DEVICES);
+    assertThat(events("o.state = 'DONE'")).as("events with a call").isEqualTo(DEVICES * 9 / 10);
     assertThat(gateway.calls()).allMatch(call -> call.isSignedWith(secret));
     assertThat(
             gateway.calls().stream().map(WebhookReceiver.Call::body).distinct().sorted().toList())
@@ -70,14 +72,46 @@ class FleetWakeUpIT extends WakeUpCase {
                 .toList());
   }
 
+  /** The broadcast has more events than may be published at a time. */
+  @Test
+  void wakeUpDoesNotWaitBehindABroadcast() {
+    Rows.change(MAILBOXES, domainId);
+    register(domainWebhook, 0).expect(201);
+    gateway.answering(
+        call -> {
+          new CompletableFuture<>().completeOnTimeout(null, 100, TimeUnit.MILLISECONDS).join();
+          call.sendResponseHeaders(204, -1);
+        });
+    submit(IntStream.range(0, 16));
+    assertThat(events("o.detail = '{}'")).isEqualTo(16);
+    submit(IntStream.range(16, 33));
+    assertThat(events("o.detail <> '{}'")).isEqualTo(17);
+    IntStream.range(1, 61)
+        .forEach(batch -> submit(IntStream.range(batch * BATCH, (batch + 1) * BATCH)));
+    int before = gateway.calls().size();
+
+    domain.mailboxNamed("d9999").submit("m1", new byte[1]).expect(201);
+
+    await().atMost(LIMIT).until(() -> bodies().contains(callFor("d9999")));
+    assertThat(bodies().indexOf(callFor("d9999")) - before).as("calls before it").isLessThan(500);
+  }
+
+  private List<String> bodies() {
+    return gateway.calls().stream().map(WebhookReceiver.Call::body).toList();
+  }
+
+  private void submit(IntStream devices) {
+    List<Map<String, String>> items =
+        devices
+            .mapToObj(device -> Map.of("mailbox", "d" + device, "messageId", "m1", "body", "AQ=="))
+            .toList();
+    domain.admin().post(domainPath + "/envelopes", Map.of("items", items)).expect(200);
+  }
+
   /** The delay of five minutes has to cover only these eleven requests. */
   private void submitAndAcknowledge(int batch) {
     List<Integer> devices = IntStream.range(batch * BATCH, (batch + 1) * BATCH).boxed().toList();
-    List<Map<String, String>> items =
-        devices.stream()
-            .map(device -> Map.of("mailbox", "d" + device, "messageId", "m1", "body", "AQ=="))
-            .toList();
-    domain.admin().post(domainPath + "/envelopes", Map.of("items", items)).expect(200);
+    submit(devices.stream().mapToInt(device -> device));
     devices.stream()
         .filter(FleetWakeUpIT::isConnected)
         .forEach(device -> domain.mailboxNamed("d" + device).acknowledge(sender, "m1"));

@@ -19,6 +19,7 @@ class AuditTasks {
             Duration.ofDays(1),
             Duration.ofDays(36_500));
     return MaintenanceTask.deleting(
-        "30", "delete old audit records", limit -> audit.prune(retention, limit));
+            "30", "delete old audit records", limit -> audit.prune(retention, limit))
+        .withDueRows(AuditTrail.BY_AGE, retention);
   }
 }

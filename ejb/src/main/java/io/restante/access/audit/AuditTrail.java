@@ -22,7 +22,7 @@ import java.util.List;
  */
 @Stateless
 public class AuditTrail {
-  private static final TimeIndex BY_AGE = TimeIndex.of("audit_record", "audit_record_at", "at");
+  public static final TimeIndex BY_AGE = TimeIndex.of("audit_record", "audit_record_at", "at");
 
   private static final BulkInsert<List<?>> INSERT =
       BulkInsert.ofValues(

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Sends copies of dead letters to the target of their route, and finishes each dead letter whose
- * copy is stored. Returns the refusals of the target. After a transient refusal it sends no more,
- * so that the copies keep their order.
+ * copy is stored. Returns the refusals of the target, by the numbers of the dead letters. After a
+ * transient refusal it sends no more, so that the copies keep their order.
  *
  * @param isCurrent tells under the lock whether the route still exists
  */
@@ -25,7 +25,7 @@ record DeadLetterMoveCommand<T>(
     DeadLetterCursor<T> source,
     Map<T, ItemsCommand<EnqueueReceipt>> copies,
     BooleanSupplier isCurrent)
-    implements Command<Map<T, RestanteException>> {
+    implements Command<Map<Long, RestanteException>> {
   @Override
   public Collection<ResourceId> resources() {
     return parts().flatMap(part -> part.resources().stream()).distinct().toList();
@@ -37,21 +37,21 @@ record DeadLetterMoveCommand<T>(
   }
 
   @Override
-  public Map<T, RestanteException> execute(UnitOfWork work) {
-    Map<T, RestanteException> refusals = new LinkedHashMap<>();
+  public Map<Long, RestanteException> execute(UnitOfWork work) {
+    Map<Long, RestanteException> refusals = new LinkedHashMap<>();
     if (isCurrent.getAsBoolean()) {
       finish(letter -> send(letter, work, refusals)).execute(work);
     }
     return refusals;
   }
 
-  private boolean send(T letter, UnitOfWork work, Map<T, RestanteException> refusals) {
+  private boolean send(T letter, UnitOfWork work, Map<Long, RestanteException> refusals) {
     if (!refusals.values().stream().allMatch(DeadLetterBackoff::isLasting)) {
       return false;
     }
     RestanteException refusal = copies.get(letter).execute(work).get(0).refusal();
     if (refusal != null) {
-      refusals.put(letter, refusal);
+      refusals.put(source.number(letter), refusal);
     }
     return refusal == null;
   }

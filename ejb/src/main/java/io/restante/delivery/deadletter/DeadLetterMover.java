@@ -11,6 +11,7 @@ import io.restante.platform.database.FailureLog;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.job.RunBudget;
 import io.restante.platform.time.Ticker;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
@@ -20,6 +21,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,14 +29,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
  * Moves dead letters to their {@code deadLetterQueue} or {@code expiryQueue}, every second on every
- * node. It reads, decrypts and encrypts without a lock, and then commits a batch. When a route gets
- * or loses a problem, one node logs one line.
+ * node. It reads, decrypts and encrypts without a lock, and then commits a batch. The last batches
+ * of several routes share a transaction. When a route gets or loses a problem, one node logs one
+ * line.
  */
 @ApplicationScoped
 class DeadLetterMover {
@@ -47,6 +51,9 @@ class DeadLetterMover {
 
   private static final int MAX_BYTES_PER_PASS = 64 << 20;
   private static final int BATCH_BYTES = 4 << 20;
+
+  /** A shared transaction ends at this number of dead letters, or at {@link #BATCH_BYTES}. */
+  private static final int SHARED_LETTERS = 32;
 
   @Inject private DeadLetterRouteStore store;
   @Inject private DeadLetterRouting routes;
@@ -62,37 +69,101 @@ class DeadLetterMover {
 
   @Produces
   MaintenanceTask task() {
-    return MaintenanceTask.at("*", "move dead letters to their queues", this::run);
+    return MaintenanceTask.inBatches("*", "move dead letters to their queues", this::run);
   }
 
-  private synchronized void run() {
+  private synchronized void run(RunBudget budget) {
+    boolean hasMore;
+    do {
+      hasMore = serveAll();
+    } while (hasMore && budget.allowsMore());
+  }
+
+  /** Gives each route with work one pass. Returns true if a pass has ended at its limit. */
+  private boolean serveAll() {
     Set<Long> withWork = new HashSet<>();
+    List<Pass<?>> unfinished = new ArrayList<>();
+    boolean hasMore = false;
     List<DeadLetterRoute> page = List.of();
     do {
       long after = page.isEmpty() ? 0 : page.get(page.size() - 1).id();
       page = transactions.read(() -> store.withWork(after, ROUTE_PAGE_SIZE));
       for (DeadLetterRoute route : page) {
         withWork.add(route.id());
-        serve(route);
+        begin(route).ifPresent(unfinished::add);
+        if (fillsTransaction(unfinished)) {
+          hasMore |= finish(unfinished);
+        }
       }
     } while (page.size() == ROUTE_PAGE_SIZE);
+    hasMore |= finish(unfinished);
     remembered.keySet().retainAll(withWork);
+    return hasMore;
   }
 
-  private void serve(DeadLetterRoute route) {
+  /** Runs a pass up to its last batch. */
+  private Optional<Pass<?>> begin(DeadLetterRoute route) {
     DeadLetterBackoff refusals =
         remembered.computeIfAbsent(route.id(), id -> new DeadLetterBackoff(ticker.nanos()));
-    if (refusals.begin(ticker.nanos())) {
+    if (!refusals.begin(ticker.nanos())) {
+      return Optional.empty();
+    }
+    try {
+      Optional<Pass<?>> pass =
+          read(() ->
+                  route.source().kind() == ResourceKind.QUEUE
+                      ? messages.open(route)
+                      : events.open(route))
+              .map(source -> new Pass<>(route, source, refusals));
+      pass.ifPresent(Pass::begin);
+      return pass;
+    } catch (RestanteException failure) {
+      postpone(route, failure);
+      return Optional.empty();
+    }
+  }
+
+  private static boolean fillsTransaction(List<Pass<?>> passes) {
+    return passes.stream().mapToLong(pass -> Math.max(1, pass.tried)).sum() >= SHARED_LETTERS
+        || passes.stream().mapToLong(pass -> pass.bytes).sum() >= BATCH_BYTES;
+  }
+
+  /** Ends the passes, and removes them from the list. Returns true if one has more to do. */
+  private boolean finish(List<Pass<?>> passes) {
+    commitTogether(passes.stream().filter(pass -> pass.uncommitted != null).toList());
+    boolean hasMore = false;
+    for (Pass<?> pass : passes) {
       try {
-        read(() ->
-                route.source().kind() == ResourceKind.QUEUE
-                    ? messages.open(route)
-                    : events.open(route))
-            .ifPresent(source -> new Pass<>(route, source, refusals).run());
+        hasMore |= pass.finish();
       } catch (RestanteException failure) {
-        LOG.debugf("The next run moves the dead letters to %s: %s", route.target(), failure.code());
+        postpone(pass.route, failure);
       }
     }
+    passes.clear();
+    return hasMore;
+  }
+
+  /** A batch that is not committed here gets a transaction of its own. */
+  private void commitTogether(List<Pass<?>> passes) {
+    if (passes.size() < 2) {
+      return;
+    }
+    try {
+      List<Optional<Map<Long, RestanteException>>> refusals =
+          transactions.moveTogether(
+              passes.stream().<DeadLetterMoveCommand<?>>map(pass -> pass.uncommitted).toList());
+      for (int i = 0; i < passes.size(); i++) {
+        refusals.get(i).ifPresent(passes.get(i)::committed);
+      }
+    } catch (RuntimeException failure) {
+      LOG.debugf(
+          "Each route moves its dead letters alone, after a %s.",
+          failure.getClass().getSimpleName());
+    }
+  }
+
+  private static void postpone(DeadLetterRoute route, RestanteException failure) {
+    LOG.debugf("The next run moves the dead letters to %s: %s", route.target(), failure.code());
   }
 
   private <T> T read(Supplier<T> reader) {
@@ -109,6 +180,11 @@ class DeadLetterMover {
     private long tried;
     private long bytes;
     private RestanteException problem;
+    private boolean isComplete;
+    private boolean hasFailed;
+
+    /** The last batch, if it still needs its transaction. */
+    private DeadLetterMoveCommand<T> uncommitted;
 
     Pass(DeadLetterRoute route, DeadLetterCursor<T> source, DeadLetterBackoff refusals) {
       this.route = route;
@@ -117,20 +193,19 @@ class DeadLetterMover {
       this.refusals = refusals;
     }
 
-    void run() {
-      boolean isComplete = false;
-      boolean hasFailed = true;
-      try {
-        while (!isComplete && mayContinue()) {
-          isComplete = movePage();
-        }
-        hasFailed = false;
-      } catch (RestanteException refusal) {
-        problem = refusal;
-      } catch (RuntimeException failure) {
-        FailureLog.failed("A move of dead letters", failure);
-        problem = new RestanteException(ErrorCode.INTERNAL, "The move has failed. See the log.");
-      }
+    void begin() {
+      attempt(
+          () -> {
+            while (!isComplete && mayContinue()) {
+              commit();
+              isComplete = movePage();
+            }
+          });
+    }
+
+    /** Returns true if the pass has ended at its limit. */
+    boolean finish() {
+      attempt(this::commit);
       if (isComplete) {
         refusals.complete(ticker.nanos());
       }
@@ -140,6 +215,36 @@ class DeadLetterMover {
       if (isComplete || problem != null) {
         report();
       }
+      return !isComplete && problem == null && tried > 0;
+    }
+
+    private void attempt(Runnable step) {
+      try {
+        step.run();
+      } catch (RestanteException refusal) {
+        fail(refusal);
+      } catch (RuntimeException failure) {
+        FailureLog.failed("A move of dead letters", failure);
+        fail(new RestanteException(ErrorCode.INTERNAL, "The move has failed. See the log."));
+      }
+    }
+
+    private void fail(RestanteException cause) {
+      problem = cause;
+      hasFailed = true;
+      isComplete = false;
+      uncommitted = null;
+    }
+
+    private void commit() {
+      if (uncommitted != null) {
+        committed(retry.call(() -> transactions.move(uncommitted, source.afterwards())));
+      }
+    }
+
+    void committed(Map<Long, RestanteException> refused) {
+      uncommitted = null;
+      refused.forEach(this::refuse);
     }
 
     private boolean mayContinue() {
@@ -155,12 +260,13 @@ class DeadLetterMover {
         problem = refusals.first();
       }
       while (!left.isEmpty() && mayContinue()) {
-        moveBatch(left);
+        commit();
+        prepareBatch(left);
       }
       return page.isLast() && left.isEmpty();
     }
 
-    private void moveBatch(Deque<T> left) {
+    private void prepareBatch(Deque<T> left) {
       QueueAddress target = read(() -> routes.requireOpen(route, from));
       Map<T, ItemsCommand<EnqueueReceipt>> copies = new LinkedHashMap<>();
       // While a route has a problem, one dead letter is enough to find that it lasts.
@@ -172,13 +278,11 @@ class DeadLetterMover {
           read(() -> source.read(letter))
               .ifPresent(original -> copies.put(letter, send(original, target)));
         } catch (RestanteException refusal) {
-          refuse(letter, refusal);
+          refuse(source.number(letter), refusal);
         }
       }
       if (!copies.isEmpty()) {
-        DeadLetterMoveCommand<T> move =
-            new DeadLetterMoveCommand<>(source, copies, this::isCurrent);
-        retry.call(() -> transactions.move(move, source.afterwards())).forEach(this::refuse);
+        uncommitted = new DeadLetterMoveCommand<>(source, copies, this::isCurrent);
       }
     }
 
@@ -194,8 +298,8 @@ class DeadLetterMover {
       return store.of(route.source()).stream().anyMatch(other -> other.id() == route.id());
     }
 
-    private void refuse(T letter, RestanteException refusal) {
-      refusals.add(source.number(letter), refusal, ticker.nanos());
+    private void refuse(long number, RestanteException refusal) {
+      refusals.add(number, refusal, ticker.nanos());
       problem = refusals.first();
     }
 

@@ -13,6 +13,7 @@ import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.job.RunBudget;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.DelayedEvent;
 import io.restante.queue.message.LeasedMessage;
@@ -35,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -77,24 +79,31 @@ class DelayedEventPublisher {
 
   @Produces
   MaintenanceTask task() {
-    return MaintenanceTask.at("*", "publish delayed events", this::run);
+    return MaintenanceTask.inBatches("*", "publish delayed events", this::run);
   }
 
-  private void run() {
-    for (QueueEntry queue : transactions.read(this::withWork)) {
-      try {
-        int batches = 0;
-        while (batches < MAX_BATCHES && publishBatch(queue)) {
-          batches++;
-        }
-      } catch (RestanteException failure) {
-        LOG.debugf(
-            "The next run publishes the delayed events of %s: %s",
-            queue.address().domain(), failure.code());
-      } catch (RuntimeException failure) {
-        FailureLog.failed("The publication of delayed events", failure);
+  private void run(RunBudget budget) {
+    List<QueueEntry> left = new ArrayList<>(transactions.read(this::withWork));
+    do {
+      left.removeIf(queue -> !publish(queue));
+    } while (!left.isEmpty() && budget.allowsMore());
+  }
+
+  /** Returns true if more events may be due. */
+  private boolean publish(QueueEntry queue) {
+    int batches = 0;
+    try {
+      while (batches < MAX_BATCHES && publishBatch(queue)) {
+        batches++;
       }
+    } catch (RestanteException failure) {
+      LOG.debugf(
+          "The next run publishes the delayed events of %s: %s",
+          queue.address().domain(), failure.code());
+    } catch (RuntimeException failure) {
+      FailureLog.failed("The publication of delayed events", failure);
     }
+    return batches == MAX_BATCHES;
   }
 
   private List<QueueEntry> withWork() {

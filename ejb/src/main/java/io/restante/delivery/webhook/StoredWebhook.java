@@ -70,19 +70,46 @@ record StoredWebhook(
     return WebhookTarget.decrypt(keys, scope.purpose(id), encryptedTarget, encryptionKey);
   }
 
-  /** Returns true if a success must be recorded. */
-  boolean recordsSuccess(Instant now) {
-    return failingSince != null || isOld(succeededAt, now);
+  /**
+   * Returns true if the result of a call must be recorded. The row of a shared webhook gets only a
+   * sample of the failures.
+   *
+   * @param error null for a success
+   */
+  boolean records(String error, Instant now) {
+    return error == null
+        ? failingSince != null || isOld(succeededAt, now)
+        : !isShared() || isOld(failedAt, now);
   }
 
-  /** Returns true if a failure must be recorded. The row of a shared webhook gets only a sample. */
-  boolean recordsFailure(Instant now) {
-    return !isShared() || isOld(failedAt, now);
+  /** Returns this webhook after a call. The clock may have gone back. */
+  StoredWebhook after(String error, Instant now) {
+    if (!records(error, now)) {
+      return this;
+    }
+    return error == null
+        ? with(now, failedAt, null, lastError)
+        : with(
+            succeededAt,
+            now,
+            failingSince == null || failingSince.isAfter(now) ? now : failingSince,
+            error);
   }
 
-  /** Returns the value of {@link #failingSince} after a failure. The clock may have gone back. */
-  Instant firstFailure(Instant now) {
-    return failingSince == null || failingSince.isAfter(now) ? now : failingSince;
+  private StoredWebhook with(Instant success, Instant failure, Instant firstFailure, String error) {
+    return new StoredWebhook(
+        scope,
+        id,
+        principal,
+        encryptedTarget,
+        encryptionKey,
+        delaySeconds,
+        wakeWhenNearlyFull,
+        createdAt,
+        success,
+        failure,
+        firstFailure,
+        error);
   }
 
   WebhookState state(WebhookUrl url) {

@@ -5,6 +5,7 @@ import io.restante.engine.outbox.OutboxConsumer;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
+import java.util.List;
 
 /**
  * Passes events to {@link WebhookSender}, which calls the webhook later and then marks the event.
@@ -23,7 +24,7 @@ public class WebhookConsumer extends OutboxConsumer {
   @Inject private WebhookSender sender;
 
   @Override
-  protected void carryOut(DueOutboxEvent event) {
-    sender.enqueue(event.subjectId(), event.id());
+  protected void carryOut(List<DueOutboxEvent> batch) {
+    sender.enqueue(batch);
   }
 }

@@ -3,9 +3,7 @@ package io.restante.delivery.webhook;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +28,8 @@ import java.util.stream.IntStream;
  *       An answer closes all breakers of the host.
  *   <li>A lane holds the calls that its host answers in ten seconds. Further events are postponed:
  *       they wait in the database, and return at the rate of the lane.
+ *   <li>A lane has a second queue for broadcasts. It gets the calls that the first one leaves, and
+ *       at least a quarter. For its first ten seconds, it postpones nothing.
  * </ul>
  *
  * <p>A mailbox has only one call in flight, and one waiting call. The waiting call also covers
@@ -51,7 +51,8 @@ final class WebhookLanes {
 
   /**
    * While this number of calls waits, a lane takes only {@value #HOST_CONCURRENCY}. Waiting calls
-   * count for the outbox's limit of published events, which must have room for other hosts.
+   * count for the outbox's limit of published events, which must have room for other hosts. The
+   * calls of broadcasts are left out, because the outbox has another limit for them.
    */
   static final int SHARED_CALLS = 1_000;
 
@@ -61,22 +62,13 @@ final class WebhookLanes {
   private static final int MAX_CALLS = 10_000;
   private static final int MAX_REMEMBERED_MAILBOXES = 50_000;
   private static final int LAST_LANE = 2;
-  private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int BROADCAST_TURN = 4;
   private static final long DEFAULT_CALL_NANOS = Duration.ofMillis(200).toNanos();
-
-  /**
-   * The rate of a host is trusted for this time. Events beyond it return after {@link
-   * #SHORT_GAP_NANOS} each, so that a host that has recovered does not wait for hours.
-   */
-  private static final long FORECAST_NANOS = Duration.ofMinutes(1).toNanos();
-
-  private static final long SHORT_GAP_NANOS = Duration.ofMillis(20).toNanos();
 
   private final Map<String, Host> hosts = new HashMap<>();
 
-  /** The last postponed event of each mailbox. A forgotten entry costs one more call. */
-  private final Cache<Long, PostponedEvent> postponed =
-      Caffeine.newBuilder().maximumSize(MAX_REMEMBERED_MAILBOXES).executor(Runnable::run).build();
+  private final CallClass firstClass = new CallClass();
+  private final CallClass broadcasts = new CallClass();
 
   /** The mailboxes that have left the main lane. A forgotten entry costs one call in that lane. */
   private final Cache<Long, RetryLane> retryLanes =
@@ -85,7 +77,6 @@ final class WebhookLanes {
   private final Executor threads;
   private final Sender sender;
   private final LongSupplier nanos;
-  private int waiting;
   private int running;
   private int callsPerHost = HOST_CONCURRENCY;
 
@@ -125,13 +116,13 @@ final class WebhookLanes {
   }
 
   /** Adds an event to a lane of its host, unless a waiting call covers it or it is postponed. */
-  void add(String host, long mailboxId, long eventId) {
+  void add(String host, WaitingCall event) {
     List<Runnable> afterLock = new ArrayList<>();
     synchronized (this) {
       if (hosts.size() >= MAX_HOSTS) {
         hosts.values().removeIf(Host::isIdle);
       }
-      hosts.computeIfAbsent(host, Host::new).add(new WaitingCall(mailboxId, eventId), afterLock);
+      hosts.computeIfAbsent(host, Host::new).add(event, afterLock);
     }
     afterLock.forEach(Runnable::run);
   }
@@ -152,7 +143,11 @@ final class WebhookLanes {
 
   /** Returns the number of waiting calls. */
   synchronized int waiting() {
-    return waiting;
+    return firstClass.waiting + broadcasts.waiting;
+  }
+
+  private CallClass classOf(WaitingCall event) {
+    return event.isBroadcast() ? broadcasts : firstClass;
   }
 
   private void start(Lane lane) {
@@ -191,7 +186,14 @@ final class WebhookLanes {
     }
   }
 
-  private record WaitingCall(long mailboxId, long eventId) {}
+  /** The events of broadcasts, or all others, for all hosts. */
+  private static final class CallClass {
+    /** The last postponed event of each mailbox. A forgotten entry costs one more call. */
+    private final Cache<Long, PostponedEvent> postponed =
+        Caffeine.newBuilder().maximumSize(MAX_REMEMBERED_MAILBOXES).executor(Runnable::run).build();
+
+    private int waiting;
+  }
 
   private record PostponedEvent(String host, long eventId, long returnsAt) {}
 
@@ -205,7 +207,7 @@ final class WebhookLanes {
     private final List<Lane> lanes;
 
     /** The waiting event of each mailbox. It is in a lane, unless the mailbox is being called. */
-    private final Map<Long, Long> events = new HashMap<>();
+    private final Map<Long, WaitingCall> events = new HashMap<>();
 
     private final Set<Long> inFlight = new HashSet<>();
 
@@ -215,9 +217,14 @@ final class WebhookLanes {
     }
 
     void add(WaitingCall event, List<Runnable> afterLock) {
-      Long before = events.get(event.mailboxId());
-      if (before != null) {
-        if (before != event.eventId()) {
+      WaitingCall before = events.get(event.mailboxId());
+      if (before != null && before.isBroadcast() && !event.isBroadcast()) {
+        lanes.forEach(lane -> lane.broadcastQueue.remove(event.mailboxId()));
+        take(event.mailboxId());
+        afterLock.add(() -> sender.covered(before.mailboxId(), before.eventId()));
+        add(event, afterLock);
+      } else if (before != null) {
+        if (before.eventId() != event.eventId()) {
           afterLock.add(() -> sender.covered(event.mailboxId(), event.eventId()));
         }
       } else if (inFlight.contains(event.mailboxId())) {
@@ -264,13 +271,14 @@ final class WebhookLanes {
     }
 
     void put(WaitingCall event) {
-      events.put(event.mailboxId(), event.eventId());
-      waiting++;
+      events.put(event.mailboxId(), event);
+      classOf(event).waiting++;
     }
 
     WaitingCall take(long mailboxId) {
-      waiting--;
-      return new WaitingCall(mailboxId, events.remove(mailboxId));
+      WaitingCall event = events.remove(mailboxId);
+      classOf(event).waiting--;
+      return event;
     }
 
     private Lane laneOf(long mailboxId) {
@@ -290,19 +298,18 @@ final class WebhookLanes {
     /** 0 for the main lane. */
     private final int number;
 
-    private final Deque<Long> mailboxes = new ArrayDeque<>();
+    private final CallQueue firstQueue = new CallQueue(nanos.getAsLong());
+    private final CallQueue broadcastQueue = new CallQueue(nanos.getAsLong());
+    private final List<CallQueue> queues = List.of(firstQueue, broadcastQueue);
     private final CircuitBreaker breaker = new CircuitBreaker(nanos.getAsLong());
 
     private int calls;
 
-    /** When the lane was last empty. */
-    private long busySince;
+    /** Counts the calls up to {@link #BROADCAST_TURN}. */
+    private int turn;
 
     /** The moving average of the time of a call, or 0 before the first one. */
     private long callNanos;
-
-    /** When the last postponed event returns. */
-    private long lastReturn = nanos.getAsLong();
 
     Lane(Host host, int number) {
       this.host = host;
@@ -311,28 +318,27 @@ final class WebhookLanes {
 
     /** Returns false if the event is postponed. */
     boolean add(WaitingCall event, List<Runnable> afterLock) {
-      if (!hasRoom() || overtakes(event)) {
+      if (!hasRoom(event) || overtakes(event)) {
         postpone(event, afterLock);
         return false;
       }
-      if (mailboxes.isEmpty()) {
-        busySince = nanos.getAsLong();
-      }
-      mailboxes.add(event.mailboxId());
+      queueOf(event).add(event.mailboxId(), nanos.getAsLong());
       host.put(event);
       return true;
     }
 
     /** Returns the next call, or null if this thread must leave the lane. */
     WaitingCall next() {
-      if (mailboxes.isEmpty() || calls > atOnce()) {
+      if (size() == 0 || calls > atOnce()) {
         return null;
       }
-      long mailboxId = mailboxes.removeFirst();
+      turn = (turn + 1) % BROADCAST_TURN;
+      boolean takesBroadcast = firstQueue.isEmpty() || (turn == 0 && !broadcastQueue.isEmpty());
+      long mailboxId = (takesBroadcast ? broadcastQueue : firstQueue).removeFirst();
       WaitingCall call = host.take(mailboxId);
       host.inFlight.add(mailboxId);
       if (wasPostponed(call)) {
-        postponed.invalidate(mailboxId);
+        classOf(call).postponed.invalidate(mailboxId);
       }
       return call;
     }
@@ -366,15 +372,16 @@ final class WebhookLanes {
     /** Starts the next calls, and postpones the events that no longer fit. */
     void proceed(List<Runnable> afterLock) {
       int capacity = capacity();
-      startCalls(Math.min(capacity, mailboxes.size()), afterLock);
-      // A few slow calls, as at the cold start of a receiver, postpone no event of the lane.
-      boolean isBehind = rests() || nanos.getAsLong() - busySince >= MAX_WAIT_NANOS;
-      // Postponed events keep their order, so that each mailbox gets its turn as a probe.
-      Deque<Long> surplus = new ArrayDeque<>();
-      while (isBehind && mailboxes.size() > capacity) {
-        surplus.addFirst(mailboxes.removeLast());
+      startCalls(Math.min(capacity, size()), afterLock);
+      for (CallQueue queue : queues) {
+        // A few slow calls, as at the cold start of a receiver, postpone no event of the lane.
+        if (rests() || queue.isBehind(nanos.getAsLong())) {
+          // Postponed events keep their order, so that each mailbox gets its turn as a probe.
+          queue
+              .removeBeyond(capacity)
+              .forEach(mailboxId -> postpone(host.take(mailboxId), afterLock));
+        }
       }
-      surplus.forEach(mailboxId -> postpone(host.take(mailboxId), afterLock));
     }
 
     void leave() {
@@ -383,11 +390,20 @@ final class WebhookLanes {
     }
 
     boolean isIdle() {
-      return calls == 0 && mailboxes.isEmpty() && !rests();
+      return calls == 0 && size() == 0 && !rests();
     }
 
     boolean hasNoHistory() {
-      return !breaker.hasFailures() && lastReturn <= nanos.getAsLong();
+      return !breaker.hasFailures()
+          && queues.stream().noneMatch(queue -> queue.hasPostponed(nanos.getAsLong()));
+    }
+
+    private CallQueue queueOf(WaitingCall event) {
+      return event.isBroadcast() ? broadcastQueue : firstQueue;
+    }
+
+    private int size() {
+      return firstQueue.size() + broadcastQueue.size();
     }
 
     private void startCalls(int wanted, List<Runnable> afterLock) {
@@ -402,6 +418,7 @@ final class WebhookLanes {
     private void postpone(WaitingCall event, List<Runnable> afterLock) {
       long now = nanos.getAsLong();
       long mailboxId = event.mailboxId();
+      Cache<Long, PostponedEvent> postponed = classOf(event).postponed;
       PostponedEvent other = postponed.getIfPresent(mailboxId);
       boolean otherWaits =
           other != null && other.host().equals(host.name) && other.returnsAt() > now;
@@ -411,7 +428,7 @@ final class WebhookLanes {
           return;
         }
       }
-      long returnsAt = otherWaits ? other.returnsAt() : nextReturn(now);
+      long returnsAt = otherWaits ? other.returnsAt() : nextReturn(queueOf(event), now);
       postponed.put(mailboxId, new PostponedEvent(host.name, event.eventId(), returnsAt));
       String code = rests() ? RESTS : BUSY;
       afterLock.add(
@@ -419,14 +436,11 @@ final class WebhookLanes {
               sender.postpone(mailboxId, event.eventId(), code, Duration.ofNanos(returnsAt - now)));
     }
 
-    private long nextReturn(long now) {
+    private long nextReturn(CallQueue queue, long now) {
       // Each further pause of a lane doubles the gap, up to 1.28 seconds.
-      long gap = rests() ? SHORT_GAP_NANOS << Math.min(6, breaker.failedProbes()) : gap();
-      long earliest = rests() ? breaker.pauseEnd() : now + gap * mailboxes.size() / 2;
-      lastReturn =
-          Math.max(lastReturn, earliest)
-              + (lastReturn - now < FORECAST_NANOS ? gap : Math.min(gap, SHORT_GAP_NANOS));
-      return lastReturn;
+      long gap = rests() ? CallQueue.SHORT_GAP_NANOS << Math.min(6, breaker.failedProbes()) : gap();
+      return queue.nextReturn(
+          now, rests() ? breaker.pauseEnd() : now + gap * queue.size() / 2, gap);
     }
 
     /**
@@ -434,23 +448,31 @@ final class WebhookLanes {
      * full for ever, and they would then never get a call.
      */
     private boolean overtakes(WaitingCall event) {
-      return number > 0 && lastReturn > nanos.getAsLong() && !wasPostponed(event);
+      return number > 0 && queueOf(event).hasPostponed(nanos.getAsLong()) && !wasPostponed(event);
     }
 
     private boolean wasPostponed(WaitingCall event) {
-      PostponedEvent known = postponed.getIfPresent(event.mailboxId());
+      PostponedEvent known = classOf(event).postponed.getIfPresent(event.mailboxId());
       return known != null && known.eventId() == event.eventId();
     }
 
-    private boolean hasRoom() {
-      return mailboxes.size() < capacity()
-          && waiting < (mailboxes.size() < HOST_CONCURRENCY ? MAX_CALLS : SHARED_CALLS);
+    private boolean hasRoom(WaitingCall event) {
+      int size = queueOf(event).size();
+      if (!event.isBroadcast()) {
+        return size < capacity()
+            && firstClass.waiting < (size < HOST_CONCURRENCY ? MAX_CALLS : SHARED_CALLS);
+      }
+      // Most broadcasts end within this time. A postponement would only add to their cost.
+      boolean isYoung = number == 0 && !rests() && !broadcastQueue.isBehind(nanos.getAsLong());
+      return (isYoung || size < capacity()) && broadcasts.waiting < MAX_CALLS;
     }
 
     private int capacity() {
       return rests()
           ? 0
-          : (int) Math.max(callsPerHost, Math.min(MAX_WAITING_PER_HOST, MAX_WAIT_NANOS / gap()));
+          : (int)
+              Math.max(
+                  callsPerHost, Math.min(MAX_WAITING_PER_HOST, CallQueue.MAX_WAIT_NANOS / gap()));
     }
 
     /** Returns the expected time from one call to the next. */

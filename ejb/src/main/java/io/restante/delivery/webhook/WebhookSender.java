@@ -3,8 +3,13 @@ package io.restante.delivery.webhook;
 import io.micrometer.core.instrument.Counter;
 import io.restante.delivery.webhook.WebhookDelivery.DueWebhook;
 import io.restante.delivery.webhook.WebhookLanes.Result;
+import io.restante.delivery.webhook.WebhookStore.ServedMailbox;
+import io.restante.engine.outbox.AttemptResult;
+import io.restante.engine.outbox.DueOutboxEvent;
 import io.restante.engine.outbox.EventType;
-import io.restante.engine.outbox.OutboxService;
+import io.restante.engine.pipeline.ReadBatcher;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.platform.config.RateLimitedLog;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.dispatch.DispatchGate;
@@ -24,12 +29,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * Calls the webhooks of mailboxes with new mail, on its own threads, with a lane for each host. It
@@ -37,10 +42,18 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 class WebhookSender implements WebhookLanes.Sender {
-  /** The threads that use the database at the same time. Requests need the same pool. */
-  private static final int MAX_DATABASE_THREADS = 8;
+  // The category is released, so it differs from the name of the class.
+  private static final RateLimitedLog LOG =
+      new RateLimitedLog(Logger.getLogger("io.restante.webhook.WebhookDelivery"));
 
-  private static final long DATABASE_WAIT_SECONDS = 60;
+  /** The timeout is longer than the 8 seconds after which the driver ends a silent connection. */
+  private static final ReadBatcher.Limits CHECK_LIMITS =
+      new ReadBatcher.Limits(
+          WebhookConfig.MAX_CALLS_PER_HOST, 1_000, Duration.ofSeconds(1), Duration.ofSeconds(15));
+
+  /** The threads that read the checks and store the results. Requests need the same pool. */
+  private static final int DATABASE_THREADS = 3;
+
   private static final long IDLE_SECONDS = 30;
 
   /** The principal that registered the webhook has lost its grant. */
@@ -48,10 +61,7 @@ class WebhookSender implements WebhookLanes.Sender {
 
   private static final MetricDefinition CALLS =
       new MetricDefinition("restante_webhook_calls_total", "Webhook calls of this node");
-  private static final String LOG_SUBJECT = "Recording the result of a webhook call";
-
   @Inject private WebhookDelivery deliveries;
-  @Inject private OutboxService events;
   @Inject private WebhookCalls calls;
   @Inject private WebhookSettings settings;
   @Inject private TransactionRetry retry;
@@ -67,10 +77,11 @@ class WebhookSender implements WebhookLanes.Sender {
    */
   private final RetryAfterCache<WebhookSecret> waits = new RetryAfterCache<>();
 
-  private final Semaphore database = new Semaphore(MAX_DATABASE_THREADS, true);
-
   private ThreadPoolExecutor threads;
+  private ExecutorService databaseThreads;
   private WebhookLanes lanes;
+  private ReadBatcher<Long, RequestDecision<DueWebhook>> checks;
+  private CallRecordBuffer results;
 
   @PostConstruct
   void start() {
@@ -84,6 +95,10 @@ class WebhookSender implements WebhookLanes.Sender {
             threadFactory);
     threads.allowCoreThreadTimeOut(true);
     lanes = new WebhookLanes(threads, this, ticker::nanos);
+    databaseThreads = Executors.newFixedThreadPool(DATABASE_THREADS, threadFactory);
+    checks = new ReadBatcher<>(deliveries::find, databaseThreads, CHECK_LIMITS);
+    results =
+        new CallRecordBuffer(batch -> retry.run(() -> deliveries.store(batch)), databaseThreads);
   }
 
   void registerMeters() {
@@ -96,146 +111,133 @@ class WebhookSender implements WebhookLanes.Sender {
   @PreDestroy
   void stop() {
     threads.shutdownNow();
+    databaseThreads.shutdown();
   }
 
-  /** Adds a call for a mailbox, if it needs one now. Does not wait for the call. */
-  void enqueue(long mailboxId, long eventId) {
+  /** Adds calls for the mailboxes that need one now. Does not wait for the calls. */
+  void enqueue(List<DueOutboxEvent> events) {
     int callsPerHost = settings.get().callsPerHost();
     int poolSize = WebhookLanes.threadsFor(callsPerHost);
     if (threads.getCorePoolSize() != poolSize) {
       threads.setCorePoolSize(poolSize);
     }
     lanes.setCallsPerHost(callsPerHost);
-    // Backpressure: on a busy node, events wait in the broker. In a full lane, each would cost a
-    // postponement, and take more time from the calls.
-    withDatabase(() -> findDue(mailboxId, eventId))
-        .ifPresent(due -> lanes.add(due.target().url().hostAndPort(), mailboxId, eventId));
+    List<RequestDecision<DueWebhook>> found =
+        deliveries.find(events.stream().map(DueOutboxEvent::subjectId).toList());
+    for (int i = 0; i < events.size(); i++) {
+      DueOutboxEvent event = events.get(i);
+      ifCallable(found.get(i), event.id())
+          .map(due -> due.target().url().hostAndPort())
+          .ifPresent(
+              host ->
+                  lanes.add(
+                      host, new WaitingCall(event.subjectId(), event.id(), event.isBroadcast())));
+    }
   }
 
   @Override
   public Result send(long mailboxId, long eventId) {
     try {
-      return withDatabase(() -> findDue(mailboxId, eventId))
+      results.flushFor(mailboxId);
+      return ifCallable(checks.read(mailboxId).join(), eventId)
           .map(due -> call(due, eventId))
           .orElse(Result.NO_CALL);
-    } catch (MissingKeyException elsewhere) {
-      returnUncounted(eventId);
-      return Result.NO_CALL;
     } catch (RuntimeException failure) {
-      FailureLog.failed(LOG_SUBJECT, failure);
+      FailureLog.failed("A webhook call", failure);
       return Result.NO_CALL;
     }
   }
 
   @Override
   public void covered(long mailboxId, long eventId) {
-    try {
-      retry.run(() -> events.covered(EventType.WEBHOOK, mailboxId, eventId));
-    } catch (RuntimeException failure) {
-      FailureLog.failed(LOG_SUBJECT, failure);
-    }
+    end(AttemptResult.covered(EventType.WEBHOOK, mailboxId, eventId));
   }
 
   @Override
   public void postpone(long mailboxId, long eventId, String code, Duration delay) {
-    try {
-      events.postpone(eventId, code, delay);
-      calls("refused").increment();
-    } catch (RuntimeException failure) {
-      FailureLog.failed(LOG_SUBJECT, failure);
-    }
-  }
-
-  /**
-   * Ends an attempt because this node does not have the encryption key of the webhook. Another node
-   * may have it.
-   */
-  private void returnUncounted(long eventId) {
-    try {
-      events.returnUncounted(eventId);
-    } catch (RuntimeException failure) {
-      FailureLog.failed(LOG_SUBJECT, failure);
-    }
+    end(AttemptResult.postponed(eventId, code, delay));
+    calls("refused").increment();
   }
 
   /** Returns the webhook if it is to be called now. Otherwise ends the attempt of the event. */
-  private Optional<DueWebhook> findDue(long mailboxId, long eventId) {
-    if (!gate.isRunning()) {
-      events.hold(eventId);
-      return Optional.empty();
-    }
-    DueWebhook due = deliveries.find(mailboxId).orElse(null);
+  private Optional<DueWebhook> ifCallable(RequestDecision<DueWebhook> found, long eventId) {
+    DueWebhook due = found.result();
     Instant now = clock.instant();
-    if (due == null) {
-      finish(eventId);
+    if (!gate.isRunning()) {
+      end(AttemptResult.held(eventId, Duration.ZERO));
+    } else if (found.refusal() != null) {
+      end(
+          found.refusal() instanceof MissingKeyException
+              ? AttemptResult.returned(eventId)
+              : AttemptResult.aborted(eventId, found.refusal().code().name()));
+    } else if (due == null) {
+      end(AttemptResult.done(eventId));
     } else if (due.notBefore() != null) {
-      retry.run(() -> events.replace(eventId, due.events().waitingAgain(now, due.notBefore())));
+      end(
+          AttemptResult.replaced(
+              eventId, due.served().events(false).waitingAgain(now, due.notBefore())));
     } else if (due.target() == null) {
-      failed(due, eventId, WebhookOutcome.notSent("STORAGE_DAMAGED"));
+      failed(due.served(), eventId, WebhookOutcome.notSent("STORAGE_DAMAGED"));
     } else if (!due.allowed()) {
-      retry.run(() -> deliveries.recordFailure(due, NOT_PERMITTED));
-      finish(eventId);
+      recordFailure(due.served(), NOT_PERMITTED, AttemptResult.done(eventId));
     } else {
-      Optional<Instant> retryAt = waits.until(mailboxId, due.target().secret(), now);
+      Optional<Instant> retryAt =
+          waits.until(due.served().mailbox().id(), due.target().secret(), now);
       if (retryAt.isEmpty()) {
         return Optional.of(due);
       }
-      retry.run(() -> events.holdWithKey(eventId, due.events().backoffKey(), retryAt.get()));
+      end(
+          AttemptResult.heldWithKey(
+              eventId, due.served().events(false).backoffKey(), retryAt.get()));
     }
     return Optional.empty();
   }
 
   private Result call(DueWebhook due, long eventId) {
+    ServedMailbox served = due.served();
     WebhookOutcome outcome =
-        calls.call(due.target(), due.webhook().body(due.mailbox().address()), eventId);
+        calls.call(due.target(), served.webhook().body(served.mailbox().address()), eventId);
     if (outcome.retryAfter() != null) {
       waits.add(
-          due.mailbox().id(), due.target().secret(), clock.instant().plus(outcome.retryAfter()));
+          served.mailbox().id(), due.target().secret(), clock.instant().plus(outcome.retryAfter()));
     }
-    return withDatabase(
-        () -> {
-          if (outcome.isSuccess()) {
-            retry.run(() -> deliveries.recordSuccess(due, eventId));
-            calls("success").increment();
-          } else {
-            failed(due, eventId, outcome);
-          }
-          return outcome.result();
-        });
+    if (outcome.isSuccess()) {
+      results.add(new CallRecord(AttemptResult.done(eventId), served, null));
+      calls("success").increment();
+    } else {
+      failed(served, eventId, outcome);
+    }
+    return outcome.result();
   }
 
-  private void failed(DueWebhook due, long eventId, WebhookOutcome outcome) {
-    retry.run(() -> deliveries.recordFailure(due, outcome.code()));
+  private void failed(ServedMailbox served, long eventId, WebhookOutcome outcome) {
     Duration pause = Objects.requireNonNullElse(outcome.retryAfter(), Duration.ZERO);
-    if (due.webhook().isShared() && outcome.isUnavailable()) {
-      // Otherwise an outage of ten minutes would leave a dead event for each device.
-      retry.run(() -> events.backOff(eventId, due.events().backoffKey(), outcome.code(), pause));
-    } else {
-      events.failed(eventId, outcome.code(), pause);
-    }
+    // Without a backoff, an outage of ten minutes would leave a dead event for each device.
+    recordFailure(
+        served,
+        outcome.code(),
+        served.webhook().isShared() && outcome.isUnavailable()
+            ? AttemptResult.backedOff(
+                eventId, served.events(false).backoffKey(), outcome.code(), pause)
+            : AttemptResult.failed(eventId, outcome.code(), pause));
     calls("failure").increment();
   }
 
-  /** Runs work when it is this thread's turn. If it gets none, the outbox takes the event back. */
-  private <T> T withDatabase(Supplier<T> work) {
-    try {
-      if (!database.tryAcquire(DATABASE_WAIT_SECONDS, TimeUnit.SECONDS)) {
-        throw new RejectedExecutionException("Other webhook calls wait for the database.");
-      }
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-      throw new RejectedExecutionException(stopping);
-    }
-    try {
-      return work.get();
-    } finally {
-      database.release();
-    }
+  private void recordFailure(ServedMailbox served, String code, AttemptResult attempt) {
+    String domain = served.mailbox().address().domain();
+    LOG.warn(
+        domain,
+        () ->
+            served.webhook().isShared()
+                ? "The webhook of the domain %s has failed: %s. See GET /domains/%s/webhook."
+                    .formatted(domain, code, domain)
+                : "A webhook in the domain %s has failed: %s. To find it, run: restantectl list mailboxes --domain %s"
+                    .formatted(domain, code, domain));
+    results.add(new CallRecord(attempt, served, code));
   }
 
-  /** Marks an event as done without a call. */
-  private void finish(long eventId) {
-    retry.run(() -> events.done(eventId));
+  private void end(AttemptResult attempt) {
+    results.add(CallRecord.withoutCall(attempt));
   }
 
   private Counter calls(String outcome) {

@@ -31,6 +31,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -126,6 +127,17 @@ public class CommandTransaction {
     if (bypass != null) {
       bypass.afterLocks();
     }
+  }
+
+  /**
+   * Locks the resources of commands in the caller's transaction, as far as they are free. Returns
+   * whether a command can now run without a wait.
+   */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public Predicate<Command<?>> lockIfFree(List<? extends Command<?>> commands) {
+    UnitOfWork work = new UnitOfWork(factories, prepared, UnitOfWork.RunMode.WITH_CALLER);
+    work.lock(resources(commands), false);
+    return command -> work.lockedByOthers(command.resources()).isEmpty();
   }
 
   private static List<ResourceId> resources(List<? extends Command<?>> commands) {

@@ -204,7 +204,7 @@ public final class UnitOfWork {
   }
 
   /** Returns true if a resource that this unit of work was to lock does not exist any more. */
-  boolean isDeleted(ResourceId resource) {
+  public boolean isDeleted(ResourceId resource) {
     return participants.get(resource.kind()).lacks(resource.id())
         && !lockedByOthers.contains(resource);
   }

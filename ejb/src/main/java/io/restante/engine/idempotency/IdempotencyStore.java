@@ -40,7 +40,7 @@ import java.util.function.Supplier;
 public class IdempotencyStore {
   private static final EntityRows<IdempotencyRecord> RECORDS =
       new EntityRows<>(IdempotencyRecord.class);
-  private static final TimeIndex BY_EXPIRY =
+  static final TimeIndex BY_EXPIRY =
       TimeIndex.of("idempotency_record", "idempotency_record_expires_at", "expires_at");
 
   @PersistenceContext private EntityManager entities;

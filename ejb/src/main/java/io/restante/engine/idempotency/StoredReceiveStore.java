@@ -24,7 +24,7 @@ public abstract class StoredReceiveStore {
    * not renewed. After it, the same requestId leases other messages, even if a renewed lease still
    * has the first ones.
    */
-  private static final Duration MAX_AGE = Duration.ofDays(1);
+  public static final Duration MAX_AGE = Duration.ofDays(1);
 
   private static final String FIND =
       """
@@ -73,6 +73,11 @@ public abstract class StoredReceiveStore {
 
   public void insert(Collection<StoredReceive> receives) {
     insert.run(entities, receives);
+  }
+
+  /** Returns the times at which the receives were stored. */
+  public TimeIndex byAge() {
+    return byAge;
   }
 
   /** Deletes up to {@code limit} receives that cannot be repeated any more. Returns how many. */

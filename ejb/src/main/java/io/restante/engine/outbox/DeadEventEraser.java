@@ -6,6 +6,7 @@ import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
@@ -33,14 +34,8 @@ public class DeadEventEraser {
                   (name VARCHAR(300) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k)
           LIMIT ?
           """);
-  private static final SqlStatement DELETE =
-      new SqlStatement(
-          """
-          DELETE o FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
-            STRAIGHT_JOIN outbox o FORCE INDEX (PRIMARY) ON o.id = k.id
-          """);
-
   @PersistenceContext private EntityManager entities;
+  @Inject private OutboxStore store;
 
   /**
    * Deletes one batch in the current transaction, and locks its events by ascending id.
@@ -62,9 +57,7 @@ public class DeadEventEraser {
                 subjects.values(),
                 (address, json) -> json.write(address.domain() + "/" + address.resource())),
             BoundedSweep.BATCH_SIZE);
-    if (!found.isEmpty()) {
-      DELETE.execute(entities, JsonList.ofIds(new TreeSet<>(found)));
-    }
+    store.delete(new TreeSet<>(found));
     return found.size() < BoundedSweep.BATCH_SIZE;
   }
 }

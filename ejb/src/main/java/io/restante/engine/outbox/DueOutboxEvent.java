@@ -6,4 +6,8 @@ package io.restante.engine.outbox;
  * @param subjectId the id of the subject, such as a mailbox
  * @param detail the JSON of the intent
  */
-public record DueOutboxEvent(long id, EventType type, long subjectId, String detail) {}
+public record DueOutboxEvent(long id, EventType type, long subjectId, String detail) {
+  public boolean isBroadcast() {
+    return detail.equals(OutboxIntent.BROADCAST);
+  }
+}

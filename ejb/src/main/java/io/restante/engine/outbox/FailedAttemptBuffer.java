@@ -1,35 +1,67 @@
 package io.restante.engine.outbox;
 
 import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.database.FailureLog;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.keys.MissingKeyException;
+import io.restante.platform.list.ListChunks;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Buffers the failed attempts of outbox events while the database accepts no writes, and records
- * them later. If the node dies before this, the events are published again after two minutes.
+ * Buffers the failed attempts of outbox events, until the dispatcher records them together. They
+ * stay here while the database accepts no writes. If the node dies before this, or the buffer is
+ * full, the events are published again after two minutes.
  */
 @ApplicationScoped
-class FailedAttemptBuffer {
+public class FailedAttemptBuffer {
   private static final int MAX_FAILURES = 10_000;
+  private static final Duration OVERLOAD_PAUSE = Duration.ofSeconds(1);
 
-  private final Set<Long> eventIds = ConcurrentHashMap.newKeySet();
+  private final Map<Long, AttemptResult> results = new ConcurrentHashMap<>();
 
   @Inject private OutboxService events;
+  @Inject private OutboxDispatch dispatch;
+  @Inject private TransactionRetry retry;
 
-  void add(long eventId) {
-    if (eventIds.size() < MAX_FAILURES) {
-      eventIds.add(eventId);
+  /**
+   * Ends an attempt that has thrown. Does not block. The attempt does not count if this node lacks
+   * an encryption key, or has had no room for the work.
+   */
+  public void add(long eventId, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (results.size() < MAX_FAILURES) {
+      results.put(eventId, resultOf(eventId, cause));
     }
+    dispatch.publishSoon();
+  }
+
+  private static AttemptResult resultOf(long eventId, Throwable cause) {
+    if (cause instanceof MissingKeyException) {
+      return AttemptResult.returned(eventId);
+    }
+    if (cause instanceof RestanteException refusal) {
+      return refusal.code() == ErrorCode.OVERLOADED
+          ? AttemptResult.held(eventId, OVERLOAD_PAUSE)
+          : AttemptResult.aborted(eventId, refusal.code().name());
+    }
+    FailureLog.failed("Carrying out an outbox event", cause);
+    return AttemptResult.aborted(eventId, ErrorCode.INTERNAL.name());
   }
 
   /** Records the failed attempts. Throws the error of the database if it still refuses them. */
   void write() {
-    for (long eventId : List.copyOf(eventIds)) {
-      events.aborted(eventId, ErrorCode.UNAVAILABLE.name());
-      eventIds.remove(eventId);
+    for (List<AttemptResult> batch :
+        ListChunks.of(List.copyOf(results.values()), BoundedSweep.BATCH_SIZE)) {
+      retry.run(() -> events.finish(batch));
+      batch.forEach(result -> results.remove(result.eventId(), result));
     }
   }
 }

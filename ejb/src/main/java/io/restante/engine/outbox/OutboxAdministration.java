@@ -10,7 +10,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.EnumSet;
+import java.util.List;
 
 /** Lets administrators see the outbox, and retry dead events. */
 @Stateless
@@ -28,7 +28,7 @@ public class OutboxAdministration {
   public OutboxState state(Caller caller) {
     access.requireAdministrator(caller, "outbox.read");
     return new OutboxState(
-        store.count(EnumSet.allOf(OutboxEvent.State.class)),
+        store.countAll(),
         store.newestDead(MAX_LISTED_DEAD).stream().map(OutboxEvent::dead).toList());
   }
 
@@ -41,6 +41,7 @@ public class OutboxAdministration {
     access.requireAdministrator(caller, "outbox.retry");
     OutboxEvent event = store.lock(eventId).orElseThrow(NotFoundException::new);
     event.retry(clock.instant());
+    store.save(List.of(event));
     audit.record(
         AuditEntry.of(caller.principalId(), "outbox.retry").withDetail("event " + eventId));
     outbox.publishAfterCommit();

@@ -2,96 +2,102 @@ package io.restante.engine.outbox;
 
 import io.restante.platform.config.DedicatedExecutor;
 import io.restante.platform.database.BoundedSweep;
-import io.restante.platform.database.FailureLog;
+import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.job.CoalescingTask;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Publishes due events. It claims them in one transaction, sends them to Artemis without holding a
- * lock, and marks them in another transaction. A node has only one such run at a time.
+ * Publishes due events. It claims a batch in one transaction, and sends it to Artemis without
+ * holding a lock. A node has only one such run at a time.
  *
- * <p>After a crash, claimed events wait until their claim expires after 30 seconds. Events that
- * were already sent are published twice, and the second message has no effect. While the broker
+ * <p>After a crash between the two steps, the reconciler takes the events back. While the broker
  * cannot be reached or the dispatch is paused, nothing is claimed, and no attempt is counted.
  */
 @ApplicationScoped
 public class OutboxDispatch {
-  /** The greatest number of batches of one type in a run. */
-  private static final int MAX_BATCHES = 20;
-
   @Inject private OutboxService events;
   @Inject private FailedAttemptBuffer unwritten;
   @Inject private ArtemisBroker broker;
   @Inject private DispatchGate gate;
+  @Inject private TransactionRetry retry;
   @Inject @DedicatedExecutor private ManagedExecutorService executor;
 
-  /** The number of requested runs. It is 0 if no run is active. */
-  private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicInteger endedAttempts = new AtomicInteger();
+  private CoalescingTask runs;
+
+  @PostConstruct
+  void start() {
+    runs = new CoalescingTask("Publishing outbox events", executor, this::run);
+  }
 
   /** Starts a run on another thread. If a run is active, another one follows. */
   public void publishSoon() {
-    if (requests.getAndIncrement() == 0) {
-      try {
-        executor.execute(this::runAll);
-      } catch (RejectedExecutionException stopping) {
-        requests.set(0);
-      }
+    runs.request();
+  }
+
+  /** Starts a run when the limit of published events has room for another batch. */
+  void attemptsEnded(int attempts) {
+    if (endedAttempts.addAndGet(attempts) >= BoundedSweep.BATCH_SIZE) {
+      endedAttempts.set(0);
+      publishSoon();
     }
   }
 
-  private void runAll() {
-    int seen;
-    do {
-      seen = requests.get();
-      try {
-        run();
-      } catch (RuntimeException failure) {
-        FailureLog.failed("Publishing outbox events", failure);
-      }
-    } while (!requests.compareAndSet(seen, 0));
-  }
-
-  private void run() {
-    if (!gate.isRunning()) {
-      return;
+  /** Returns true if events were due. */
+  private boolean run() {
+    boolean hasFound = false;
+    int largest = BoundedSweep.BATCH_SIZE;
+    while (largest == BoundedSweep.BATCH_SIZE && gate.isRunning()) {
+      unwritten.write();
+      largest = publishEachClass();
+      hasFound |= largest > 0;
     }
-    unwritten.write();
-    BoundedSweep.run(this::publishEachType, MAX_BATCHES);
+    return hasFound;
   }
 
-  /**
-   * Publishes one batch of each due type, so that a backlog of one type does not delay the others.
-   * Returns the size of the largest batch.
-   */
-  private int publishEachType(int limit) {
-    List<EventType> due = events.due();
+  /** Publishes one batch of each due class. Returns the size of the largest batch. */
+  private int publishEachClass() {
+    Map<EventClass, Instant> due = events.due();
     if (due.isEmpty()) {
       return 0;
     }
     int largest = 0;
     try (OutboxPublisher publisher = broker.open()) {
-      for (EventType type : due) {
-        largest = Math.max(largest, publish(publisher, type, limit));
+      for (Map.Entry<EventClass, Instant> first : due.entrySet()) {
+        if (gate.isRunning()) {
+          largest = Math.max(largest, publish(publisher, first.getKey(), first.getValue()));
+        }
       }
     }
     return largest;
   }
 
-  private int publish(OutboxPublisher publisher, EventType type, int limit) {
-    List<DueOutboxEvent> claimed = gate.isRunning() ? events.claim(type, limit) : List.of();
-    if (!claimed.isEmpty()) {
-      Set<Long> published = publisher.publish(claimed);
-      List<Long> refused = new ArrayList<>(claimed.stream().map(DueOutboxEvent::id).toList());
-      refused.removeAll(published);
-      events.published(type, published, refused);
+  private int publish(OutboxPublisher publisher, EventClass due, Instant first) {
+    OutboxService.Claim claim = retry.call(() -> events.claim(due, first, BoundedSweep.BATCH_SIZE));
+    if (!claim.events().isEmpty()) {
+      Set<Long> published = publisher.publish(claim.events());
+      List<AttemptResult> results = new ArrayList<>();
+      for (DueOutboxEvent event : claim.events()) {
+        if (!published.contains(event.id())) {
+          results.add(AttemptResult.returned(event.id()));
+        } else if (due == EventClass.DEAD_LETTER) {
+          results.add(AttemptResult.done(event.id()));
+        }
+      }
+      if (!results.isEmpty()) {
+        retry.run(() -> events.finish(results));
+      }
     }
-    return claimed.size();
+    return claim.found();
   }
 }

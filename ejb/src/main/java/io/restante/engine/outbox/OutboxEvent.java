@@ -2,14 +2,12 @@ package io.restante.engine.outbox;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import jakarta.persistence.Column;
-import jakarta.persistence.Entity;
-import jakarta.persistence.EnumType;
-import jakarta.persistence.Enumerated;
-import jakarta.persistence.Id;
-import jakarta.persistence.Table;
+import io.restante.platform.database.ResultRow;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -17,9 +15,13 @@ import java.util.concurrent.ThreadLocalRandom;
  * when its consumer has carried it out, or DEAD after the last failed attempt. It changes only
  * under the lock of its row. The picture is in docs/internals/state-machines.md.
  */
-@Entity
-@Table(name = "outbox")
-class OutboxEvent {
+final class OutboxEvent {
+  static final String COLUMNS =
+      """
+      o.id, o.event_type, o.subject_type, o.subject_id, o.detail, o.created_at, o.available_at,
+        o.coalesce_key, o.state, o.lease_until, o.attempts, o.generation, o.last_error, o.finished_at\
+      """;
+
   /** The number of failed attempts after which an event is dead. */
   static final int MAX_ATTEMPTS = 10;
 
@@ -29,7 +31,7 @@ class OutboxEvent {
   static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
 
   private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration CONSUMER_TIMEOUT = Duration.ofMinutes(2);
+  static final Duration CONSUMER_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
 
   /** The states of an event. The names are stored. */
@@ -40,46 +42,85 @@ class OutboxEvent {
     DEAD
   }
 
-  @Id private long id;
-
-  @Enumerated(EnumType.STRING)
-  @Column(name = "event_type", updatable = false)
-  private EventType type;
-
-  @Column(name = "subject_type", updatable = false)
-  private String subjectType;
-
-  @Column(name = "subject_id", updatable = false)
-  private long subjectId;
-
-  @Column(updatable = false)
-  private String detail;
-
-  @Enumerated(EnumType.STRING)
-  private State state;
-
-  @Column(name = "created_at", updatable = false)
-  private Instant createdAt;
-
-  @Column(name = "available_at")
+  private final long id;
+  private final EventType type;
+  private final String subjectType;
+  private final long subjectId;
+  private final String detail;
+  private final Instant createdAt;
+  private State state = State.PENDING;
   private Instant availableAt;
-
-  @Column(name = "lease_until")
   private Instant leaseUntil;
-
   private int attempts;
   private int generation;
-
-  @Column(name = "coalesce_key")
   private String coalesceKey;
-
-  @Column(name = "last_error")
   private String lastError;
-
-  @Column(name = "finished_at")
   private Instant finishedAt;
 
-  protected OutboxEvent() {}
+  /** Creates the event that an intent has just inserted. */
+  OutboxEvent(long id, OutboxIntent intent) {
+    this.id = id;
+    type = intent.type();
+    subjectType = intent.subjectType();
+    subjectId = intent.subjectId();
+    detail = intent.detail();
+    createdAt = intent.at();
+    availableAt = intent.dueAt();
+    coalesceKey = intent.coalesceKey();
+  }
+
+  /** Reads the {@link #COLUMNS}. */
+  static OutboxEvent read(ResultRow row) throws SQLException {
+    OutboxEvent event =
+        new OutboxEvent(
+            row.number(),
+            new OutboxIntent(
+                EventType.valueOf(row.text()),
+                row.text(),
+                row.number(),
+                row.text(),
+                row.instant(),
+                row.instant(),
+                row.text()));
+    event.state = State.valueOf(row.text());
+    event.leaseUntil = row.instant();
+    event.attempts = row.integer();
+    event.generation = row.integer();
+    event.lastError = row.text();
+    event.finishedAt = row.instant();
+    return event;
+  }
+
+  /** Returns the values for {@link OutboxStore#save}. */
+  List<?> changeableValues() {
+    return Arrays.asList(
+        id,
+        state.name(),
+        availableAt,
+        leaseUntil,
+        attempts,
+        generation,
+        coalesceKey,
+        lastError,
+        finishedAt);
+  }
+
+  State state() {
+    return state;
+  }
+
+  int attempts() {
+    return attempts;
+  }
+
+  Instant availableAt() {
+    return availableAt;
+  }
+
+  /** Returns null unless the event waits with a key. */
+  String coalesceKey() {
+    return coalesceKey;
+  }
 
   long id() {
     return id;
@@ -89,9 +130,12 @@ class OutboxEvent {
     return new DueOutboxEvent(id, type, subjectId, detail);
   }
 
-  /** Returns true if the event is still to be carried out. */
+  /**
+   * Returns true if a consumer may carry the event out, and end its attempt. An event that waits
+   * with a key has no attempt in flight, so a message or a result for it is late.
+   */
   boolean isOpen() {
-    return state == State.PENDING || state == State.PUBLISHED;
+    return (state == State.PENDING || state == State.PUBLISHED) && coalesceKey == null;
   }
 
   boolean isDead() {
@@ -130,7 +174,9 @@ class OutboxEvent {
   }
 
   /**
-   * Begins an attempt. Until the lease expires, no dispatcher begins another one.
+   * Begins an attempt. The event is PUBLISHED before the broker has it, so that its consumer does
+   * not compete with a second change. The reference to a dead letter has no consumer: it gets a
+   * lease, until which no dispatcher begins another attempt.
    *
    * <p>Removes the coalesce key, so that the next intent with this key is stored as a new event.
    * All transactions that have relied on this event are committed, because each of them had locked
@@ -141,16 +187,10 @@ class OutboxEvent {
     if (!countsOnlyCalls() || leaseUntil == null) {
       attempts++;
     }
-    leaseUntil = now.plus(CLAIM_TIMEOUT);
     coalesceKey = null;
-  }
-
-  /**
-   * Marks the event as published. Its consumer has two minutes. Has no effect if the consumer has
-   * already finished the event.
-   */
-  void published(Instant now) {
-    if (state == State.PENDING && leaseUntil != null) {
+    if (type == EventType.DEAD_LETTER) {
+      leaseUntil = now.plus(CLAIM_TIMEOUT);
+    } else {
       state = State.PUBLISHED;
       leaseUntil = null;
       availableAt = now.plus(CONSUMER_TIMEOUT);
@@ -158,20 +198,8 @@ class OutboxEvent {
   }
 
   /**
-   * Ends an attempt that the broker has refused, and does not count it. The pause until the next
-   * attempt grows with the age of the event.
-   */
-  void unpublished(Instant now) {
-    if (state == State.PENDING && leaseUntil != null) {
-      leaseUntil = null;
-      attempts--;
-      availableAt = now.plus(pause(Duration.between(createdAt, now)));
-    }
-  }
-
-  /**
-   * Ends an attempt on a node that lacks an encryption key, and does not count it. Another node may
-   * have the key.
+   * Ends an attempt, and does not count it. The pause until the next attempt grows with the age of
+   * the event.
    */
   void returnUncounted(Instant now) {
     hold(now.plus(pause(Duration.between(createdAt, now))));
@@ -205,11 +233,6 @@ class OutboxEvent {
     returnUncounted(now);
     lastError = reason;
     coalesceKey = key;
-  }
-
-  /** Returns true if the event has a coalesce key, so that no attempt is in flight. */
-  boolean waitsWithKey() {
-    return coalesceKey != null;
   }
 
   /**

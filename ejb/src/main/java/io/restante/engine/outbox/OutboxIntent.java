@@ -4,7 +4,6 @@ import io.restante.platform.database.BulkInsert;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Set;
 
 /**
  * An event for the outbox: work that follows the commit of the current transaction.
@@ -25,17 +24,15 @@ public record OutboxIntent(
     Instant at,
     Instant dueAt,
     String coalesceKey) {
+  /** The detail of a webhook event that must not delay the others. It is stored. */
+  public static final String BROADCAST = "{\"broadcast\":true}";
+
   private static final short VERSION = 1;
 
   /** Returns an intent without a coalesce key, which is always stored. */
   public static OutboxIntent of(
       EventType type, String subjectType, long subjectId, String detail, Instant at) {
     return new OutboxIntent(type, subjectType, subjectId, detail, at, at, null);
-  }
-
-  /** Returns true if the coalesce key is one of these keys. */
-  boolean isAmong(Set<String> keys) {
-    return coalesceKey != null && keys.contains(coalesceKey);
   }
 
   /** Sets the parameters of {@link OutboxStore#insert}. */

@@ -29,7 +29,8 @@ final class OutboxPublisher implements AutoCloseable {
   }
 
   /**
-   * Publishes all events at once. If the broker refuses this, publishes each event by itself.
+   * Publishes events of one type at once. If the broker refuses this, publishes each event by
+   * itself.
    *
    * @return the ids of the events that the broker has accepted
    */
@@ -54,9 +55,12 @@ final class OutboxPublisher implements AutoCloseable {
 
   private boolean send(List<DueOutboxEvent> events) {
     try {
-      for (DueOutboxEvent event : events) {
-        Queue queue = queues.computeIfAbsent(OutboxMessages.queue(event), context::createQueue);
-        producer.send(queue, OutboxMessages.of(context, event));
+      if (events.get(0).type() == EventType.DEAD_LETTER) {
+        for (DueOutboxEvent event : events) {
+          producer.send(queueOf(event), OutboxMessages.ofReference(context, event));
+        }
+      } else {
+        producer.send(queueOf(events.get(0)), OutboxMessages.ofBatch(context, events));
       }
       context.commit();
       return true;
@@ -65,6 +69,10 @@ final class OutboxPublisher implements AutoCloseable {
       rollBack();
       return false;
     }
+  }
+
+  private Queue queueOf(DueOutboxEvent event) {
+    return queues.computeIfAbsent(OutboxMessages.queue(event), context::createQueue);
   }
 
   private void rollBack() {

@@ -24,6 +24,7 @@ class OutboxRedriver implements DeadLetterRedriver {
     Optional<OutboxEvent> dead =
         store.lock(reference.id()).filter(event -> event.isDead(reference.generation()));
     dead.ifPresent(event -> event.retry(clock.instant()));
+    store.save(dead.stream().toList());
     return dead.isPresent();
   }
 

@@ -1,17 +1,17 @@
 package io.restante.engine.outbox;
 
 import io.restante.platform.database.BulkInsert;
+import io.restante.platform.database.BulkUpdate;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.OldestEntryFinder;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.TimeIndex;
-import io.restante.platform.database.entity.EntityLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.FlushModeType;
 import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -42,41 +42,80 @@ class OutboxStore {
               + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?)",
           OutboxIntent::bindTo);
 
-  private static final String LOCK =
-      """
-      SELECT o.* FROM JSON_TABLE(:ids, '$[*]' COLUMNS (id BIGINT PATH '$')) k
-        STRAIGHT_JOIN outbox o FORCE INDEX (PRIMARY) ON o.id = k.id FOR UPDATE
-      """;
+  private static final String IDS =
+      "JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k"
+          + " STRAIGHT_JOIN outbox o FORCE INDEX (PRIMARY) ON o.id = k.id";
+
+  private static final String SELECT = "SELECT " + OutboxEvent.COLUMNS + " FROM ";
+  private static final SqlStatement READ = new SqlStatement(SELECT + IDS);
+  private static final SqlStatement LOCK = new SqlStatement(SELECT + IDS + " FOR UPDATE");
+  private static final SqlStatement DELETE = new SqlStatement("DELETE o FROM " + IDS);
+
+  private static final SqlStatement LOCK_UNFINISHED =
+      new SqlStatement("SELECT o.id FROM " + IDS + " WHERE o.finished_at IS NULL FOR UPDATE");
+
+  private static final SqlStatement MARK_DONE =
+      new SqlStatement(
+          "UPDATE "
+              + IDS
+              + " SET o.state = 'DONE', o.finished_at = ?, o.lease_until = NULL,"
+              + " o.coalesce_key = NULL, o.last_error = NULL");
+
+  private static final BulkUpdate SAVE =
+      new BulkUpdate(
+          "outbox o",
+          """
+          id BIGINT
+          state VARCHAR(16)
+          available_at DATETIME(3)
+          lease_until DATETIME(3)
+          attempts INT
+          generation INT
+          coalesce_key VARCHAR(64)
+          last_error VARCHAR(32)
+          finished_at DATETIME(3)
+          """);
 
   private static final String DUE =
+      SELECT
+          + """
+          outbox o FORCE INDEX (outbox_due)
+            WHERE %so.due_at >= ? AND o.due_at <= ? AND o.state = ?
+              AND (o.lease_until IS NULL OR o.lease_until <= ?)
+            ORDER BY o.due_at LIMIT ? FOR UPDATE SKIP LOCKED
+          """;
+
+  private static final String NEWEST_DEAD =
+      SELECT + "outbox o WHERE o.state = 'DEAD' ORDER BY o.finished_at DESC, o.id DESC LIMIT ?";
+
+  private static final String PUBLISHED =
       """
-      SELECT o.* FROM outbox o FORCE INDEX (outbox_due)
-        WHERE o.event_type = :type AND o.due_at >= :first AND o.due_at <= :now AND o.state = :state
-          AND (o.lease_until IS NULL OR o.lease_until <= :now)
-        ORDER BY o.due_at LIMIT :limit FOR UPDATE SKIP LOCKED
+      SELECT COUNT(*) FROM (SELECT 1 FROM outbox o FORCE INDEX (outbox_due)
+        WHERE %so.due_at > ? AND o.due_at <= ? AND o.state = 'PUBLISHED' LIMIT ?) p
       """;
 
-  private static final SqlStatement PUBLISHED =
-      new SqlStatement(
-          """
-          SELECT COUNT(*) FROM
-            (SELECT 1 FROM outbox o FORCE INDEX (outbox_due)
-              WHERE o.event_type = ? AND o.due_at > ? AND o.state = 'PUBLISHED' LIMIT ?) p
-          """);
-
-  private static final SqlStatement WAITING =
-      new SqlStatement(
-          """
-          SELECT o.coalesce_key FROM JSON_TABLE(?, '$[*]' COLUMNS
-              (coalesce_key VARCHAR(64) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k
-            STRAIGHT_JOIN outbox o FORCE INDEX (outbox_coalesce_key) ON o.coalesce_key = k.coalesce_key
-            FOR UPDATE
-          """);
+  private static final String WAITING =
+      """
+      SELECT o.coalesce_key FROM JSON_TABLE(?, '$[*]' COLUMNS
+          (coalesce_key VARCHAR(64) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k
+        STRAIGHT_JOIN outbox o FORCE INDEX (outbox_coalesce_key) ON o.coalesce_key = k.coalesce_key
+        FOR UPDATE
+      """;
 
   private static final SqlStatement BRING_FORWARD =
       new SqlStatement(
-          "UPDATE outbox FORCE INDEX (outbox_coalesce_key) SET available_at = ?"
-              + " WHERE coalesce_key = ? AND available_at > ?");
+          """
+          UPDATE JSON_TABLE(?, '$[*]' COLUMNS (
+              coalesce_key VARCHAR(64) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[0]',
+              latest DATETIME(3) PATH '$[1]')) k
+            STRAIGHT_JOIN outbox o FORCE INDEX (outbox_coalesce_key) ON o.coalesce_key = k.coalesce_key
+            SET o.available_at = k.latest WHERE o.available_at > k.latest
+          """);
+
+  private static final SqlStatement ALL =
+      new SqlStatement(
+          "SELECT o.event_type, o.state, COUNT(*), MIN(o.created_at) FROM outbox o"
+              + " GROUP BY o.event_type, o.state ORDER BY o.event_type, o.state");
 
   /** The condition has all types, because the index has the type before the time. */
   private static final SqlStatement UNFINISHED =
@@ -93,16 +132,16 @@ class OutboxStore {
                       .map(type -> "'" + type + "'")
                       .collect(Collectors.joining(", "))));
 
-  private static final TimeIndex DONE = finished(OutboxEvent.State.DONE);
+  static final TimeIndex DONE = finished(OutboxEvent.State.DONE);
   private static final TimeIndex DEAD = finished(OutboxEvent.State.DEAD);
-  private static final Map<EventType, TimeIndex> DUE_BY_TYPE =
+  static final Map<EventType, TimeIndex> DUE_BY_TYPE =
       Stream.of(EventType.values())
           .collect(
               Collectors.toMap(
-                  type -> type,
-                  type ->
-                      TimeIndex.of(
-                          "outbox", "outbox_due", "due_at", "event_type = '" + type + "' AND ")));
+                  type -> type, type -> TimeIndex.of("outbox", "outbox_due", "due_at", of(type))));
+
+  private static final Map<EventClass, TimeIndex> DUE_BY_CLASS =
+      Stream.of(EventClass.values()).collect(Collectors.toMap(each -> each, EventClass::dueTimes));
 
   @PersistenceContext private EntityManager entities;
   @Inject private OldestEntryFinder oldestEntries;
@@ -112,67 +151,100 @@ class OutboxStore {
     INSERT.run(entities, intents);
   }
 
-  /** Writes the changes of locked events, so that the next statements see them. */
-  void flush() {
-    entities.flush();
+  /** Writes the changes of locked events. */
+  void save(Collection<OutboxEvent> events) {
+    SAVE.run(entities, events, OutboxEvent::changeableValues);
+  }
+
+  /** Marks locked events as done. */
+  void markDone(SortedSet<Long> ids, Instant now) {
+    if (!ids.isEmpty()) {
+      MARK_DONE.execute(entities, JsonList.ofIds(ids), now);
+    }
+  }
+
+  /** Deletes locked events. */
+  void delete(Collection<Long> ids) {
+    if (!ids.isEmpty()) {
+      DELETE.execute(entities, JsonList.ofIds(ids));
+    }
   }
 
   /** Locks the waiting events that have coalesce keys, and returns their keys. Skips nulls. */
   Set<String> lockWaiting(Stream<String> coalesceKeys) {
-    SortedSet<String> keys =
-        coalesceKeys.filter(Objects::nonNull).collect(Collectors.toCollection(TreeSet::new));
-    return keys.isEmpty()
-        ? Set.of()
-        : new HashSet<>(
-            WAITING.list(
-                entities, ResultRow::text, JsonList.of(keys, (key, json) -> json.write(key))));
+    return lockKeys(WAITING, coalesceKeys);
   }
 
-  /** Makes the locked event with a coalesce key due at a time, unless it is due earlier. */
-  void bringForward(String coalesceKey, Instant latest) {
-    BRING_FORWARD.execute(entities, latest, coalesceKey, latest);
+  private Set<String> lockKeys(String query, Stream<String> coalesceKeys) {
+    SortedSet<String> keys =
+        coalesceKeys.filter(Objects::nonNull).collect(Collectors.toCollection(TreeSet::new));
+    Set<String> locked = new HashSet<>();
+    if (!keys.isEmpty()) {
+      String json = JsonList.of(keys, (key, list) -> list.write(key));
+      locked.addAll(new SqlStatement(query).list(entities, ResultRow::text, json));
+    }
+    return locked;
+  }
+
+  /** Makes the locked event with each coalesce key due at a time, unless it is due earlier. */
+  void bringForward(Map<String, Instant> latest) {
+    if (!latest.isEmpty()) {
+      BRING_FORWARD.execute(
+          entities,
+          JsonList.of(
+              latest.entrySet(),
+              (entry, json) ->
+                  JsonList.write(json.writeStartArray().write(entry.getKey()), entry.getValue())
+                      .writeEnd()));
+    }
   }
 
   /** Locks those events that exist. Waits for other transactions. */
-  @SuppressWarnings("unchecked")
   List<OutboxEvent> lock(SortedSet<Long> ids) {
+    return LOCK.list(entities, OutboxEvent::read, JsonList.ofIds(ids));
+  }
+
+  /** Locks events, and returns the ids of those that are not finished. */
+  List<Long> lockUnfinished(SortedSet<Long> ids) {
     return ids.isEmpty()
         ? List.of()
-        : entities
-            .createNativeQuery(LOCK, OutboxEvent.class)
-            .setFlushMode(FlushModeType.COMMIT)
-            .setParameter("ids", JsonList.ofIds(ids))
-            .getResultList();
+        : LOCK_UNFINISHED.list(entities, ResultRow::number, JsonList.ofIds(ids));
+  }
+
+  /** Returns since when the first event of a class is due or claimed. Takes no lock. */
+  Optional<Instant> firstDue(EventClass events, Instant now) {
+    return oldestEntries.find(DUE_BY_CLASS.get(events), now);
+  }
+
+  /** Locks due events, except those that another transaction has locked or claimed. */
+  List<OutboxEvent> lockDue(EventClass events, Instant first, Instant now, int limit) {
+    return lockDue(events.condition(), OutboxEvent.State.PENDING, first, now, limit);
   }
 
   /**
-   * Locks due events of a state, except those that another transaction has locked or claimed.
-   *
-   * @param state PENDING, or PUBLISHED for events that were not carried out in time
+   * Locks the keys of locked events, and leaves out the events whose key a submit has locked. That
+   * submit waits for the row, so a change of the key would be a deadlock.
    */
-  List<OutboxEvent> lockDue(OutboxEvent.State state, EventType type, Instant now, int limit) {
+  List<OutboxEvent> withFreeKeys(List<OutboxEvent> locked) {
+    Set<String> free =
+        lockKeys(WAITING + " SKIP LOCKED", locked.stream().map(OutboxEvent::coalesceKey));
+    return locked.stream()
+        .filter(event -> event.coalesceKey() == null || free.contains(event.coalesceKey()))
+        .toList();
+  }
+
+  /** Locks published events that were not carried out in time, unless they are locked. */
+  List<OutboxEvent> lockLate(EventType type, Instant now, int limit) {
     return oldestEntries
         .find(DUE_BY_TYPE.get(type), now)
-        .map(first -> lockDue(state, type, first, now, limit))
+        .map(first -> lockDue(of(type), OutboxEvent.State.PUBLISHED, first, now, limit))
         .orElse(List.of());
   }
 
-  @SuppressWarnings("unchecked")
   private List<OutboxEvent> lockDue(
-      OutboxEvent.State state, EventType type, Instant first, Instant now, int limit) {
-    return entities
-        .createNativeQuery(DUE, OutboxEvent.class)
-        .setParameter("state", state.name())
-        .setParameter("type", type.name())
-        .setParameter("first", first)
-        .setParameter("now", now)
-        .setParameter("limit", limit)
-        .getResultList();
-  }
-
-  /** Returns true if an event of the type is due or claimed. Takes no lock. */
-  boolean anyDue(EventType type, Instant now) {
-    return oldestEntries.find(DUE_BY_TYPE.get(type), now).isPresent();
+      String condition, OutboxEvent.State state, Instant first, Instant now, int limit) {
+    return new SqlStatement(DUE.formatted(condition))
+        .list(entities, OutboxEvent::read, first, now, state.name(), now, limit);
   }
 
   /**
@@ -180,28 +252,30 @@ class OutboxStore {
    * were not carried out in time.
    */
   int published(EventType type, Instant now, int limit) {
-    return PUBLISHED.list(entities, ResultRow::integer, type.name(), now, limit).get(0);
+    return published(of(type), now, limit);
   }
 
-  /** Reads an event without a lock. It may change at any time. */
-  Optional<OutboxEvent> read(long id) {
-    return Optional.ofNullable(EntityLookup.find(entities, OutboxEvent.class, id));
+  /** Does the same for a class. This costs more, because it reads the rows. */
+  int published(EventClass events, Instant now, int limit) {
+    return published(events.condition(), now, limit);
   }
 
-  /** Returns an event that this transaction has locked. */
-  OutboxEvent locked(long id) {
-    return EntityLookup.find(entities, OutboxEvent.class, id);
+  private int published(String condition, Instant now, int limit) {
+    // The clocks of the nodes may differ.
+    Instant latest = now.plus(OutboxEvent.CONSUMER_TIMEOUT).plusSeconds(10);
+    return new SqlStatement(PUBLISHED.formatted(condition))
+        .list(entities, ResultRow::integer, now, latest, limit)
+        .get(0);
   }
 
-  List<OutboxState.Count> count(Collection<OutboxEvent.State> states) {
-    return entities
-        .createQuery(
-            "select new io.restante.engine.outbox.OutboxState$Count(o.type, cast(o.state as string),"
-                + " count(o), min(o.createdAt)) from OutboxEvent o where o.state in :states"
-                + " group by o.type, o.state order by o.type, o.state",
-            OutboxState.Count.class)
-        .setParameter("states", states)
-        .getResultList();
+  /** Reads those events that exist, without a lock. They may change at any time. */
+  List<OutboxEvent> read(Collection<Long> ids) {
+    return READ.list(entities, OutboxEvent::read, JsonList.ofIds(ids));
+  }
+
+  /** Counts all events, by type and state. */
+  List<OutboxState.Count> countAll() {
+    return ALL.list(entities, OutboxStore::count);
   }
 
   /** Counts the events that are not done, by type and state. */
@@ -211,36 +285,33 @@ class OutboxStore {
             .flatMap(index -> oldestEntries.find(index, now).stream())
             .min(Comparator.naturalOrder())
             .orElse(now);
-    return UNFINISHED.list(
-        entities,
-        row ->
-            new OutboxState.Count(
-                EventType.valueOf(row.text()), row.text(), row.number(), row.instant()),
-        first);
+    return UNFINISHED.list(entities, OutboxStore::count, first);
   }
 
   List<OutboxEvent> newestDead(int limit) {
-    return entities
-        .createQuery(
-            "select o from OutboxEvent o where o.state = :dead order by o.finishedAt desc,"
-                + " o.id desc",
-            OutboxEvent.class)
-        .setParameter("dead", OutboxEvent.State.DEAD)
-        .setMaxResults(limit)
-        .getResultList();
+    return new SqlStatement(NEWEST_DEAD).list(entities, OutboxEvent::read, limit);
   }
 
   Optional<OutboxEvent> find(long id) {
-    return Optional.ofNullable(EntityLookup.find(entities, OutboxEvent.class, id));
+    return read(List.of(id)).stream().findFirst();
   }
 
   Optional<OutboxEvent> lock(long id) {
-    return Optional.ofNullable(EntityLookup.lock(entities, OutboxEvent.class, id));
+    return lock(new TreeSet<>(List.of(id))).stream().findFirst();
   }
 
   int prune(OutboxEvent.State state, Instant finishedUntil, int limit) {
     return oldestEntries.delete(
         state == OutboxEvent.State.DONE ? DONE : DEAD, finishedUntil, limit);
+  }
+
+  private static OutboxState.Count count(ResultRow row) throws SQLException {
+    return new OutboxState.Count(
+        EventType.valueOf(row.text()), row.text(), row.number(), row.instant());
+  }
+
+  private static String of(EventType type) {
+    return "event_type = '" + type + "' AND ";
   }
 
   private static TimeIndex finished(OutboxEvent.State state) {

@@ -1,14 +1,14 @@
 package io.restante.engine.outbox;
 
-import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.database.TimeIndex;
 import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import java.time.Duration;
 
 /** The periodic tasks that publish, reconcile, prune and count outbox events. */
 @ApplicationScoped
 class OutboxTasks {
-  private static final int RECONCILED_BATCHES = 20;
 
   /**
    * Publishes events that are due. Commits on this node do that at once. The task finds events that
@@ -16,7 +16,11 @@ class OutboxTasks {
    */
   @Produces
   MaintenanceTask publish(OutboxDispatch dispatch) {
-    return MaintenanceTask.at("*", "publish outbox events", dispatch::publishSoon);
+    MaintenanceTask task = MaintenanceTask.at("*", "publish outbox events", dispatch::publishSoon);
+    for (TimeIndex due : OutboxStore.DUE_BY_TYPE.values()) {
+      task = task.withDueRows(due, Duration.ZERO);
+    }
+    return task;
   }
 
   /**
@@ -25,16 +29,15 @@ class OutboxTasks {
    */
   @Produces
   MaintenanceTask reconcile(OutboxService events) {
-    return MaintenanceTask.at(
-            "9/10",
-            "reconcile outbox events",
-            () -> BoundedSweep.run(events::reconcile, RECONCILED_BATCHES))
+    return MaintenanceTask.inBatches(
+            "9/10", "reconcile outbox events", budget -> budget.repeat(events::reconcile))
         .urgent();
   }
 
   @Produces
-  MaintenanceTask prune(OutboxService events) {
-    return MaintenanceTask.deleting("3/10", "delete finished outbox events", events::prune);
+  MaintenanceTask prune(OutboxService events, OutboxConfig config) {
+    return MaintenanceTask.deleting("3/10", "delete finished outbox events", events::prune)
+        .withDueRows(OutboxStore.DONE, config.doneMaxAge());
   }
 
   @Produces

@@ -28,8 +28,7 @@ public enum TemporaryResource {
   /** How often a node renews the temporary resources of its consumers. */
   public static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
-  /** The maximum number of resources that one run of a task deletes. */
-  private static final int MAX_DELETIONS = 100;
+  private static final int DELETIONS_BETWEEN_PAUSES = 100;
 
   private final String table;
 
@@ -67,13 +66,14 @@ public enum TemporaryResource {
    * @param deleteOne returns false if none is left
    */
   public static MaintenanceTask task(String name, BooleanSupplier deleteOne) {
-    return MaintenanceTask.at(
+    return MaintenanceTask.inBatches(
         "6/10",
         name,
-        () -> {
+        budget -> {
           int deleted = 0;
-          while (deleted < MAX_DELETIONS && deleteOne.getAsBoolean()) {
-            deleted++;
+          boolean goesOn = true;
+          while (goesOn && deleteOne.getAsBoolean()) {
+            goesOn = ++deleted % DELETIONS_BETWEEN_PAUSES != 0 || budget.allowsMore();
           }
         });
   }

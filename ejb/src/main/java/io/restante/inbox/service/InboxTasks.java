@@ -1,6 +1,5 @@
 package io.restante.inbox.service;
 
-import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -11,7 +10,6 @@ import org.jboss.logging.Logger;
 class InboxTasks {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.inbox.InboxTasks");
-  private static final int MAX_BATCHES = 100;
 
   /** Deletes old records of completed, open and dead messages. */
   @Produces
@@ -23,13 +21,14 @@ class InboxTasks {
               + " may be handled twice. Raise restante.inbox.completed.max-age.",
           config.longestRedelivery(), config.completedMaxAge());
     }
-    return MaintenanceTask.at(
-        "9/10",
-        "purge the inbox",
-        () -> {
-          for (InboxStore.PurgeCategory sweep : InboxStore.PurgeCategory.values()) {
-            BoundedSweep.run(limit -> transactions.sweep(sweep, limit), MAX_BATCHES);
-          }
-        });
+    return MaintenanceTask.inBatches(
+            "9/10",
+            "purge the inbox",
+            budget -> {
+              for (InboxStore.PurgeCategory sweep : InboxStore.PurgeCategory.values()) {
+                budget.repeat(limit -> transactions.sweep(sweep, limit));
+              }
+            })
+        .withDueRows(InboxTransaction.COMPLETED, config.completedMaxAge());
   }
 }

@@ -21,8 +21,7 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class InboxTransaction {
   /** The rows of other messages need no such index, because there are few of them. */
-  private static final TimeIndex COMPLETED =
-      TimeIndex.of("inbox", "inbox_completed_at", "completed_at");
+  static final TimeIndex COMPLETED = TimeIndex.of("inbox", "inbox_completed_at", "completed_at");
 
   @Inject private InboxStore store;
   @Inject private OldestEntryFinder oldestEntries;

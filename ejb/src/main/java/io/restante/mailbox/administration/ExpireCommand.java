@@ -4,18 +4,18 @@ import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.pipeline.RequestSize;
 import io.restante.mailbox.service.LockedMailboxes;
 import io.restante.mailbox.service.MailboxCommand;
-import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.Identity;
+import java.util.List;
 
 /**
- * A command that removes at most {@code limit} expired envelopes of a mailbox. It runs in the same
- * lanes as other writes, so it never competes with writes of this node for the row lock.
+ * A command that removes expired envelopes of a mailbox, and returns how many. It only announces
+ * them, because {@link LockedMailboxes} removes the expired ones among all that a batch names. It
+ * runs in the same lanes as other writes, so it never competes with this node for the row lock.
  */
-record ExpireCommand(long mailboxId, int limit) implements MailboxCommand<Integer> {
-  private static final int BYTES = 256;
-
+record ExpireCommand(long mailboxId, List<Identity> envelopes) implements MailboxCommand<Integer> {
   @Override
   public RequestSize size() {
-    return new RequestSize(limit, BYTES);
+    return new RequestSize(envelopes.size(), envelopes.size() * DEFAULT_SIZE.bytes());
   }
 
   /** Returns false, because the next run of the timer tries again. */
@@ -25,12 +25,12 @@ record ExpireCommand(long mailboxId, int limit) implements MailboxCommand<Intege
   }
 
   @Override
+  public void announce(UnitOfWork work) {
+    envelopes.forEach(LockedMailboxes.of(work)::expect);
+  }
+
+  @Override
   public Integer execute(UnitOfWork work) {
-    LockedMailboxes mailboxes = LockedMailboxes.of(work);
-    Mailbox mailbox = mailboxes.mailbox(mailboxId);
-    int expired = mailboxes.sweepExpired(mailbox, limit);
-    return expired < limit
-        ? expired + mailboxes.sweepQuarantine(mailbox, limit - expired)
-        : expired;
+    return (int) envelopes.stream().filter(LockedMailboxes.of(work)::hasExpired).count();
   }
 }

@@ -3,10 +3,13 @@ package io.restante.mailbox.administration;
 import io.restante.engine.notification.ArrivalCounterColumn;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.mailbox.service.ReceiverActivity;
-import io.restante.platform.database.BoundedSweep;
+import io.restante.mailbox.store.EnvelopeStore;
+import io.restante.mailbox.store.MailboxConfig;
+import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import java.time.Duration;
 
 /**
  * The periodic tasks of mailboxes: they expire envelopes, prune tombstones, and store receiver
@@ -14,7 +17,6 @@ import jakarta.enterprise.inject.Produces;
  */
 @ApplicationScoped
 class MailboxTasks {
-  private static final int RECEIVER_BATCHES = 100;
 
   @Produces
   ArrivalCounterColumn arrivals() {
@@ -23,20 +25,23 @@ class MailboxTasks {
 
   @Produces
   MaintenanceTask expire(EnvelopeExpirer expirer) {
-    return MaintenanceTask.at("*/5", "expire envelopes", expirer::expire);
+    return MaintenanceTask.inBatches("*/5", "expire envelopes", expirer::expire)
+        .withDueRows(PendingEnvelopeStore.REMOVABLE, Duration.ZERO);
   }
 
   @Produces
-  MaintenanceTask prune(TombstoneService tombstones) {
-    return MaintenanceTask.deleting(
-        "*/10", "delete old tombstones", tombstones::pruneByConfiguration);
+  MaintenanceTask prune(TombstoneService tombstones, MailboxConfig config) {
+    MaintenanceTask task =
+        MaintenanceTask.deleting("*/10", "delete old tombstones", tombstones::pruneByConfiguration);
+    return config
+        .tombstoneMaxAge()
+        .map(maxAge -> task.withDueRows(EnvelopeStore.TOMBSTONES_BY_AGE, maxAge))
+        .orElse(task);
   }
 
   @Produces
   MaintenanceTask saveReceivers(ReceiverActivity receivers) {
-    return MaintenanceTask.at(
-        "8/10",
-        "store when receivers were seen",
-        () -> BoundedSweep.run(receivers::save, RECEIVER_BATCHES));
+    return MaintenanceTask.inBatches(
+        "8/10", "store when receivers were seen", budget -> budget.repeat(receivers::save));
   }
 }

@@ -1,15 +1,19 @@
 package io.restante.mailbox.service;
 
-import io.restante.engine.command.CommandBus;
+import io.restante.engine.command.BackgroundCommands;
 import io.restante.engine.outbox.DueOutboxEvent;
+import io.restante.engine.outbox.FailedAttemptBuffer;
 import io.restante.engine.outbox.OutboxConsumer;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * The consumer that delivers acknowledgements. Its command stores the envelope and marks the event
- * as done in one transaction.
+ * The consumer that delivers acknowledgements. Each event has a command, which stores the envelope
+ * and marks the event as done. The commands share their transactions, and each fails alone.
  */
 @MessageDriven(
     activationConfig = {
@@ -20,13 +24,30 @@ import jakarta.inject.Inject;
       @ActivationConfigProperty(propertyName = "threadPoolMaxSize", propertyValue = "16")
     })
 public class AcknowledgementConsumer extends OutboxConsumer {
-  @Inject private CommandBus commands;
+  @Inject private BackgroundCommands commands;
+  @Inject private FailedAttemptBuffer failures;
 
   @Override
-  protected void carryOut(DueOutboxEvent event) {
-    commands
-        .run(new DeliverAcknowledgementCommand(event.id(), AcknowledgementEvent.from(event)))
-        .toCompletableFuture()
-        .join();
+  protected void carryOut(List<DueOutboxEvent> batch) {
+    List<DeliverAcknowledgementCommand> deliveries = new ArrayList<>();
+    for (DueOutboxEvent event : batch) {
+      try {
+        deliveries.add(
+            new DeliverAcknowledgementCommand(event.id(), AcknowledgementEvent.from(event)));
+      } catch (RuntimeException damaged) {
+        failures.add(event.id(), damaged);
+      }
+    }
+    List<CompletableFuture<Boolean>> outcomes = commands.run(deliveries);
+    for (int i = 0; i < deliveries.size(); i++) {
+      long eventId = deliveries.get(i).eventId();
+      outcomes
+          .get(i)
+          .exceptionally(
+              failure -> {
+                failures.add(eventId, failure);
+                return false;
+              });
+    }
   }
 }

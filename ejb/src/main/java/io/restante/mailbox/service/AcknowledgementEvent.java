@@ -7,9 +7,9 @@ import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxNames;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
+import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.time.Instant;
 
@@ -24,8 +24,11 @@ record AcknowledgementEvent(long target, String acknowledger, String messageId) 
   private static final String ACKNOWLEDGER = "acknowledger";
   private static final String MESSAGE_ID = "messageId";
 
+  /** The static methods of {@code Json} would search for the provider in each call. */
+  private static final JsonProvider JSON = JsonProvider.provider();
+
   static AcknowledgementEvent from(DueOutboxEvent event) {
-    try (JsonReader reader = Json.createReader(new StringReader(event.detail()))) {
+    try (JsonReader reader = JSON.createReader(new StringReader(event.detail()))) {
       JsonObject detail = reader.readObject();
       return new AcknowledgementEvent(
           event.subjectId(), detail.getString(ACKNOWLEDGER), detail.getString(MESSAGE_ID));
@@ -34,7 +37,7 @@ record AcknowledgementEvent(long target, String acknowledger, String messageId) 
 
   OutboxIntent intent(Instant now) {
     JsonObject detail =
-        Json.createObjectBuilder()
+        JSON.createObjectBuilder()
             .add(ACKNOWLEDGER, acknowledger)
             .add(MESSAGE_ID, messageId)
             .build();

@@ -18,7 +18,6 @@ import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A reader of mailboxes that takes no locks. It reads in the caller's transaction, if there is one.
@@ -105,10 +104,6 @@ public class EnvelopeReader {
       return pending.count(mailboxId, now);
     }
     return pending.count(mailboxId, SenderIds.require(sender), now);
-  }
-
-  public Set<Long> mailboxesWithExpired(int limit) {
-    return pending.mailboxesWithExpired(clock.instant(), limit);
   }
 
   /**

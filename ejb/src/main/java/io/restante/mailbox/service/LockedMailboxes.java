@@ -17,7 +17,6 @@ import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
-import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxSpace;
 import io.restante.mailbox.store.PageByteLimit;
 import io.restante.mailbox.store.PendingEnvelopeStore;
@@ -58,12 +57,11 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final MailboxStores stores;
   private final UnitOfWork work;
   private final SenderCounters senders;
+  private final ReferencedMailboxes referenced;
+  private final WakeUpIntents wakeUps;
   private final Set<Identity> expected = new HashSet<>();
   private final Map<Identity, MailboxAddress> finalizing = new HashMap<>();
   private final Map<Long, MailboxSpace> neededRooms = new HashMap<>();
-
-  /** The mailboxes of {@code acknowledgeTo}. After {@link #read}, only the deleted ones. */
-  private final Set<Long> unconfirmed = new HashSet<>();
 
   private final Map<Long, Mailbox> mailboxes = new HashMap<>();
   private final Map<Identity, EnvelopeHead> heads = new HashMap<>();
@@ -72,8 +70,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final Map<Identity, Tombstone> tombstones = new HashMap<>();
   private final Map<Identity, EnvelopeHead> quarantined = new HashMap<>();
   private final Set<Long> withNewEnvelopes = new LinkedHashSet<>();
-  private final Set<Long> toWake = new HashSet<>();
-  private final Set<Long> nearlyFilled = new HashSet<>();
+  private final Set<Identity> expired = new HashSet<>();
+  private final Map<Long, String> domainNames = new HashMap<>();
   private final SortedSet<Long> changed = new TreeSet<>();
   private final Map<Identity, StoredEnvelope> accepted = new LinkedHashMap<>();
   private final List<EnvelopeHead> toDelete = new ArrayList<>();
@@ -85,6 +83,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     this.stores = stores;
     this.work = work;
     this.senders = new SenderCounters(stores.senders());
+    this.referenced = new ReferencedMailboxes(stores.mailboxes());
+    this.wakeUps = new WakeUpIntents(stores.wakeUps(), senders);
   }
 
   /** Returns the mailboxes of a unit of work. */
@@ -105,11 +105,11 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   /** Announces the mailbox of an {@code acknowledgeTo}, which is not locked. */
   void expectReferenced(long mailboxId) {
-    unconfirmed.add(mailboxId);
+    referenced.expect(mailboxId);
   }
 
   /** Announces an envelope whose body no command needs. */
-  void expect(Identity identity) {
+  public void expect(Identity identity) {
     expected.add(identity);
   }
 
@@ -124,11 +124,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     stores.mailboxes().lock(ids, waiting).forEach(mailbox -> mailboxes.put(mailbox.id(), mailbox));
     return waiting
         ? Set.of()
-        : UnitOfWorkParticipant.skipped(ids, mailboxes.keySet().stream(), this::existing);
-  }
-
-  private List<Long> existing(Collection<Long> ids) {
-    return stores.mailboxes().entries(ids).stream().map(MailboxEntry::id).toList();
+        : UnitOfWorkParticipant.skipped(
+            ids, mailboxes.keySet().stream(), stores.mailboxes()::existing);
   }
 
   @Override
@@ -138,20 +135,17 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   @Override
   public Stream<ResourceId> deletedReferences() {
-    return unconfirmed.stream().map(ResourceKind.MAILBOX::resource);
+    return referenced.deleted().stream().map(ResourceKind.MAILBOX::resource);
   }
 
   /** Returns true if a mailbox of {@link #expectReferenced} was deleted. The id may be null. */
   boolean isDeletedReference(Long mailboxId) {
-    return unconfirmed.contains(mailboxId);
+    return referenced.deleted().contains(mailboxId);
   }
 
   @Override
   public void read() {
-    unconfirmed.removeAll(mailboxes.keySet());
-    if (!unconfirmed.isEmpty()) {
-      existing(unconfirmed).forEach(unconfirmed::remove);
-    }
+    referenced.read(mailboxes.keySet());
     long share = PageByteLimit.PULL.limit() / Math.max(1, finalizing.size());
     EnvelopeStore.LookupResult found =
         stores.envelopes().find(expected, finalizing.keySet(), share);
@@ -175,10 +169,17 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   /** Removes expired envelopes whose identities the commands name. */
   private void removeExpired() {
-    expire(
+    List<EnvelopeHead> found =
         heads.values().stream()
             .filter(head -> head.isExpired(now()) && isConsistent(head.mailboxId()))
-            .toList());
+            .toList();
+    expire(found);
+    found.forEach(head -> expired.add(head.identity()));
+  }
+
+  /** Returns true if an announced envelope was removed before the first command. */
+  public boolean hasExpired(Identity identity) {
+    return expired.contains(identity);
   }
 
   /** Removes expired envelopes if a mailbox or a share has no room for the new ones. */
@@ -246,7 +247,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   /** Reads the name of the domain of a locked mailbox. */
   String domainOf(Mailbox mailbox) {
-    return stores.mailboxes().address(mailbox.id()).orElseThrow().domain();
+    return domainNames.computeIfAbsent(
+        mailbox.domainId(), id -> stores.mailboxes().address(mailbox.id()).orElseThrow().domain());
   }
 
   MailboxConfig config() {
@@ -284,10 +286,10 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   /** Removes up to {@code limit} expired envelopes of the mailbox. Returns how many. */
   public int sweepExpired(Mailbox mailbox, int limit) {
     writeEnvelopes();
-    List<EnvelopeHead> expired = stores.pending().expired(mailbox.id(), now(), limit);
-    expire(expired);
+    List<EnvelopeHead> found = stores.pending().expired(mailbox.id(), now(), limit);
+    expire(found);
     writeEnvelopes();
-    return expired.size();
+    return found.size();
   }
 
   /** Removes up to {@code limit} expired envelopes from quarantine. Returns how many. */
@@ -302,11 +304,12 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   /** Stores a new envelope. The caller has checked that the mailbox allows it and has room. */
   EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft) {
-    if (mailbox.isWokenBy(draft)) {
-      toWake.add(mailbox.id());
-    } else if (mailbox.isServedByWebhook() && comesNearLimit(mailbox, draft)) {
-      nearlyFilled.add(mailbox.id());
-    }
+    return accept(mailbox, draft, false);
+  }
+
+  /** Does the same for an envelope whose request may be a broadcast: see {@link WakeUpIntents}. */
+  EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft, boolean isBroadcast) {
+    wakeUps.add(mailbox, draft, isBroadcast);
     StoredEnvelope envelope = mailbox.accept(draft, now(), config().maxTtl());
     EnvelopeHead head = envelope.head();
     accepted.put(head.identity(), envelope);
@@ -315,15 +318,6 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     changed.add(mailbox.id());
     withNewEnvelopes.add(mailbox.id());
     return head;
-  }
-
-  /** Returns true if a new envelope brings its mailbox, or its sender, near a limit. */
-  private boolean comesNearLimit(Mailbox mailbox, EnvelopeDraft draft) {
-    MailboxSpace more = new MailboxSpace(1, draft.body().length());
-    MailboxSpace before = mailbox.pending();
-    return (!mailbox.isNearQuota(before) && mailbox.isNearQuota(before.plus(more)))
-        || (draft.kind() == EnvelopeKind.MESSAGE
-            && senders.comesNearShare(mailbox, draft.sender(), more));
   }
 
   /**
@@ -427,11 +421,10 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   public void addToSavepoint(UnitOfWorkSavepoint savepoint, Set<Long> ids) {
     ids.stream().filter(this::exists).forEach(id -> mailboxes.get(id).addToSavepoint(savepoint));
     senders.addToSavepoint(savepoint);
+    wakeUps.addToSavepoint(savepoint);
     savepoint.keep(heads);
     savepoint.keep(tombstones);
     savepoint.keep(withNewEnvelopes);
-    savepoint.keep(toWake);
-    savepoint.keep(nearlyFilled);
     savepoint.keep(changed);
     savepoint.keep(accepted);
     savepoint.keep(toDelete);
@@ -456,13 +449,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     modified.stream().filter(Mailbox::needsFirstSequence).forEach(this::updateFirstSequence);
     stores.mailboxes().saveCounters(modified);
     changed.clear();
-    toWake.addAll(stores.wakeUps().wakingWhenNearlyFull(nearlyFilled));
-    for (long id : withNewEnvelopes) {
-      if (toWake.contains(id)) {
-        work.add(mailboxes.get(id).webhook(now()));
-      }
-      work.notifyConsumers(ResourceKind.MAILBOX.resource(id));
-    }
+    wakeUps.write(mailboxes, work);
+    withNewEnvelopes.forEach(id -> work.notifyConsumers(ResourceKind.MAILBOX.resource(id)));
   }
 
   /** Removes a pending envelope without a tombstone. */

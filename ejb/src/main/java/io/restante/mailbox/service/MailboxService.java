@@ -156,15 +156,17 @@ public class MailboxService {
         new MailboxChange<>(
             mailbox.id(),
             mailboxes -> {
+              Mailbox locked = mailboxes.mailbox(mailbox.id());
               int swept;
               do {
-                swept = mailboxes.sweepExpired(mailbox, SWEEP_SIZE);
+                swept = mailboxes.sweepExpired(locked, SWEEP_SIZE);
               } while (swept == SWEEP_SIZE);
               do {
-                swept = mailboxes.sweepQuarantine(mailbox, SWEEP_SIZE);
+                swept = mailboxes.sweepQuarantine(locked, SWEEP_SIZE);
               } while (swept == SWEEP_SIZE);
               return null;
             }));
+    store.refresh(mailbox);
   }
 
   private static AuditEntry entry(Caller caller, String action, MailboxAddress address) {

@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -107,8 +108,10 @@ record SubmitCommand(
   @Override
   public List<RequestDecision<SubmitReceipt>> execute(UnitOfWork work) {
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
+    boolean isBroadcast = isBroadcast();
     List<RequestDecision<SubmitReceipt>> outcome =
-        order.decide(items, item -> RequestDecision.from(() -> decide(mailboxes, item)));
+        order.decide(
+            items, item -> RequestDecision.from(() -> decide(mailboxes, item, isBroadcast)));
     auditConflicts(outcome, work);
     return outcome;
   }
@@ -139,14 +142,23 @@ record SubmitCommand(
     return refusal != null && refusal.code() == ErrorCode.MESSAGE_ID_CONFLICT;
   }
 
-  private SubmitReceipt decide(LockedMailboxes mailboxes, Item item) {
+  private boolean isBroadcast() {
+    int most = WakeUpIntents.MAX_MAILBOXES_OF_FIRST_CLASS;
+    return items.size() > most && Set.copyOf(resources()).size() > most;
+  }
+
+  private SubmitReceipt decide(LockedMailboxes mailboxes, Item item, boolean isBroadcast) {
     if (!item.isUndecided()) {
       throw item.refusal();
     }
     Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
     return duplicate(mailboxes, item)
         .orElseGet(
-            () -> receipt(mailbox, mailboxes.accept(mailbox, draft(mailboxes, item)), false));
+            () ->
+                receipt(
+                    mailbox,
+                    mailboxes.accept(mailbox, draft(mailboxes, item), isBroadcast),
+                    false));
   }
 
   /**

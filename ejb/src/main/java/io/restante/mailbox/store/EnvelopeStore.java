@@ -77,7 +77,7 @@ public class EnvelopeStore {
       "SELECT " + SqlStatement.columns("t", Tombstone.ROWS.columns()) + TOMBSTONES;
   private static final SqlStatement DELETE_TOMBSTONES = new SqlStatement("DELETE t" + TOMBSTONES);
 
-  private static final TimeIndex TOMBSTONES_BY_AGE =
+  public static final TimeIndex TOMBSTONES_BY_AGE =
       TimeIndex.of("tombstone", "tombstone_finalized_at", "finalized_at");
 
   @PersistenceContext private EntityManager entities;

@@ -16,18 +16,17 @@ import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
+import io.restante.platform.database.ResultRow;
 import jakarta.persistence.Column;
-import jakarta.persistence.ColumnResult;
 import jakarta.persistence.Entity;
-import jakarta.persistence.EntityResult;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
-import jakarta.persistence.SqlResultSetMapping;
 import jakarta.persistence.Table;
 import jakarta.persistence.Transient;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -39,17 +38,27 @@ import java.util.UUID;
  * A mailbox: its settings, its counters and its next sequence. A transaction that changes the
  * mailbox or its envelopes loads it under its row lock.
  *
- * <p>Hibernate writes changed settings. {@link MailboxStore#saveCounters} writes the counters, with
- * one statement for all mailboxes of a transaction.
+ * <p>Hibernate writes changed settings. Commands have a copy that Hibernate does not manage, and
+ * {@link MailboxStore#saveCounters} writes its counters, with one statement for all mailboxes of a
+ * transaction.
  */
 @Entity
 @Table(name = "mailbox")
-@SqlResultSetMapping(
-    name = Mailbox.WITH_WEBHOOK_DELAY,
-    entities = @EntityResult(entityClass = Mailbox.class),
-    columns = @ColumnResult(name = "webhook_delay", type = Integer.class))
 public class Mailbox {
-  static final String WITH_WEBHOOK_DELAY = "MailboxWithWebhookDelay";
+  /**
+   * The columns of {@link #read}. The subqueries lock nothing, so the mailboxes of a domain do not
+   * wait for each other.
+   */
+  static final String COLUMNS =
+      """
+      m.id, m.domain_id, m.name, m.retention, m.default_ttl_seconds, m.max_pending_count,
+        m.max_pending_bytes, m.max_pending_count_per_sender, m.max_pending_bytes_per_sender,
+        m.max_envelope_bytes, m.acknowledgements, m.encrypted, m.next_sequence, m.first_sequence,
+        m.last_accepted_at, m.pending_count, m.pending_bytes, m.expired_count, m.opaque_id, m.created_at,
+        m.quarantined_count, m.webhook, m.inconsistent_since, m.prepared, IF(m.webhook,
+          COALESCE((SELECT w.delay_seconds FROM mailbox_webhook w WHERE w.mailbox_id = m.id), 0),
+          (SELECT d.delay_seconds FROM domain_webhook d WHERE d.domain_id = m.domain_id))\
+      """;
 
   /** The Retry-After of requests that fail until an administrator repairs the mailbox. */
   private static final Duration REPAIR_RETRY_AFTER = Duration.ofMinutes(1);
@@ -166,6 +175,41 @@ public class Mailbox {
     apply(settings);
   }
 
+  /** Reads the {@link #COLUMNS}. Hibernate would work out this mapping again for each query. */
+  static Mailbox read(ResultRow row) throws SQLException {
+    Mailbox mailbox = new Mailbox();
+    mailbox.id = row.number();
+    mailbox.domainId = row.number();
+    mailbox.name = row.text();
+    mailbox.retention = Retention.valueOf(row.text());
+    mailbox.defaultTtlSeconds = row.numberOrNull();
+    mailbox.maxPendingCount = row.number();
+    mailbox.maxPendingBytes = row.number();
+    mailbox.maxPendingCountPerSender = row.numberOrNull();
+    mailbox.maxPendingBytesPerSender = row.numberOrNull();
+    mailbox.maxEnvelopeBytes = row.integer();
+    mailbox.acknowledgements = Acknowledgements.valueOf(row.text());
+    mailbox.encrypted = row.flag();
+    mailbox.nextSequence = row.number();
+    mailbox.firstSequence = row.number();
+    mailbox.lastAcceptedAt = row.instant();
+    mailbox.pendingCount = row.number();
+    mailbox.pendingBytes = row.number();
+    mailbox.expiredCount = row.number();
+    mailbox.opaqueId = row.text();
+    mailbox.createdAt = row.instant();
+    mailbox.quarantinedCount = row.number();
+    mailbox.webhook = row.flag();
+    mailbox.inconsistentSince = row.instant();
+    mailbox.prepared = row.text();
+    mailbox.webhookDelay = row.integerOrNull();
+    return mailbox;
+  }
+
+  public long domainId() {
+    return domainId;
+  }
+
   public String name() {
     return name;
   }
@@ -213,10 +257,6 @@ public class Mailbox {
         && (webhookDelay == 0 || draft.kind() == EnvelopeKind.MESSAGE);
   }
 
-  void setWebhookDelay(Integer seconds) {
-    webhookDelay = seconds;
-  }
-
   public void setWebhook(boolean present) {
     webhook = present;
   }
@@ -225,8 +265,8 @@ public class Mailbox {
    * Returns the intent to call the webhook. The row lock of the mailbox keeps other transactions
    * from inserting the same intent.
    */
-  public OutboxIntent webhook(Instant now) {
-    return new WebhookEvents(id, webhookDelay).afterSubmit(now);
+  public OutboxIntent webhook(Instant now, boolean isBroadcast) {
+    return new WebhookEvents(id, webhookDelay, isBroadcast).afterSubmit(now);
   }
 
   public boolean sendsAcknowledgements() {

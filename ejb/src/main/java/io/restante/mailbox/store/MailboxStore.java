@@ -11,9 +11,7 @@ import io.restante.platform.database.entity.EntityLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.FlushModeType;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.Query;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
-import org.hibernate.jpa.AvailableHints;
 
 /**
  * Table {@code mailbox}. {@link EnvelopeStore} has the envelopes.
@@ -34,20 +31,15 @@ import org.hibernate.jpa.AvailableHints;
  */
 @ApplicationScoped
 public class MailboxStore {
-  /**
-   * Locks the rows in the order of the list. The subqueries lock nothing, so the mailboxes of a
-   * domain do not wait for each other.
-   */
-  private static final String LOCK =
+  private static final RowLock<Mailbox> LOCK =
+      new RowLock<>(Mailbox.COLUMNS, "mailbox m", "m.id", "", Mailbox::read);
+
+  /** Locks the rows in the order of the list. */
+  private static final String LOCK_ENTITIES =
       """
-      SELECT m.*, IF(m.webhook,
-          COALESCE((SELECT w.delay_seconds FROM mailbox_webhook w WHERE w.mailbox_id = m.id), 0),
-          (SELECT d.delay_seconds FROM domain_webhook d WHERE d.domain_id = m.domain_id)
-        ) AS webhook_delay FROM JSON_TABLE(:ids, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+      SELECT m.* FROM JSON_TABLE(:ids, '$[*]' COLUMNS (id BIGINT PATH '$')) k
         STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id FOR UPDATE
       """;
-
-  private static final String LOCK_IF_FREE = LOCK + " SKIP LOCKED";
 
   private static final BulkUpdate SAVE_COUNTERS =
       new BulkUpdate(
@@ -131,15 +123,9 @@ public class MailboxStore {
         .findFirst();
   }
 
-  /** Returns the entries of those mailboxes that exist, read without a lock. */
-  public List<MailboxEntry> entries(Collection<Long> ids) {
-    return entities
-        .createQuery(
-            "select new io.restante.mailbox.store.MailboxEntry(m.id, m.encrypted)"
-                + " from Mailbox m where m.id in :ids",
-            MailboxEntry.class)
-        .setParameter("ids", ids)
-        .getResultList();
+  /** Returns the ids of those mailboxes that exist, read without a lock. */
+  public List<Long> existing(Collection<Long> ids) {
+    return LOCK.existing(entities, ids);
   }
 
   /** Returns the entries of those mailboxes that exist by their addresses, read without a lock. */
@@ -206,7 +192,7 @@ public class MailboxStore {
       return List.of();
     }
     return entities
-        .createNativeQuery(LOCK, Mailbox.class)
+        .createNativeQuery(LOCK_ENTITIES, Mailbox.class)
         .setParameter("ids", JsonList.ofIds(ids))
         .getResultList();
   }
@@ -218,17 +204,13 @@ public class MailboxStore {
    * @param waiting whether to wait for mailboxes that another transaction has locked. If false,
    *     they are left out
    */
-  @SuppressWarnings("unchecked")
   public List<Mailbox> lock(SortedSet<Long> ids, boolean waiting) {
-    RowLock.requireFreshReads(entities);
-    String statement = waiting ? LOCK : LOCK_IF_FREE;
-    List<Object[]> rows =
-        query(entities.createNativeQuery(statement, Mailbox.WITH_WEBHOOK_DELAY))
-            .setHint(AvailableHints.HINT_READ_ONLY, true)
-            .setParameter("ids", JsonList.ofIds(ids))
-            .getResultList();
-    rows.forEach(row -> ((Mailbox) row[0]).setWebhookDelay((Integer) row[1]));
-    return rows.stream().map(row -> (Mailbox) row[0]).toList();
+    return LOCK.lock(entities, ids, waiting);
+  }
+
+  /** Reads a mailbox of {@link #lockToChange} again, after a command has changed its counters. */
+  public void refresh(Mailbox locked) {
+    entities.refresh(locked);
   }
 
   /** Deletes a locked mailbox with its envelopes and tombstones. */
@@ -236,13 +218,5 @@ public class MailboxStore {
     envelopes.deleteAll(mailbox.id());
     quarantine.removeAll(mailbox.id());
     entities.remove(mailbox);
-  }
-
-  /**
-   * Keeps Hibernate from looking through all entities for changes before the statement. There are
-   * none.
-   */
-  private static Query query(Query query) {
-    return query.setFlushMode(FlushModeType.COMMIT);
   }
 }

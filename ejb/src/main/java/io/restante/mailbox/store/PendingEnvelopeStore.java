@@ -10,7 +10,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,11 +90,22 @@ public class PendingEnvelopeStore {
       new SqlStatement(
           "SELECT COUNT(*) FROM envelope e WHERE e.mailbox_id = ? AND e.sender = ?" + NOT_EXPIRED);
 
-  private static final SqlStatement MAILBOXES_WITH_EXPIRED =
+  private static final String EXPIRING =
+      """
+       FROM envelope e FORCE INDEX (envelope_expires_at) WHERE e.expires_at >= ? AND e.expires_at <= ?
+        AND e.mailbox_id NOT IN (SELECT m.id FROM mailbox m WHERE m.inconsistent_since IS NOT NULL)
+      """;
+
+  /** The times at which the envelopes of consistent mailboxes expire. */
+  public static final TimeIndex REMOVABLE =
+      TimeIndex.searchedBy("SELECT e.expires_at" + EXPIRING + " ORDER BY e.expires_at LIMIT 1");
+
+  private static final SqlStatement EXPIRED_IDENTITIES =
       new SqlStatement(
-          "SELECT DISTINCT e.mailbox_id FROM envelope e WHERE e.expires_at >= ?"
-              + " AND e.expires_at <= ? AND e.mailbox_id NOT IN"
-              + " (SELECT m.id FROM mailbox m WHERE m.inconsistent_since IS NOT NULL) LIMIT ?");
+          "SELECT e.mailbox_id, e.sender, e.message_id, e.expires_at"
+              + EXPIRING
+              + " AND e.mailbox_id NOT IN (SELECT k.id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k)"
+              + " ORDER BY e.expires_at LIMIT ? OFFSET ?");
 
   /** Ranges up to this length are read by single sequences. */
   private static final int SHORT_RANGE = 256;
@@ -113,6 +123,9 @@ public class PendingEnvelopeStore {
    */
   public record Range(
       long mailboxId, long after, long before, String sender, int limit, long largest) {}
+
+  /** An envelope that has expired, and is not removed yet. */
+  public record Expired(Identity identity, Instant at) {}
 
   /**
    * Returns pending envelopes between two sequences, oldest first.
@@ -232,22 +245,35 @@ public class PendingEnvelopeStore {
     return number(COUNT_OF_SENDER, mailboxId, sender, now);
   }
 
+  /** Returns the first time of expiry that has passed. */
+  public Optional<Instant> firstExpiry(Instant now) {
+    return oldestEntries.find(BY_EXPIRY, now);
+  }
+
   /**
-   * Returns mailboxes with expired envelopes, also quarantined ones. Mailboxes with inconsistent
-   * counters are left out, because they would take the place of others.
+   * Returns expired envelopes of all mailboxes, in the order of their expiry. Mailboxes with
+   * inconsistent counters are left out, because they would take the place of others.
+   *
+   * @param skipped the number of envelopes before the page
    */
-  public Set<Long> mailboxesWithExpired(Instant now, int limit) {
-    Set<Long> found = new LinkedHashSet<>();
-    oldestEntries
+  public List<Expired> expired(
+      Instant from, Instant now, Set<Long> leftOut, int skipped, int limit) {
+    return EXPIRED_IDENTITIES.list(
+        entities,
+        row -> new Expired(new Identity(row.number(), row.text(), row.text()), row.instant()),
+        from,
+        now,
+        JsonList.ofIds(leftOut),
+        limit,
+        skipped);
+  }
+
+  /** Returns consistent mailboxes with expired envelopes in their quarantine. */
+  public List<Long> mailboxesWithExpiredQuarantine(Instant now, int limit) {
+    return oldestEntries
         .find(QUARANTINED, now)
-        .ifPresent(first -> found.addAll(quarantine.mailboxesWithExpired(first, now, limit)));
-    oldestEntries
-        .find(BY_EXPIRY, now)
-        .ifPresent(
-            first ->
-                found.addAll(
-                    MAILBOXES_WITH_EXPIRED.list(entities, ResultRow::number, first, now, limit)));
-    return found;
+        .map(first -> quarantine.mailboxesWithExpired(first, now, limit))
+        .orElse(List.of());
   }
 
   private long number(SqlStatement count, Object... parameters) {

@@ -61,8 +61,7 @@ public class ReceiverStore {
   public void save(Map<Long, Instant> times) {
     SAVE.run(
         entities,
-        mailboxes.entries(times.keySet()).stream()
-            .map(MailboxEntry::id)
+        mailboxes.existing(times.keySet()).stream()
             .sorted()
             .map(id -> Map.entry(id, times.get(id)))
             .toList());

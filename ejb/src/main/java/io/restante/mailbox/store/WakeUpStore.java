@@ -1,18 +1,27 @@
 package io.restante.mailbox.store;
 
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.database.BulkUpdate;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.RowLock;
 import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Finds the envelopes for which a webhook with a delay is still to be called. They lie above {@code
@@ -23,17 +32,27 @@ public class WakeUpStore {
   /** Release 6 can leave a {@code woken_sequence} beyond the end. Such a value counts as none. */
   private static final String WOKEN = "IF(m.woken_sequence < m.next_sequence, m.woken_sequence, 0)";
 
-  private static final SqlStatement SNAPSHOT =
-      new SqlStatement(
-          """
-          SELECT d.name, m.name, m.domain_id, m.webhook, GREATEST(m.first_sequence, %s + 1),
-              m.next_sequence - 1, m.last_accepted_at,
-              p.disabled_at IS NOT NULL, p.erasing_since IS NOT NULL
-            FROM mailbox m JOIN domain d ON d.id = m.domain_id
-              LEFT JOIN device v ON v.mailbox_id = m.id LEFT JOIN principal p ON p.id = v.principal
-            WHERE m.id = ?
-          """
-              .formatted(WOKEN));
+  private static final String FIRST = "GREATEST(m.first_sequence, %s + 1)".formatted(WOKEN);
+
+  /** The columns of a {@link MailboxSnapshot}. Their parameter is the present time. */
+  public static final String SNAPSHOT_COLUMNS =
+      """
+      m.id, d.name, m.name, m.domain_id, %s, m.next_sequence - 1, m.last_accepted_at,
+        IF(e.wake AND e.kind = 0 AND (e.expires_at IS NULL OR e.expires_at > ?), e.accepted_at, NULL),
+        p.disabled_at IS NOT NULL, p.erasing_since IS NOT NULL
+      """
+          .formatted(FIRST);
+
+  /** The tables of snapshots, with the mailbox as {@code m}. Their parameter is a list of ids. */
+  public static final String SNAPSHOT_TABLES =
+      """
+      JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+        STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id
+        STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = m.domain_id
+        LEFT JOIN device v ON v.mailbox_id = m.id LEFT JOIN principal p ON p.id = v.principal
+        LEFT JOIN envelope e FORCE INDEX (PRIMARY) ON e.mailbox_id = m.id AND e.sequence = %s
+      """
+          .formatted(FIRST);
 
   private static final String OLDEST =
       """
@@ -56,10 +75,13 @@ public class WakeUpStore {
               (SELECT d.wake_when_nearly_full FROM domain_webhook d WHERE d.domain_id = m.domain_id))
           """);
 
-  private static final SqlStatement LOCK_IF_FREE =
-      new SqlStatement(
-          "SELECT %s, m.next_sequence - 1, m.last_accepted_at".formatted(WOKEN)
-              + " FROM mailbox m WHERE m.id = ? FOR UPDATE SKIP LOCKED");
+  private static final RowLock<LockedRow> LOCK =
+      new RowLock<>(
+          "m.id, %s, m.next_sequence - 1, m.last_accepted_at".formatted(WOKEN),
+          "mailbox m",
+          "m.id",
+          "",
+          row -> new LockedRow(row.number(), row.number(), row.number(), row.instant()));
 
   private static final SqlStatement NEWEST_ACCEPTED_AT =
       new SqlStatement(
@@ -69,8 +91,13 @@ public class WakeUpStore {
             ORDER BY e.sequence DESC LIMIT 1
           """);
 
-  private static final SqlStatement MARK_WOKEN =
-      new SqlStatement("UPDATE mailbox SET woken_sequence = ? WHERE id = ?");
+  private static final BulkUpdate MARK_WOKEN =
+      new BulkUpdate(
+          "mailbox m",
+          """
+          id BIGINT
+          woken_sequence BIGINT
+          """);
 
   @PersistenceContext private EntityManager entities;
   @Inject private MailboxStore mailboxes;
@@ -82,6 +109,8 @@ public class WakeUpStore {
    * @param first all envelopes below this sequence are removed, or have had their call
    * @param last the last committed sequence
    * @param lastAcceptedAt null if the mailbox has never had an envelope
+   * @param firstWakingAt when the envelope {@code first} was accepted, if it is pending and wakes.
+   *     Otherwise null
    * @param isDeviceDisabled whether the mailbox belongs to a disabled device
    * @param isBeingErased whether the erasure of its device has begun
    */
@@ -89,39 +118,37 @@ public class WakeUpStore {
       long id,
       MailboxAddress address,
       long domainId,
-      boolean hasOwnWebhook,
       long first,
       long last,
       Instant lastAcceptedAt,
+      Instant firstWakingAt,
       boolean isDeviceDisabled,
-      boolean isBeingErased) {}
+      boolean isBeingErased) {
 
-  private record LockedRow(long woken, long last, Instant lastAcceptedAt) {}
-
-  /** Returns a mailbox if it exists. */
-  public Optional<MailboxSnapshot> read(long mailboxId) {
-    return SNAPSHOT
-        .list(
-            entities,
-            row ->
-                new MailboxSnapshot(
-                    mailboxId,
-                    new MailboxAddress(row.text(), row.text()),
-                    row.number(),
-                    row.flag(),
-                    row.number(),
-                    row.number(),
-                    row.instant(),
-                    row.flag(),
-                    row.flag()),
-            mailboxId)
-        .stream()
-        .findFirst();
+    /** Reads the {@link #SNAPSHOT_COLUMNS}. */
+    public static MailboxSnapshot read(ResultRow row) throws SQLException {
+      return new MailboxSnapshot(
+          row.number(),
+          new MailboxAddress(row.text(), row.text()),
+          row.number(),
+          row.number(),
+          row.number(),
+          row.instant(),
+          row.instant(),
+          row.flag(),
+          row.flag());
+    }
   }
 
-  /** Returns the time of acceptance of the oldest pending envelope that still needs a call. */
+  private record LockedRow(long id, long woken, long last, Instant lastAcceptedAt) {}
+
+  /**
+   * Returns the time of acceptance of the oldest pending envelope that still needs a call. This
+   * needs no statement if the mailbox is empty, or if its first envelope wakes.
+   */
   public Optional<Instant> oldestWaking(MailboxSnapshot mailbox, Instant now) {
-    return oldest(OLDEST_WAKING, mailbox, now);
+    return Optional.ofNullable(mailbox.firstWakingAt())
+        .or(() -> oldest(OLDEST_WAKING, mailbox, now));
   }
 
   /**
@@ -141,19 +168,29 @@ public class WakeUpStore {
   }
 
   /**
-   * Locks a mailbox, and stores that the envelopes of the snapshot have had their call. Skips a
+   * Locks mailboxes, and stores that the envelopes of their snapshots have had their call. Skips a
    * locked mailbox, because an application may hold it for long. Also skips a mailbox that has lost
    * envelopes of the snapshot. In both cases, the next event of the mailbox may repeat the call.
    */
-  public void markWoken(MailboxSnapshot mailbox) {
-    List<LockedRow> locked =
-        LOCK_IF_FREE.list(
-            entities,
-            row -> new LockedRow(row.number(), row.number(), row.instant()),
-            mailbox.id());
-    if (locked.stream().anyMatch(row -> row.woken() < mailbox.last() && continues(row, mailbox))) {
-      MARK_WOKEN.execute(entities, mailbox.last(), mailbox.id());
+  public void markWoken(Collection<MailboxSnapshot> called) {
+    if (called.isEmpty()) {
+      return;
     }
+    Map<Long, MailboxSnapshot> latest =
+        called.stream()
+            .collect(
+                Collectors.toMap(
+                    MailboxSnapshot::id,
+                    mailbox -> mailbox,
+                    BinaryOperator.maxBy(Comparator.comparingLong(MailboxSnapshot::last))));
+    List<MailboxSnapshot> woken = new ArrayList<>();
+    for (LockedRow row : LOCK.lock(entities, new TreeSet<>(latest.keySet()), false)) {
+      MailboxSnapshot mailbox = latest.get(row.id());
+      if (row.woken() < mailbox.last() && continues(row, mailbox)) {
+        woken.add(mailbox);
+      }
+    }
+    MARK_WOKEN.run(entities, woken, mailbox -> List.of(mailbox.id(), mailbox.last()));
   }
 
   /**

@@ -8,10 +8,12 @@ import java.time.Instant;
  * Creates the outbox events for the webhook calls of a mailbox. An event names no envelope, so each
  * event can do the work of all others.
  *
- * <p>Events are merged only if they wait for the same reason and with the same delay. So a merge
- * does not put off the call for new mail.
+ * <p>Events are merged only if they wait for the same reason, with the same delay and in the same
+ * class. So a merge does not put off the call for new mail.
+ *
+ * @param isBroadcast whether the events are of the second class, which must not delay the first
  */
-public record WebhookEvents(long mailboxId, int delaySeconds) {
+public record WebhookEvents(long mailboxId, int delaySeconds, boolean isBroadcast) {
   OutboxIntent afterSubmit(Instant now) {
     return intent(key(), now, now.plusSeconds(delaySeconds));
   }
@@ -21,7 +23,7 @@ public record WebhookEvents(long mailboxId, int delaySeconds) {
     return intent(key() + ":again", now, dueAt);
   }
 
-  /** Returns the coalesce key of an event that waits for an unavailable receiver. */
+  /** Returns the coalesce key of an event of any class that waits for an unavailable receiver. */
   public String backoffKey() {
     return key() + ":backoff";
   }
@@ -33,6 +35,12 @@ public record WebhookEvents(long mailboxId, int delaySeconds) {
 
   private OutboxIntent intent(String key, Instant now, Instant dueAt) {
     return new OutboxIntent(
-        EventType.WEBHOOK, MailboxNames.SUBJECT_TYPE, mailboxId, "{}", now, dueAt, key);
+        EventType.WEBHOOK,
+        MailboxNames.SUBJECT_TYPE,
+        mailboxId,
+        isBroadcast ? OutboxIntent.BROADCAST : "{}",
+        now,
+        dueAt,
+        isBroadcast ? key + ":broadcast" : key);
   }
 }

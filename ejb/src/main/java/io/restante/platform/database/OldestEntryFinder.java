@@ -34,7 +34,8 @@ public class OldestEntryFinder {
    */
   public Optional<Instant> find(TimeIndex index, Instant until) {
     long begin = ticker.nanos();
-    TimeIndexCursor start = starts.computeIfAbsent(index, unused -> new TimeIndexCursor(begin));
+    TimeIndexCursor start =
+        starts.computeIfAbsent(index, unused -> new TimeIndexCursor(index.margin(), begin));
     Instant from = start.next(until, begin);
     Optional<Instant> first =
         index.first().list(entities, ResultRow::instant, from, until).stream().findFirst();

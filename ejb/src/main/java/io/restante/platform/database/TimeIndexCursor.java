@@ -5,7 +5,7 @@ import java.time.Instant;
 
 /**
  * Chooses where the next search of a {@link TimeIndex} begins, so that the search skips deleted
- * entries. A search begins one minute before the first entry that the last search found. The minute
+ * entries. A search begins a margin before the first entry that the last search found. The margin
  * covers transactions that were open then, and clocks that differ.
  *
  * <p>Some searches begin at the start of the index, so that no entry is missed for good. There is
@@ -15,10 +15,10 @@ import java.time.Instant;
 final class TimeIndexCursor {
   static final Instant INDEX_START = Instant.EPOCH;
 
-  private static final Duration MARGIN = Duration.ofMinutes(1);
   private static final long MAX_RESCAN_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
   private static final int RESCAN_INTERVAL_FACTOR = 100;
 
+  private final Duration margin;
   private Instant first = INDEX_START;
   private long searched;
   private long pause;
@@ -26,7 +26,8 @@ final class TimeIndexCursor {
   /**
    * @param nanos the time of a {@link io.restante.platform.time.Ticker}, as in all methods
    */
-  TimeIndexCursor(long nanos) {
+  TimeIndexCursor(Duration margin, long nanos) {
+    this.margin = margin;
     searched = nanos;
   }
 
@@ -39,7 +40,7 @@ final class TimeIndexCursor {
     if (nanos - searched >= pause) {
       return INDEX_START;
     }
-    return (first.isBefore(until) ? first : until).minus(MARGIN);
+    return (first.isBefore(until) ? first : until).minus(margin);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.restante.platform.job;
 
+import io.restante.platform.config.ProcessState;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.dispatch.DispatchGate;
@@ -36,13 +37,18 @@ public class MaintenanceTimers {
   @Inject @Any private Instance<MaintenanceTask> produced;
   @Inject private DispatchGate gate;
   @Inject private TimerWatchdog watchdog;
+  @Inject private DueWorkMonitor monitor;
   @Resource private TimerService timers;
 
   /** Creates the tasks. So a wrong setting of a task stops the deployment. */
   @PostConstruct
   void createTasks() {
-    produced.forEach(
-        task -> tasks.put(task.name(), new WatchedTask(task, () -> runUnlessPaused(task))));
+    for (MaintenanceTask task : produced) {
+      TaskRuns runs =
+          new TaskRuns(task, () -> mayRun(task) && !ProcessState.isSuspended(), System::nanoTime);
+      tasks.put(task.name(), new WatchedTask(task, () -> runUnlessPaused(runs)));
+      monitor.watch(runs);
+    }
   }
 
   /** Starts the timers and their watchdog. */
@@ -67,17 +73,22 @@ public class MaintenanceTimers {
    * container would try again at once and log two stack traces, with the text of the database,
    * which may contain data. All other failures are left to the container.
    */
-  private void runUnlessPaused(MaintenanceTask task) {
-    if (!task.runsInAPause() && !gate.isRunning()) {
+  private void runUnlessPaused(TaskRuns runs) {
+    MaintenanceTask task = runs.task();
+    if (!mayRun(task)) {
       return;
     }
     try {
-      task.run().run();
+      runs.run();
     } catch (RuntimeException failure) {
       if (!DatabaseErrors.isOfDatabase(failure)) {
         throw failure;
       }
       FailureLog.failed("The task \"" + task.name() + "\"", failure);
     }
+  }
+
+  private boolean mayRun(MaintenanceTask task) {
+    return task.runsInAPause() || gate.isRunning();
   }
 }

@@ -1,12 +1,17 @@
 package io.restante.queue.administration;
 
+import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.engine.notification.ArrivalCounterColumn;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.TemporaryResource;
 import io.restante.platform.job.MaintenanceTask;
 import io.restante.queue.redrive.RedriveRunner;
+import io.restante.queue.redrive.RedriveStore;
+import io.restante.queue.service.QueueConfig;
+import io.restante.queue.store.QueueStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import java.time.Duration;
 
 /** Registers the maintenance tasks of queues, and the counter that signals new messages. */
 @ApplicationScoped
@@ -18,7 +23,9 @@ class QueueTasks {
 
   @Produces
   MaintenanceTask applyDueTransitions(QueueTimer timer) {
-    return MaintenanceTask.at("*", "apply due transitions of messages", timer::applyDueTransitions);
+    return MaintenanceTask.inBatches(
+            "*", "apply due transitions of messages", timer::applyDueTransitions)
+        .withDueRows(QueueStore.FIRST_TIMERS, Duration.ZERO);
   }
 
   @Produces
@@ -36,8 +43,9 @@ class QueueTasks {
   }
 
   @Produces
-  MaintenanceTask pruneReceives(QueuePruning pruning) {
-    return MaintenanceTask.deleting("4/10", "delete old receipts", pruning::pruneReceives);
+  MaintenanceTask pruneReceives(QueuePruning pruning, StoredReceiveStore.OfQueues receives) {
+    return MaintenanceTask.deleting("4/10", "delete old receipts", pruning::pruneReceives)
+        .withDueRows(receives.byAge(), StoredReceiveStore.MAX_AGE);
   }
 
   @Produces
@@ -46,7 +54,8 @@ class QueueTasks {
   }
 
   @Produces
-  MaintenanceTask pruneRedrives(QueuePruning pruning) {
-    return MaintenanceTask.deleting("4/10", "delete finished redrives", pruning::pruneRedrives);
+  MaintenanceTask pruneRedrives(QueuePruning pruning, QueueConfig config) {
+    return MaintenanceTask.deleting("4/10", "delete finished redrives", pruning::pruneRedrives)
+        .withDueRows(RedriveStore.FINISHED, config.finishedMaxAge());
   }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class RedriveStore {
-  private static final TimeIndex FINISHED =
+  public static final TimeIndex FINISHED =
       TimeIndex.of("queue_redrive", "queue_redrive_finished", "finished_at");
 
   private static final String COUNT =

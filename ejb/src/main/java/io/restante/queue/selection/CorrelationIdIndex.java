@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.access.Protection;
 import io.restante.engine.selector.MessageFields;
-import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.job.RunBudget;
 import io.restante.platform.keys.KeyRing;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.store.MessageListStore;
@@ -31,7 +31,7 @@ class CorrelationIdIndex {
   private static final String PROBE = "correlation probe";
   private static final String UNREADABLE = "unreadable correlation ";
   private static final int PRUNE_BATCH_SIZE = 1_000;
-  private static final int MAX_PRUNE_BATCHES = 50;
+  private static final int USUAL_PRUNE_BATCHES = 50;
   private static final MessageKey FIRST = new MessageKey(0, 0);
 
   @Inject private CorrelationStore store;
@@ -75,15 +75,19 @@ class CorrelationIdIndex {
     return Optional.empty();
   }
 
-  /** Deletes rows of finished messages. Each run looks at a limited number of rows. */
-  void prune() {
-    for (int step = 0; step < MAX_PRUNE_BATCHES; step++) {
-      pruned = store.prune(pruned, PRUNE_BATCH_SIZE).orElse(FIRST);
-      if (pruned.equals(FIRST)) {
-        return;
-      }
-      BoundedSweep.pause();
-    }
+  /**
+   * Deletes rows of finished messages. A run looks at a limited number of rows, and goes on beyond
+   * it only while it finds such rows.
+   */
+  void prune(RunBudget budget) {
+    int steps = 0;
+    CorrelationStore.PruneStep step;
+    do {
+      step = store.prune(pruned, PRUNE_BATCH_SIZE);
+      pruned = step.last().orElse(FIRST);
+    } while (step.last().isPresent()
+        && (++steps < USUAL_PRUNE_BATCHES || step.deleted() > 0)
+        && budget.allowsMore());
   }
 
   private IndexState index(long queueId) {

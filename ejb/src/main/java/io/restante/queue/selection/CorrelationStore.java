@@ -139,12 +139,9 @@ public class CorrelationStore {
         last);
   }
 
-  /**
-   * Looks at the rows after a key, and deletes those whose message has no body any more. Returns
-   * the last key, or nothing at the end of the table.
-   */
+  /** Looks at the rows after a key, and deletes those whose message has no body any more. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public Optional<MessageKey> prune(MessageKey after, int limit) {
+  public PruneStep prune(MessageKey after, int limit) {
     List<Map.Entry<MessageKey, Boolean>> rows =
         WINDOW.list(
             entities,
@@ -157,6 +154,15 @@ public class CorrelationStore {
     if (!finished.isEmpty()) {
       DELETE.execute(entities, JsonList.of(finished, MessageKey::writeTo));
     }
-    return rows.size() < limit ? Optional.empty() : Optional.of(rows.get(limit - 1).getKey());
+    return new PruneStep(
+        rows.size() < limit ? Optional.empty() : Optional.of(rows.get(limit - 1).getKey()),
+        finished.size());
   }
+
+  /**
+   * The result of {@link #prune}.
+   *
+   * @param last the row after which the next step begins, or nothing at the end of the table
+   */
+  public record PruneStep(Optional<MessageKey> last, int deleted) {}
 }

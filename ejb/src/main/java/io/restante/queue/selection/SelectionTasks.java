@@ -9,7 +9,7 @@ import jakarta.enterprise.inject.Produces;
 class SelectionTasks {
   @Produces
   MaintenanceTask pruneCorrelations(CorrelationIdIndex correlations) {
-    return MaintenanceTask.at(
+    return MaintenanceTask.inBatches(
         "5/10", "delete the correlation ids of finished messages", correlations::prune);
   }
 }

@@ -8,6 +8,7 @@ import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.RowLock;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.TimeIndex;
 import io.restante.platform.database.entity.EntityLookup;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
@@ -56,6 +57,12 @@ public class QueueStore {
           """);
 
   /** Leaves out queues with inconsistent counters. */
+  /** The times at which the next transitions of consistent queues are due. */
+  public static final TimeIndex FIRST_TIMERS =
+      TimeIndex.searchedBy(
+          "SELECT c.first_timer FROM queue_counter c WHERE c.first_timer BETWEEN ? AND ?"
+              + " AND c.inconsistent_since IS NULL ORDER BY c.first_timer LIMIT 1");
+
   private static final SqlStatement QUEUES_WITH_DUE =
       new SqlStatement(
           """

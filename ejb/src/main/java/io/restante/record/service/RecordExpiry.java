@@ -1,60 +1,50 @@
 package io.restante.record.service;
 
+import io.restante.engine.command.BackgroundCommands;
 import io.restante.engine.command.Command;
-import io.restante.engine.command.CommandBus;
 import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.pipeline.RequestSize;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
-import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.job.RunBudget;
+import io.restante.record.store.CollectionStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
 /**
- * The task that deletes expired records. A batch locks one collection, and changes its records and
- * counters in one commit. If another transaction holds the lock, the next run continues.
+ * The task that deletes expired records. A command locks one collection, and changes its records
+ * and counters in one commit. If another transaction holds the lock, the next run continues.
  */
 @ApplicationScoped
 class RecordExpiry {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.record.RecordExpiry");
+
   private static final int PAGE_SIZE = 1_000;
-  private static final int MAX_BATCHES = 100;
 
   @Inject private RecordReader reader;
-  @Inject private CommandBus bus;
+  @Inject private BackgroundCommands commands;
 
   @Produces
   MaintenanceTask task() {
-    return MaintenanceTask.at("4/10", "delete expired records", this::deleteExpired);
+    return MaintenanceTask.inBatches("4/10", "delete expired records", this::deleteExpired)
+        .withDueRows(CollectionStore.FIRST_EXPIRIES, Duration.ZERO);
   }
 
-  private void deleteExpired() {
+  private void deleteExpired(RunBudget budget) {
     long after = 0;
     List<Long> due;
     do {
       due = reader.withExpired(after, PAGE_SIZE);
-      for (long id : due) {
-        BoundedSweep.run(limit -> run(new Batch(id, limit)), MAX_BATCHES);
-        after = id;
-      }
+      commands.sweep(due, Batch::new, budget, LOG);
+      after = due.isEmpty() ? after : due.get(due.size() - 1);
     } while (due.size() == PAGE_SIZE);
-  }
-
-  private int run(Batch batch) {
-    try {
-      return bus.run(batch).toCompletableFuture().join().outcome();
-    } catch (CompletionException failure) {
-      LOG.debugf(
-          "The next run deletes the expired records of collection %d: %s",
-          batch.id(), failure.getMessage());
-      return 0;
-    }
   }
 
   private record Batch(long id, int limit) implements Command<Integer> {
@@ -67,6 +57,11 @@ class RecordExpiry {
     @Override
     public Collection<ResourceId> resources() {
       return List.of(ResourceKind.COLLECTION.resource(id));
+    }
+
+    @Override
+    public RequestSize size() {
+      return new RequestSize(limit, 0);
     }
 
     @Override

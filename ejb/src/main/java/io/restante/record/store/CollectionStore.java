@@ -6,6 +6,7 @@ import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.RowLock;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.database.TimeIndex;
 import io.restante.platform.database.entity.EntityLookup;
 import io.restante.record.CollectionAddress;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,6 +43,13 @@ public class CollectionStore {
               + " FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k"
               + " STRAIGHT_JOIN collection r FORCE INDEX (PRIMARY) ON r.id = k.id"
               + " STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = r.domain_id");
+
+  /** The times at which the next records of consistent collections expire. */
+  public static final TimeIndex FIRST_EXPIRIES =
+      TimeIndex.searchedBy(
+          "SELECT first_expiry FROM collection WHERE first_expiry BETWEEN ? AND ?"
+              + " AND inconsistent_since IS NULL ORDER BY first_expiry LIMIT 1");
+
   private static final SqlStatement WITH_EXPIRED =
       new SqlStatement(
           "SELECT id FROM collection WHERE id > ? AND first_expiry <= ?"

@@ -30,7 +30,8 @@ public class SagaPruning {
               Duration.ofMinutes(1),
               Duration.ofDays(3650));
       return MaintenanceTask.deleting(
-          "41", "delete finished sagas", limit -> pruning.prune(maxAge, limit));
+              "41", "delete finished sagas", limit -> pruning.prune(maxAge, limit))
+          .withDueRows(SagaStore.FINISHED, maxAge);
     }
   }
 }

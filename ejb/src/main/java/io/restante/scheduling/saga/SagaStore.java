@@ -82,7 +82,7 @@ class SagaStore implements SequencedResources {
           "UPDATE saga_part SET encryption_key = ?, content = ? WHERE saga_id = ? AND number = ?");
   private static final SqlStatement SKIP =
       new SqlStatement("UPDATE saga SET revision = revision + ? WHERE finished_at IS NULL");
-  private static final TimeIndex FINISHED = TimeIndex.of("saga", "saga_finished", "finished_at");
+  static final TimeIndex FINISHED = TimeIndex.of("saga", "saga_finished", "finished_at");
 
   @PersistenceContext private EntityManager entities;
   @Inject private OldestEntryFinder oldestEntries;

@@ -44,7 +44,7 @@ class HistoryStore {
               + " AND (? IS NULL OR outcome = ?) ORDER BY due_at DESC, origin DESC LIMIT ?");
   private static final SqlStatement DELETE =
       new SqlStatement("DELETE FROM schedule_occurrence WHERE schedule_id = ? LIMIT 10000");
-  private static final TimeIndex DECIDED =
+  static final TimeIndex DECIDED =
       TimeIndex.of("schedule_occurrence", "schedule_occurrence_decided", "decided_at");
 
   @PersistenceContext private EntityManager entities;

@@ -1,7 +1,6 @@
 package io.restante.scheduling.schedule;
 
 import io.restante.platform.config.SettingsReader;
-import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.job.MaintenanceTask;
 import io.restante.scheduling.schedule.plan.Timetable;
 import jakarta.ejb.Stateless;
@@ -18,9 +17,6 @@ import java.util.List;
  */
 @Stateless
 public class ScheduleMaintenance {
-  /** Allows 8,000 occurrences in each second. */
-  private static final int MAX_BATCHES = 1_000;
-
   @Inject private ScheduleStore store;
   @Inject private HistoryStore history;
   @Inject private Clock clock;
@@ -54,21 +50,21 @@ public class ScheduleMaintenance {
               Duration.ofDays(30),
               Duration.ofMinutes(1),
               Duration.ofDays(3650));
-      return MaintenanceTask.at(
-          "43",
-          "delete old occurrences and ended schedules",
-          () -> {
-            BoundedSweep.run(limit -> maintenance.pruneHistory(maxAge, limit), MAX_BATCHES);
-            BoundedSweep.run(limit -> maintenance.pruneEnded(maxAge, limit), MAX_BATCHES);
-          });
+      return MaintenanceTask.inBatches(
+              "43",
+              "delete old occurrences and ended schedules",
+              budget -> {
+                budget.repeat(limit -> maintenance.pruneHistory(maxAge, limit));
+                budget.repeat(limit -> maintenance.pruneEnded(maxAge, limit));
+              })
+          .withDueRows(HistoryStore.DECIDED, maxAge)
+          .withDueRows(ScheduleStore.ENDED, maxAge);
     }
 
     @Produces
     MaintenanceTask replan(ScheduleMaintenance maintenance) {
-      return MaintenanceTask.at(
-          "47",
-          "apply new time zone data",
-          () -> BoundedSweep.run(maintenance::replan, MAX_BATCHES));
+      return MaintenanceTask.inBatches(
+          "47", "apply new time zone data", budget -> budget.repeat(maintenance::replan));
     }
   }
 }

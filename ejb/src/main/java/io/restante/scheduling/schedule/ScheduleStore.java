@@ -47,7 +47,7 @@ class ScheduleStore {
           "SELECT id FROM schedule FORCE INDEX (schedule_zone_data) WHERE zone_data < ? LIMIT ?");
 
   private static final SqlStatement DELETE = new SqlStatement("DELETE FROM schedule WHERE id = ?");
-  private static final TimeIndex ENDED = TimeIndex.of("schedule", "schedule_ended", "ended_at");
+  static final TimeIndex ENDED = TimeIndex.of("schedule", "schedule_ended", "ended_at");
 
   @PersistenceContext private EntityManager entities;
   @Inject private OldestEntryFinder oldestEntries;

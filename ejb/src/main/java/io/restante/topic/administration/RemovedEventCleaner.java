@@ -1,52 +1,52 @@
 package io.restante.topic.administration;
 
 import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.job.RunBudget;
+import io.restante.platform.list.ListChunks;
+import io.restante.topic.administration.RemovedEventsTransaction.Progress;
+import io.restante.topic.administration.RemovedEventsTransaction.RemovedRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The task that deletes the rows of removed events and of deleted topics, 500 in each transaction.
- * These transactions lock no topic. At the end of a run, the counters of the topic store how far it
- * came. If two nodes delete the same rows, the second one finds nothing.
+ * The task that deletes the rows of removed events and of deleted topics. Many topics share their
+ * first transaction. Those with more rows then take turns, with a full batch each. The counters of
+ * a topic store how far it came. If two nodes delete the same rows, the second one finds nothing.
  */
 @ApplicationScoped
 class RemovedEventCleaner {
   private static final int TOPIC_PAGE_SIZE = 1_000;
-  private static final int MAX_BATCHES = 100;
+  private static final int TOPICS_PER_TRANSACTION = 32;
+  private static final int SHARED_LIMIT = 16;
 
   @Inject private RemovedEventsTransaction transaction;
 
-  void delete() {
+  void delete(RunBudget budget) {
     for (long topic : transaction.withUnusedLatest(TOPIC_PAGE_SIZE)) {
-      BoundedSweep.run(limit -> transaction.deleteLatest(topic, limit), MAX_BATCHES);
+      budget.repeat(limit -> transaction.deleteLatest(topic, limit));
     }
     long after = 0;
-    List<RemovedEventsTransaction.RemovedRange> topics;
+    List<RemovedRange> topics;
     do {
       topics = transaction.find(after, TOPIC_PAGE_SIZE);
-      for (RemovedEventsTransaction.RemovedRange topic : topics) {
-        delete(topic);
-        after = topic.topicId();
-      }
+      delete(topics, budget);
+      after = topics.isEmpty() ? after : topics.get(topics.size() - 1).topicId();
     } while (topics.size() == TOPIC_PAGE_SIZE);
   }
 
-  private void delete(RemovedEventsTransaction.RemovedRange topic) {
-    long bodies = delete("topic_body", topic.topicId(), topic.bodiesFrom(), topic.end());
-    long forgotten = Math.min(bodies, transaction.forgottenEnd(topic));
-    long events = delete("topic_event", topic.topicId(), topic.eventsFrom(), forgotten);
-    transaction.save(topic, bodies, events);
-  }
-
-  /** Deletes rows before {@code end}. Returns the first position that it has not handled. */
-  private long delete(String table, long topicId, long from, long end) {
-    long next = from;
-    for (int batch = 0; batch < MAX_BATCHES && next < end; batch++) {
-      List<Long> deleted = transaction.delete(table, topicId, next, end, BoundedSweep.BATCH_SIZE);
-      next = deleted.size() < BoundedSweep.BATCH_SIZE ? end : deleted.get(deleted.size() - 1) + 1;
-      BoundedSweep.pause();
-    }
-    return next;
+  private void delete(List<RemovedRange> topics, RunBudget budget) {
+    List<Progress> all = new ArrayList<>();
+    ListChunks.of(topics, TOPICS_PER_TRANSACTION)
+        .forEach(some -> all.addAll(transaction.delete(some, SHARED_LIMIT)));
+    do {
+      all.replaceAll(
+          topic ->
+              topic.hasMore()
+                  ? transaction.delete(List.of(topic.rest()), BoundedSweep.BATCH_SIZE).get(0)
+                  : topic);
+    } while (all.stream().anyMatch(Progress::hasMore) && budget.allowsMore());
+    all.stream().filter(topic -> !topic.isSaved()).forEach(topic -> transaction.save(topic.rest()));
   }
 }

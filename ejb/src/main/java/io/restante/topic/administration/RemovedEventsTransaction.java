@@ -1,6 +1,7 @@
 package io.restante.topic.administration;
 
 import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.RowLock;
 import io.restante.platform.database.SqlStatement;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
@@ -12,7 +13,14 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The transactions of {@link RemovedEventCleaner}. */
 @Stateless
@@ -68,6 +76,9 @@ public class RemovedEventsTransaction {
           "DELETE FROM topic_counter WHERE topic_id = ?"
               + " AND NOT EXISTS (SELECT 1 FROM topic_latest l WHERE l.topic_id = ?)");
 
+  private static final RowLock<Long> COUNTERS =
+      new RowLock<>("c.topic_id", "topic_counter c", "c.topic_id", "", ResultRow::number);
+
   @PersistenceContext private EntityManager entities;
   @Inject private EventStore events;
   @Inject private TopicConfig config;
@@ -84,6 +95,15 @@ public class RemovedEventsTransaction {
   public record RemovedRange(
       long topicId, boolean deleted, long bodiesFrom, long eventsFrom, long end) {}
 
+  /**
+   * The result of a batch for one topic.
+   *
+   * @param rest the rows that are left
+   * @param hasMore whether some of them may be deleted now
+   * @param isSaved whether the counters of the topic have this progress
+   */
+  public record Progress(RemovedRange rest, boolean hasMore, boolean isSaved) {}
+
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<RemovedRange> find(long after, int limit) {
     return TOPICS.list(
@@ -94,9 +114,37 @@ public class RemovedEventsTransaction {
         limit);
   }
 
+  /**
+   * Deletes up to {@code limit} bodies and events of each topic. Then it locks the counters that
+   * are free, and stores how far it came. It waits for no counters, because it holds other rows.
+   */
+  public List<Progress> delete(List<RemovedRange> topics, int limit) {
+    Map<RemovedRange, Boolean> reached = new LinkedHashMap<>();
+    for (RemovedRange topic : topics) {
+      long bodies = delete("topic_body", topic.topicId(), topic.bodiesFrom(), topic.end(), limit);
+      long forgotten = Math.min(bodies, forgottenEnd(topic));
+      long eventRows = delete("topic_event", topic.topicId(), topic.eventsFrom(), forgotten, limit);
+      reached.put(
+          new RemovedRange(topic.topicId(), topic.deleted(), bodies, eventRows, topic.end()),
+          bodies < topic.end() || eventRows < forgotten);
+    }
+    SortedSet<Long> ids =
+        topics.stream().map(RemovedRange::topicId).collect(Collectors.toCollection(TreeSet::new));
+    Set<Long> locked = Set.copyOf(COUNTERS.lock(entities, ids, false));
+    List<Progress> progress = new ArrayList<>();
+    reached.forEach(
+        (topic, hasMore) -> {
+          boolean isFree = locked.contains(topic.topicId());
+          if (isFree) {
+            save(topic);
+          }
+          progress.add(new Progress(topic, hasMore, isFree));
+        });
+    return progress;
+  }
+
   /** Returns the position up to which the ids of removed events may be used again. */
-  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public long forgottenEnd(RemovedRange topic) {
+  private long forgottenEnd(RemovedRange topic) {
     Instant until = forgottenUntil();
     return topic.deleted()
         ? topic.end()
@@ -111,10 +159,15 @@ public class RemovedEventsTransaction {
             .orElse(topic.end());
   }
 
-  /** Deletes up to {@code limit} rows, the lowest position first. Returns their positions. */
-  public List<Long> delete(String table, long topicId, long from, long end, int limit) {
-    return new SqlStatement(DELETE.formatted(table))
-        .list(entities, ResultRow::number, topicId, from, end, limit);
+  /** Deletes rows before {@code end}. Returns the first position that it has not handled. */
+  private long delete(String table, long topicId, long from, long end, int limit) {
+    if (from >= end) {
+      return from;
+    }
+    List<Long> deleted =
+        new SqlStatement(DELETE.formatted(table))
+            .list(entities, ResultRow::number, topicId, from, end, limit);
+    return deleted.size() < limit ? end : deleted.get(limit - 1) + 1;
   }
 
   /**
@@ -134,11 +187,11 @@ public class RemovedEventsTransaction {
   /**
    * Stores how far the rows are deleted. If a deleted topic has no more rows, deletes its counters.
    */
-  public void save(RemovedRange topic, long bodiesFrom, long eventsFrom) {
-    if (topic.deleted() && eventsFrom == topic.end()) {
+  public void save(RemovedRange topic) {
+    if (topic.deleted() && topic.eventsFrom() == topic.end()) {
       DELETE_COUNTERS.execute(entities, topic.topicId(), topic.topicId());
     } else {
-      SAVE.execute(entities, bodiesFrom, eventsFrom, topic.topicId());
+      SAVE.execute(entities, topic.bodiesFrom(), topic.eventsFrom(), topic.topicId());
     }
   }
 

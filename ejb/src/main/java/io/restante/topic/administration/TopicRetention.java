@@ -18,17 +18,21 @@ import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * Removes events that are older than {@code retainSeconds} of their topic and that no group needs.
- * A transaction locks the counters of one topic and updates them, however many events it removes.
+ * A transaction locks the counters of its topics and updates them, however many events it removes.
  * With {@code latestPerKey}, it removes up to 500 events and copies the latest ones. A crash undoes
  * both.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class TopicRetention {
+  /** A shared transaction copies at most this number of latest events for each topic. */
+  private static final int SHARED_LIMIT = 8;
+
   private static final SqlStatement WITH_OLD_EVENTS =
       new SqlStatement(
           """
@@ -92,12 +96,27 @@ public class TopicRetention {
                     .map(topic -> new GroupAddress(topic.address(), need.group())));
   }
 
-  /** Removes old events of a topic. Returns true if another transaction should continue. */
-  public boolean removeOld(long topicId) {
-    return topics.lock(new TreeSet<>(List.of(topicId)), true).stream().anyMatch(this::removeOld);
+  /**
+   * Removes old events of several topics, and does not wait for their locks. Returns the topics
+   * that need transactions of their own: the locked ones, and those with more to do.
+   */
+  public List<Long> removeOldTogether(List<Long> topicIds) {
+    SortedSet<Long> left = new TreeSet<>(topicIds);
+    for (TopicStore.Locked locked : topics.lock(left, false)) {
+      if (!removeOld(locked, SHARED_LIMIT)) {
+        left.remove(locked.counters().topicId());
+      }
+    }
+    return List.copyOf(left);
   }
 
-  private boolean removeOld(TopicStore.Locked locked) {
+  /** Removes old events of a topic. Returns true if another transaction should continue. */
+  public boolean removeOld(long topicId) {
+    return topics.lock(new TreeSet<>(List.of(topicId)), true).stream()
+        .anyMatch(locked -> removeOld(locked, BoundedSweep.BATCH_SIZE));
+  }
+
+  private boolean removeOld(TopicStore.Locked locked, int limit) {
     TopicCounters before = locked.counters();
     TopicSettings settings = locked.topic().settings();
     if (settings.retainSeconds() == 0 || before.isInconsistent()) {
@@ -106,7 +125,7 @@ public class TopicRetention {
     long old =
         events.publishedUntil(before, clock.instant().minusSeconds(settings.retainSeconds()));
     long through = truncation.limit(before, settings, old).through();
-    TopicCounters after = truncation.remove(before, settings, through, BoundedSweep.BATCH_SIZE);
+    TopicCounters after = truncation.remove(before, settings, through, limit);
     if (after.equals(before)) {
       return false;
     }

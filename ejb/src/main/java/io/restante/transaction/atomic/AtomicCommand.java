@@ -68,7 +68,8 @@ record AtomicCommand(
 
   @Override
   public boolean usesDeleted(UnitOfWork work) {
-    return Command.super.usesDeleted(work) || parts().anyMatch(part -> part.usesDeleted(work));
+    return inbox.filter(used -> work.isDeleted(used.entry().collection())).isPresent()
+        || parts().anyMatch(part -> part.usesDeleted(work));
   }
 
   @Override

@@ -6,9 +6,11 @@ import io.restante.delivery.webhook.WebhookLanes.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -33,6 +35,8 @@ final class GatewayRig implements WebhookLanes.Sender, AutoCloseable {
   private final WebhookLanes lanes = new WebhookLanes(this::startThread, this, this::nanos);
 
   private LongFunction<Answer> gateway = mailbox -> QUICK;
+  private final Set<Long> broadcastEvents = new HashSet<>();
+  private int postponements;
   private long now;
   private long ids;
   private int inFlight;
@@ -53,7 +57,19 @@ final class GatewayRig implements WebhookLanes.Sender, AutoCloseable {
   }
 
   void submit(long mailbox) {
-    lanes.add("gateway", mailbox, ++ids);
+    lanes.add("gateway", new WaitingCall(mailbox, ++ids, false));
+  }
+
+  /** Submits to the mailboxes from {@code first} to before {@code end} with one request. */
+  void broadcast(long first, long end) {
+    for (long mailbox = first; mailbox < end; mailbox++) {
+      broadcastEvents.add(++ids);
+      lanes.add("gateway", new WaitingCall(mailbox, ids, true));
+    }
+  }
+
+  int postponements() {
+    return postponements;
   }
 
   void pass(Duration time) {
@@ -118,7 +134,12 @@ final class GatewayRig implements WebhookLanes.Sender, AutoCloseable {
 
   @Override
   public void postpone(long mailboxId, long eventId, String code, Duration delay) {
-    after(delay, () -> lanes.add("gateway", mailboxId, eventId));
+    postponements++;
+    after(
+        delay,
+        () ->
+            lanes.add(
+                "gateway", new WaitingCall(mailboxId, eventId, broadcastEvents.contains(eventId))));
   }
 
   @Override

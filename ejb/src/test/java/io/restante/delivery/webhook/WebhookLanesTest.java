@@ -57,10 +57,10 @@ class WebhookLanesTest {
 
   @Test
   void waitingCallCoversLaterEventsOfItsMailbox() {
-    lanes.add("host", 1, 10);
-    lanes.add("host", 2, 20);
-    lanes.add("host", 1, 11);
-    lanes.add("host", 1, 10);
+    add("host", 1, 10);
+    add("host", 2, 20);
+    add("host", 1, 11);
+    add("host", 1, 10);
 
     runAll();
 
@@ -75,10 +75,10 @@ class WebhookLanesTest {
     whileSending =
         () -> {
           if (sent.size() == 1) {
-            lanes.add("host", 1, 11);
+            add("host", 1, 11);
           }
         };
-    lanes.add("host", 1, 10);
+    add("host", 1, 10);
 
     runAll();
 
@@ -88,9 +88,9 @@ class WebhookLanesTest {
   @Test
   void hostGetsAFewCallsAtTheSameTime() {
     for (long mailbox = 1; mailbox <= 20; mailbox++) {
-      lanes.add("slow", mailbox, mailbox);
+      add("slow", mailbox, mailbox);
     }
-    lanes.add("other", 100, 100);
+    add("other", 100, 100);
 
     assertThat(threads).hasSize(WebhookLanes.HOST_CONCURRENCY + 1);
     runAll();
@@ -100,10 +100,10 @@ class WebhookLanesTest {
   @Test
   void gatewayGetsItsConfiguredCallsAndLeavesThreadsForOthers() {
     lanes.setCallsPerHost(100);
-    LongStream.range(0, 500).forEach(mailbox -> lanes.add("gateway", mailbox, mailbox));
+    LongStream.range(0, 500).forEach(mailbox -> add("gateway", mailbox, mailbox));
     assertThat(threads).hasSize(100);
 
-    LongStream.range(500, 504).forEach(mailbox -> lanes.add("other", mailbox, mailbox));
+    LongStream.range(500, 504).forEach(mailbox -> add("other", mailbox, mailbox));
 
     assertThat(threads).hasSize(104).hasSizeLessThan(WebhookLanes.threadsFor(100));
     runAll();
@@ -114,15 +114,15 @@ class WebhookLanesTest {
   void silentHostGetsNoCallsForAWhileAndOthersDo() {
     for (long mailbox = 1; mailbox <= 10; mailbox++) {
       silent.add(mailbox);
-      lanes.add("silent", mailbox, mailbox);
+      add("silent", mailbox, mailbox);
     }
-    lanes.add("other", 100, 100);
+    add("other", 100, 100);
 
     runAll();
 
     assertThat(sent).hasSize(CircuitBreaker.MAX_CONSECUTIVE_FAILURES + 1).contains("100 100");
     assertThat(refused).hasSize(7).allMatch(r -> r.endsWith(WebhookLanes.RESTS));
-    lanes.add("silent", 1, 11);
+    add("silent", 1, 11);
     assertThat(refused).hasSize(8);
     assertThat(threads).isEmpty();
   }
@@ -130,19 +130,19 @@ class WebhookLanesTest {
   @Test
   void hostGetsOneCallAtATimeAfterThePauseUntilItAnswers() {
     silent.addAll(List.of(1L, 2L, 3L));
-    List.of(1L, 2L, 3L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
+    List.of(1L, 2L, 3L).forEach(mailbox -> add("host", mailbox, mailbox));
     runAll();
     nanos += CircuitBreaker.PAUSE.toNanos();
     sent.clear();
     refused.clear();
 
-    List.of(4L, 5L, 6L, 7L, 8L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
+    List.of(4L, 5L, 6L, 7L, 8L).forEach(mailbox -> add("host", mailbox, mailbox));
     assertThat(threads).hasSize(1);
     runAll();
     assertThat(sent).hasSize(5);
     assertThat(refused).isEmpty();
 
-    List.of(4L, 5L, 6L, 7L, 8L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
+    List.of(4L, 5L, 6L, 7L, 8L).forEach(mailbox -> add("host", mailbox, mailbox));
     assertThat(threads).hasSize(WebhookLanes.HOST_CONCURRENCY);
     runAll();
   }
@@ -150,12 +150,12 @@ class WebhookLanesTest {
   @Test
   void hostThatStaysSilentPausesAgainAfterOneCall() {
     silent.addAll(List.of(1L, 2L, 3L, 4L));
-    List.of(1L, 2L, 3L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
+    List.of(1L, 2L, 3L).forEach(mailbox -> add("host", mailbox, mailbox));
     runAll();
     nanos += CircuitBreaker.PAUSE.toNanos();
     sent.clear();
 
-    List.of(4L, 5L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
+    List.of(4L, 5L).forEach(mailbox -> add("host", mailbox, mailbox));
     runAll();
 
     assertThat(sent).containsExactly("4 4");
@@ -165,7 +165,7 @@ class WebhookLanesTest {
   @Test
   void backlogOfASlowHostReturnsAtItsRate() {
     whileSending = () -> nanos += Duration.ofSeconds(2).toNanos();
-    LongStream.rangeClosed(1, 2_500).forEach(mailbox -> lanes.add("slow", mailbox, mailbox));
+    LongStream.rangeClosed(1, 2_500).forEach(mailbox -> add("slow", mailbox, mailbox));
     threads.remove().run();
     assertThat(lanes.waiting()).as("after one slow call").isEqualTo(199);
     LongStream.range(0, 4).forEach(call -> threads.remove().run());
@@ -178,7 +178,7 @@ class WebhookLanesTest {
       nanos += Duration.ofSeconds(1).toNanos();
       List<Long> due = returns.keySet().stream().filter(id -> returns.get(id) <= nanos).toList();
       due.forEach(returns::remove);
-      due.forEach(id -> lanes.add("slow", id, id));
+      due.forEach(id -> add("slow", id, id));
     }
     assertThat(sent).hasSize(2_500).doesNotHaveDuplicates();
     assertThat(refused.size() / Duration.ofNanos(nanos).toSeconds()).as("a second").isLessThan(50);
@@ -186,8 +186,8 @@ class WebhookLanesTest {
 
   @Test
   void manySlowHostsLeaveRoomAndAThreadForAnother() {
-    LongStream.range(0, 20_000).forEach(id -> lanes.add("slow" + id / 1_000, id, id));
-    lanes.add("other", -1, -1);
+    LongStream.range(0, 20_000).forEach(id -> add("slow" + id / 1_000, id, id));
+    add("other", -1, -1);
 
     assertThat(lanes.waiting()).isLessThan(WebhookLanes.SHARED_CALLS + 100);
     int started = threads.size();
@@ -199,10 +199,10 @@ class WebhookLanesTest {
   @Test
   void latestPostponedEventCoversTheOthersAndKeepsTheirTime() {
     silent.addAll(List.of(1L, 2L, 3L));
-    List.of(1L, 2L, 3L).forEach(mailbox -> lanes.add("host", mailbox, mailbox));
+    List.of(1L, 2L, 3L).forEach(mailbox -> add("host", mailbox, mailbox));
     runAll();
 
-    List.of(41L, 42L, 42L, 40L).forEach(event -> lanes.add("host", 4, event));
+    List.of(41L, 42L, 42L, 40L).forEach(event -> add("host", 4, event));
 
     assertThat(covered).containsExactly("4 41", "4 40");
     assertThat(returns.get(42L))
@@ -215,5 +215,9 @@ class WebhookLanesTest {
       task.run();
     }
     assertThat(running).hasValue(0);
+  }
+
+  private void add(String host, long mailboxId, long eventId) {
+    lanes.add(host, new WaitingCall(mailboxId, eventId, false));
   }
 }

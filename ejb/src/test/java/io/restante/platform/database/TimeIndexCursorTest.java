@@ -11,7 +11,7 @@ class TimeIndexCursorTest {
   private static final Instant FOUND = NOW.minusSeconds(600);
   private static final long MILLISECOND = 1_000_000;
 
-  private final TimeIndexCursor start = new TimeIndexCursor(0);
+  private final TimeIndexCursor start = new TimeIndexCursor(Duration.ofMinutes(1), 0);
 
   @Test
   void firstSearchBeginsAtTheFront() {

@@ -1,15 +1,12 @@
 package io.restante.topic.group.administration;
 
-import io.restante.engine.command.Command;
-import io.restante.engine.command.CommandBus;
-import io.restante.engine.idempotency.WriteAnswer;
+import io.restante.engine.command.BackgroundCommands;
 import io.restante.engine.pipeline.RequestDecision;
-import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.job.RunBudget;
 import io.restante.topic.group.ExcludedEventRange;
 import io.restante.topic.group.GroupChangeCommand;
 import io.restante.topic.group.GroupReader;
 import io.restante.topic.group.SkipEventsCommand;
-import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.StoredGroup;
 import io.restante.topic.group.store.TopicSegment;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -33,7 +29,6 @@ class GroupMaintenance {
 
   private static final Logger LOG = Logger.getLogger(GroupMaintenance.class);
 
-  private static final int MAX_BATCHES = 20;
   private static final int GROUP_PAGE_SIZE = 200;
   private static final int FETCH_SIZE = 1_000;
   private static final int MAX_READS = 200;
@@ -42,20 +37,19 @@ class GroupMaintenance {
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(40);
 
   @Inject private GroupReader reader;
-  @Inject private CommandBus commands;
+  @Inject private BackgroundCommands commands;
 
   /** The last position that groups of a topic have examined. */
   private record ExaminedPosition(long topicId, long position) {}
 
   /** Parks events whose last lease has expired. */
-  void parkExhausted() {
-    for (GroupEntry group : reader.entries(reader.withExhausted())) {
-      BoundedSweep.run(
-          limit ->
-              run(new GroupChangeCommand<>(group, List.of(), locked -> locked.expire(limit)), 0)
-                  .join(),
-          MAX_BATCHES);
-    }
+  void parkExhausted(RunBudget budget) {
+    commands.sweep(
+        reader.entries(reader.withExhausted()),
+        (group, limit) ->
+            new GroupChangeCommand<>(group, List.of(), locked -> locked.expire(limit)),
+        budget,
+        LOG);
   }
 
   /**
@@ -83,10 +77,10 @@ class GroupMaintenance {
                         group.progress().topicId(), group.progress().window().issued())))
         .forEach((place, together) -> excluded.putAll(examine(place, together)));
     excluded.values().removeIf(events -> events.last() == null);
-    reader.entries(excluded.keySet()).stream()
-        .map(group -> run(new SkipEventsCommand(group, excluded.get(group.id())), 0L))
-        .toList()
-        .forEach(CompletableFuture::join);
+    commands.decide(
+        reader.entries(excluded.keySet()).stream()
+            .map(group -> new SkipEventsCommand(group, excluded.get(group.id())))
+            .toList());
   }
 
   /**
@@ -120,16 +114,5 @@ class GroupMaintenance {
         ? events.extend(run)
         : Objects.requireNonNullElse(
             RequestDecision.from(() -> reader.extend(events, run)).result(), events);
-  }
-
-  private <T> CompletableFuture<T> run(Command<T> command, T ifFailed) {
-    return CompletableFuture.completedFuture(command)
-        .thenCompose(commands::run)
-        .thenApply(WriteAnswer::outcome)
-        .exceptionally(
-            failure -> {
-              LOG.debugf("The next run changes %s: %s", command.resources(), failure.getMessage());
-              return ifFailed;
-            });
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.topic.group.administration;
 
+import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.engine.notification.ArrivalCounterColumn;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.TemporaryResource;
@@ -19,7 +20,8 @@ class GroupTasks {
 
   @Produces
   MaintenanceTask expire(GroupMaintenance groups) {
-    return MaintenanceTask.at("8/10", "park events without attempts left", groups::parkExhausted)
+    return MaintenanceTask.inBatches(
+            "8/10", "park events without attempts left", groups::parkExhausted)
         .urgent();
   }
 
@@ -30,8 +32,9 @@ class GroupTasks {
   }
 
   @Produces
-  MaintenanceTask pruneReceives(GroupReader reader) {
-    return MaintenanceTask.deleting("4/10", "delete old receipts of groups", reader::pruneReceives);
+  MaintenanceTask pruneReceives(GroupReader reader, StoredReceiveStore.OfGroups receives) {
+    return MaintenanceTask.deleting("4/10", "delete old receipts of groups", reader::pruneReceives)
+        .withDueRows(receives.byAge(), StoredReceiveStore.MAX_AGE);
   }
 
   @Produces

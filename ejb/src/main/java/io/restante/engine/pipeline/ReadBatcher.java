@@ -1,4 +1,4 @@
-package io.restante.mailbox.service;
+package io.restante.engine.pipeline;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,7 +19,7 @@ import java.util.function.Function;
  * <p>The thread that has read a batch also completes its results, while another thread reads the
  * next batch. So the threads of the executor limit the number of batches in memory.
  */
-final class ReadBatcher<Q, R> {
+public final class ReadBatcher<Q, R> {
   private final Function<List<Q>, List<R>> reader;
   private final Executor executor;
   private final Limits limits;
@@ -32,14 +32,14 @@ final class ReadBatcher<Q, R> {
    *
    * @param stallTime after this time, the next batch no longer waits for the running one
    */
-  record Limits(int batchSize, int waitingRequests, Duration stallTime, Duration timeout) {}
+  public record Limits(int batchSize, int waitingRequests, Duration stallTime, Duration timeout) {}
 
   private record Request<Q, R>(Q query, CompletableFuture<R> result) {}
 
   /**
    * @param reader returns one result for each query, in their order
    */
-  ReadBatcher(Function<List<Q>, List<R>> reader, Executor executor, Limits limits) {
+  public ReadBatcher(Function<List<Q>, List<R>> reader, Executor executor, Limits limits) {
     this.reader = reader;
     this.executor = executor;
     this.limits = limits;
@@ -51,7 +51,7 @@ final class ReadBatcher<Q, R> {
    * after the timeout, and with a {@link RejectedExecutionException} if too many requests wait or
    * the executor has stopped.
    */
-  CompletableFuture<R> read(Q query) {
+  public CompletableFuture<R> read(Q query) {
     Request<Q, R> request = new Request<>(query, new CompletableFuture<>());
     synchronized (this) {
       if (waiting.size() >= limits.waitingRequests()) {

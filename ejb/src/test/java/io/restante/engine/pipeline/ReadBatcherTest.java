@@ -1,4 +1,4 @@
-package io.restante.mailbox.service;
+package io.restante.engine.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,207 @@
+package io.restante.test.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.restante.test.fixture.TestDomain;
+import io.restante.test.group.RestGroup;
+import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.Management;
+import io.restante.test.harness.OnFaultServer;
+import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Together;
+import io.restante.test.mailbox.RestMailbox;
+import io.restante.test.queue.RestQueue;
+import io.restante.test.record.RestCollection;
+import io.restante.test.start.Timers;
+import io.restante.test.topic.RestTopic;
+import io.restante.test.webhook.WebhookReceiver;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Each task needs few transactions for 1,000 resources with one due row each. The count includes
+ * those of all other timers in that time.
+ */
+@OnFaultServer
+class SharedTransactionsIT {
+  private static final int RESOURCES = 1_000;
+  private static final int FEW = 250;
+  private static final int THREADS = 4;
+
+  private final OwnServer own = FaultServer.running();
+  private final TestDomain domain = TestDomain.newDomain(own.admin(0));
+  private final String domainPath = "/domains/" + domain.domain();
+  private final Management management = own.management(0);
+  private final List<String> suspended = new ArrayList<>();
+
+  @AfterEach
+  void reset() {
+    try (management) {
+      own.setClockOffset(0, Duration.ZERO);
+      suspended.forEach(task -> Timers.activate(management, task));
+    }
+  }
+
+  @Test
+  void receiptsWakeUpsAndExpiryOfMailboxes() throws SQLException {
+    List<RestMailbox> mailboxes = each(i -> domain.mailbox());
+    RestMailbox held = domain.mailbox(Map.of("acknowledgements", "FINALIZED"));
+    String sender = domain.admin().get("/whoami").text("principalId");
+    String events = "outbox x JOIN mailbox r ON r.id = x.subject_id AND x.finished_at IS NULL";
+    send(
+        "/envelopes",
+        i ->
+            Map.of(
+                "mailbox",
+                held.name(),
+                "messageId",
+                "m" + i,
+                "body",
+                "",
+                "acknowledgeTo",
+                mailboxes.get(i).name()));
+    management.switchJmsQueue("pause", "restante.ack");
+    for (int from = 0; from < RESOURCES; from += 100) {
+      held.acknowledge(
+          sender, IntStream.range(from, from + 100).mapToObj(i -> "m" + i).toArray(String[]::new));
+    }
+    requireFew(events, () -> management.switchJmsQueue("resume", "restante.ack"));
+
+    try (WebhookReceiver gateway = WebhookReceiver.start()) {
+      domain
+          .admin()
+          .put(domainPath + "/webhook", Map.of("url", gateway.url("/"), "delaySeconds", 300))
+          .expect(201);
+      send(
+          "/envelopes",
+          i ->
+              Map.of(
+                  "mailbox",
+                  mailboxes.get(i).name(),
+                  "messageId",
+                  "m",
+                  "body",
+                  "",
+                  "ttlSeconds",
+                  200));
+      suspend("expire envelopes");
+      requireFew(events, () -> own.setClockOffset(0, Duration.ofMinutes(6)));
+      assertThat(gateway.calls()).as("calls for expired envelopes").isEmpty();
+    }
+    requireFew(
+        "envelope x JOIN mailbox r ON r.id = x.mailbox_id AND x.kind = 0",
+        trigger("expire envelopes"));
+  }
+
+  @Test
+  void expiryOfRecords() throws SQLException {
+    suspend("delete expired records");
+    each(i -> RestCollection.in(domain, Map.of()).write("key", 1, 60).expect(201));
+    own.setClockOffset(0, Duration.ofMinutes(2));
+
+    requireFew(
+        "record x JOIN collection r ON r.id = x.collection_id", trigger("delete expired records"));
+  }
+
+  @Test
+  void expiryOfMessagesAndMovesOfDeadLetters() throws SQLException {
+    suspend("apply due transitions of messages", "move dead letters to their queues");
+    RestQueue target = RestQueue.in(domain, Map.of());
+    List<RestQueue> queues = each(i -> RestQueue.in(domain, Map.of("expiryQueue", target.name())));
+    send(
+        "/messages",
+        i -> RestQueue.message("m", Map.of("queue", queues.get(i).name(), "ttlSeconds", 60)));
+    own.setClockOffset(0, Duration.ofMinutes(2));
+    String counters = "queue_counter x JOIN queue r ON r.id = x.queue_id AND ";
+
+    requireFew(
+        counters + "x.stored_messages > x.dead_letter_messages",
+        trigger("apply due transitions of messages"));
+    requireFew(
+        counters + "x.dead_letter_messages > 0", trigger("move dead letters to their queues"));
+
+    assertThat(target.counter("storedMessages")).isEqualTo(RESOURCES);
+  }
+
+  @Test
+  void lastLeasesAndRetentionOfTopics() throws SQLException {
+    suspend(
+        "park events without attempts left", "remove old events", "delete rows of removed events");
+    List<RestTopic> topics = each(i -> RestTopic.in(domain, Map.of("retainSeconds", 600)));
+    List<RestGroup> groups = each(i -> RestGroup.of(topics.get(i), Map.of("maxAttempts", 1)));
+    send("/events", i -> topics.get(i).item("e", Map.of()));
+    each(i -> groups.get(i).take(Map.of("leaseSeconds", 300)));
+    own.setClockOffset(0, Duration.ofMinutes(20));
+
+    requireFew(
+        "topic_progress x JOIN topic r ON r.id = x.topic_id AND x.dead_letters = 0",
+        trigger("park events without attempts left"));
+    each(i -> groups.get(i).delete().expect(204));
+    requireFew(
+        "topic_counter x JOIN topic r ON r.id = x.topic_id AND x.removed_events = 0",
+        trigger("remove old events"));
+    requireFew(
+        "topic_body x JOIN topic r ON r.id = x.topic_id", trigger("delete rows of removed events"));
+  }
+
+  /**
+   * @param rows the due rows {@code x} of the resources {@code r}
+   */
+  private void requireFew(String rows, Runnable start) throws SQLException {
+    String count =
+        "SELECT COUNT(*) FROM %s JOIN domain d ON d.id = r.domain_id WHERE d.name = '%s'"
+            .formatted(rows, domain.domain());
+    assertThat(own.queryNumber(count)).as(rows).isEqualTo(RESOURCES);
+    long before = commits();
+
+    start.run();
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> own.queryNumber(count), left -> left == 0);
+    long commits = commits() - before;
+    System.out.printf("%d commits for %s%n", commits, rows);
+    assertThat(commits).as("commits for " + rows).isBetween(1L, (long) FEW);
+  }
+
+  private long commits() throws SQLException {
+    return own.queryNumber(
+        "SELECT variable_value FROM information_schema.global_status WHERE variable_name = 'COM_COMMIT'");
+  }
+
+  private Runnable trigger(String task) {
+    return () -> Timers.trigger(management, task);
+  }
+
+  private void suspend(String... tasks) {
+    suspended.addAll(List.of(tasks));
+    List.of(tasks).forEach(task -> Timers.suspend(management, task));
+  }
+
+  private void send(String route, IntFunction<Map<String, ?>> item) {
+    for (int from = 0; from < RESOURCES; from += 100) {
+      domain
+          .admin()
+          .post(
+              domainPath + route,
+              Map.of("items", IntStream.range(from, from + 100).mapToObj(item).toList()))
+          .expect(200);
+    }
+  }
+
+  private static <T> List<T> each(IntFunction<T> work) {
+    int share = RESOURCES / THREADS;
+    return Together.call(
+            THREADS,
+            thread -> IntStream.range(thread * share, (thread + 1) * share).mapToObj(work).toList())
+        .stream()
+        .flatMap(List::stream)
+        .toList();
+  }
+}

@@ -1,0 +1,45 @@
+package io.restante.engine.outbox;
+
+import io.restante.platform.database.TimeIndex;
+import java.time.Duration;
+
+/**
+ * Events that the dispatcher claims together, the oldest first. The classes take turns, so a
+ * backlog of one does not delay the others.
+ */
+public enum EventClass {
+  ACKNOWLEDGEMENT(EventType.ACKNOWLEDGEMENT, ""),
+  WAKE_UP(EventType.WEBHOOK, "detail <> '" + OutboxIntent.BROADCAST + "' AND "),
+  BROADCAST(EventType.WEBHOOK, "detail = '" + OutboxIntent.BROADCAST + "' AND "),
+  DEAD_LETTER(EventType.DEAD_LETTER, "");
+
+  /**
+   * No index separates the two classes of webhook events, so a search for wake-ups passes those of
+   * a broadcast that became due within this time. A wake-up whose commit takes longer is found by
+   * the next search from the start of the index.
+   */
+  private static final Duration WAKE_UP_MARGIN = Duration.ofMillis(500);
+
+  private final EventType type;
+  private final String condition;
+
+  EventClass(EventType type, String detailCondition) {
+    this.type = type;
+    this.condition = "event_type = '" + type + "' AND " + detailCondition;
+  }
+
+  EventType type() {
+    return type;
+  }
+
+  /** Returns the beginning of a WHERE clause that selects the class. */
+  String condition() {
+    return condition;
+  }
+
+  /** Returns the times at which the events of the class are due. */
+  TimeIndex dueTimes() {
+    TimeIndex index = TimeIndex.of("outbox", "outbox_due", "due_at", condition);
+    return this == WAKE_UP ? index.withMargin(WAKE_UP_MARGIN) : index;
+  }
+}
