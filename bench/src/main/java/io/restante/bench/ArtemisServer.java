@@ -9,7 +9,11 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
@@ -56,13 +60,44 @@ public final class ArtemisServer implements AutoCloseable {
 
   /** Starts a broker that keeps its messages in the MariaDB of Restante. */
   public static ArtemisServer withJdbcStore(Path directory, Servers servers) {
+    return new ArtemisServer(directory, builder -> jdbcStore(builder, servers));
+  }
+
+  /** Starts a broker that accepts only the logins of {@link #addUsers}. */
+  public static ArtemisServer withLogins(Path directory, Servers servers, boolean hasJdbcStore) {
     return new ArtemisServer(
         directory,
         builder ->
-            plain(builder)
-                .alsoConfiguredBy("10-driver")
-                .alsoConfiguredBy("artemis-jdbc")
-                .database(servers.database()));
+            (hasJdbcStore ? jdbcStore(builder, servers) : plain(builder))
+                .alsoConfiguredBy("artemis-logins"));
+  }
+
+  private static WildFlyServer.Builder jdbcStore(WildFlyServer.Builder builder, Servers servers) {
+    return plain(builder)
+        .alsoConfiguredBy("10-driver")
+        .alsoConfiguredBy("artemis-jdbc")
+        .database(servers.database());
+  }
+
+  /** Sets the users of a running server. They have the role {@code device}. */
+  public void addUsers(Map<String, String> passwords) {
+    StringBuilder users = new StringBuilder("#$REALM_NAME=ApplicationRealm$\n");
+    StringBuilder roles = new StringBuilder();
+    try {
+      MessageDigest md5 = MessageDigest.getInstance("MD5");
+      passwords.forEach(
+          (user, password) -> {
+            byte[] hash = md5.digest(Texts.ascii(user + ":ApplicationRealm:" + password));
+            users.append(user).append('=').append(HexFormat.of().formatHex(hash)).append('\n');
+            roles.append(user).append("=device\n");
+          });
+      Path configuration = server.dataDirectory().resolveSibling("configuration");
+      Files.writeString(configuration.resolve("application-users.properties"), users);
+      Files.writeString(configuration.resolve("application-roles.properties"), roles);
+    } catch (IOException | NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+    new ManagementPort(server).loadApplicationUsers();
   }
 
   private static WildFlyServer.Builder plain(WildFlyServer.Builder builder) {

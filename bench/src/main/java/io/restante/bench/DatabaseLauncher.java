@@ -98,6 +98,8 @@ final class DatabaseLauncher {
         .redoLog("96M")
         // Each of four nodes has two pools of 64 connections.
         .option("--max-connections=600")
+        // The case old-table changes the size of the buffer pool.
+        .statement("GRANT SUPER ON *.* TO restante@127.0.0.1")
         .statement("GRANT ALL ON shop.* TO restante@127.0.0.1");
   }
 }

@@ -46,6 +46,15 @@ record ManagementPort(WildFlyServer server) {
         send("/management", "{\"operation\": \"%s\", %s}".formatted(operation, timer));
   }
 
+  /** Lets the server read the users and roles of its applications again. */
+  void loadApplicationUsers() {
+    send(
+        "/management",
+        """
+        {"operation": "load", "address": [{"subsystem": "elytron"}, {"properties-realm": "ApplicationRealm"}]}\
+        """);
+  }
+
   /** Uses the older client of the JDK, because the newer one has no digest authentication. */
   private String send(String path, String body) {
     try {

@@ -11,6 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.client.ActiveMQClient;
@@ -20,7 +22,7 @@ import org.apache.activemq.artemis.api.core.client.ClientSession;
 import org.apache.activemq.artemis.api.core.client.ServerLocator;
 
 /**
- * A durable queue and a consumer for each device, on shared connections. Uses the core API without
+ * A durable queue, a login, a connection and a consumer for each device. Uses the core API without
  * producer credits, so that a send to a random queue needs no look-up and no request for credits.
  */
 final class ArtemisDevices implements AutoCloseable {
@@ -35,6 +37,10 @@ final class ArtemisDevices implements AutoCloseable {
 
   ArtemisDevices(ArtemisServer server, int devices, int connections) {
     this.devices = devices;
+    server.addUsers(
+        IntStream.rangeClosed(0, devices)
+            .boxed()
+            .collect(Collectors.toMap(StoredDevices::mailbox, StoredDevices::token)));
     locator =
         server
             .connections(ActiveMQClient.DEFAULT_CONSUMER_WINDOW_SIZE, false)
@@ -52,15 +58,15 @@ final class ArtemisDevices implements AutoCloseable {
   }
 
   private int consume(int first, int step) throws Exception {
-    ClientSession session = connect();
     for (int device = first; device < devices; device += step) {
+      ClientSession session = connect(device);
       session.createQueue(
           QueueConfiguration.of(QUEUE + device)
               .setRoutingType(RoutingType.ANYCAST)
               .setDurable(true));
       session.createConsumer(QUEUE + device).setMessageHandler(this::onMessage);
+      session.start();
     }
-    session.start();
     return Client.NOTHING_LEFT;
   }
 
@@ -71,7 +77,7 @@ final class ArtemisDevices implements AutoCloseable {
   }
 
   private Client sender() throws Exception {
-    ClientSession session = connect();
+    ClientSession session = connect(devices);
     ClientProducer producer = session.createProducer();
     return client(
         () -> {
@@ -82,9 +88,15 @@ final class ArtemisDevices implements AutoCloseable {
         });
   }
 
-  /** Opens a connection that commits each send, and sends each acknowledgement at once. */
-  private ClientSession connect() throws Exception {
-    return locator.createSessionFactory().createSession(true, true, 0);
+  /**
+   * Opens a connection that commits each send, and sends each acknowledgement at once. The senders
+   * have the last user.
+   */
+  private ClientSession connect(int user) throws Exception {
+    return locator
+        .createSessionFactory()
+        .createSession(
+            StoredDevices.mailbox(user), StoredDevices.token(user), false, true, true, false, 0);
   }
 
   private static Client client(Callable<Integer> work) {

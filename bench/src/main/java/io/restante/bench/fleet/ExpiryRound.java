@@ -18,7 +18,7 @@ final class ExpiryRound {
     this.sql = new StatementRunner(fleet.servers().database());
     this.mailboxes = mailboxes;
     Clock clock = Clock.systemUTC();
-    long earliest = clock.instant().getEpochSecond() + 2 + mailboxes / 10_000;
+    long earliest = clock.instant().getEpochSecond() + 2 + mailboxes / 4_000;
     expiry = Instant.ofEpochSecond((earliest / TIMER_SECONDS + 1) * TIMER_SECONDS).minusMillis(200);
     fleet.stored().addExpiring(mailboxes, expiry);
     if (clock.instant().isAfter(expiry)) {

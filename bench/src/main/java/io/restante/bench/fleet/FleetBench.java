@@ -82,7 +82,8 @@ public final class FleetBench {
     cases.put("streams", this::idleStreams);
     cases.put("one-node", name -> nodes(name, 1));
     cases.put("content", this::contentBesideHints);
-    cases.put("peer", this::besideArtemis);
+    cases.put("peer", name -> besideArtemis(name, false));
+    cases.put("peer-jdbc", name -> besideArtemis(name, true));
     cases.put("envelopes", this::envelopesBesideStreams);
     cases.put("offline", this::offline);
     cases.put("other-node", this::otherNode);
@@ -91,9 +92,10 @@ public final class FleetBench {
     cases.put("restart", this::restart);
     cases.put("enrolment", this::enrolment);
     cases.put("ordinary", name -> new OrdinaryFleet(form, costs, fleet).run(name));
+    cases.put("old-table", name -> new OldTombstones(form, costs, fleet).run(name));
     cases.put("consumers", this::idleConsumers);
     if (EARLIER) {
-      cases.keySet().removeAll(List.of("content", "enrolment", "ordinary"));
+      cases.keySet().removeAll(List.of("content", "enrolment", "ordinary", "old-table"));
     }
     return cases;
   }
@@ -255,13 +257,16 @@ public final class FleetBench {
     checkBooks(name);
   }
 
-  private void besideArtemis(String name) {
+  private void besideArtemis(String name, boolean hasJdbcStore) {
     fleet.connectToOneNode(DEVICES, EARLIER ? 0 : DEVICES);
-    try (ArtemisServer artemis = new ArtemisServer(directory.resolve("artemis"))) {
+    try (ArtemisServer artemis =
+        ArtemisServer.withLogins(directory.resolve("artemis"), servers, hasJdbcStore)) {
       artemis.awaitReady();
-      if (!artemis.hasAio()) {
+      if (!hasJdbcStore && !artemis.hasAio()) {
         throw new IllegalStateException("Artemis needs its AIO journal. Install libaio1.");
       }
+      Supplier<Duration> cpu =
+          () -> artemis.cpu().plus(hasJdbcStore ? servers.cpu().database() : Duration.ZERO);
       try (ArtemisDevices peer = new ArtemisDevices(artemis, DEVICES, form.connections())) {
         Supplier<Load> ours = () -> fleet.deliver(fleet.nodes(), fleet::closed);
         Supplier<Load> theirs = () -> servers.whileStopped(() -> peer.round(fleet::closed));
@@ -270,7 +275,7 @@ public final class FleetBench {
         warmUp(name, ours);
         form.alternate(
             () -> costs.measure(name, ours),
-            () -> costs.measureOther(name + ".artemis", artemis::cpu, theirs));
+            () -> costs.measureOther(name + ".artemis", cpu, theirs));
         figures.ratio(name + ".vsArtemis", name + ".restante", name + ".artemis");
         measureLatency(name + ".artemis", () -> peer.round(fleet::paced));
         measureLatency(name + ".restante", () -> fleet.deliver(fleet.nodes(), fleet::paced));

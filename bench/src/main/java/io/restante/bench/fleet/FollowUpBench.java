@@ -71,7 +71,7 @@ public final class FollowUpBench {
     cases.put("expiry", this::expiry);
     List<Runnable> selected = form.select(cases);
     builds.values().forEach(fleet -> fleet.connectToOneNode(Fleet.DEVICES, Fleet.DEVICES));
-    warmUp("plain", builds, this::plain, form.warmUp());
+    warmUp("plain", this::plain, form.warmUp());
     selected.forEach(Runnable::run);
     builds.forEach(
         (build, fleet) ->
@@ -130,11 +130,7 @@ public final class FollowUpBench {
   }
 
   private void broadcast() {
-    warmUp(
-        "broadcast",
-        builds,
-        fleet -> new BroadcastRound(fleet, BROADCAST / 4).run(),
-        Duration.ZERO);
+    warmUp("broadcast", fleet -> new BroadcastRound(fleet, BROADCAST / 4).run(), Duration.ZERO);
     alternate(
         (build, fleet) -> {
           String name = "broadcast." + build;
@@ -188,7 +184,7 @@ public final class FollowUpBench {
   }
 
   private void compare(String name, Function<Fleet, Load> load) {
-    warmUp(name, builds, load, Duration.ZERO);
+    warmUp(name, load, Duration.ZERO);
     alternate((build, fleet) -> measure(name + "." + build, fleet, load));
     figures.print(name + ".");
     List.of("restante", "cpuMicrosServer", "cpuMicrosDatabase")
@@ -197,7 +193,7 @@ public final class FollowUpBench {
 
   /** Measures a load and the plain fleet in turn, on each build. */
   private void besidePlain(String name, Function<Fleet, Load> load) {
-    warmUp(name, Map.of(PRESENT, present), load, Duration.ZERO);
+    warmUp(name, load, Duration.ZERO);
     List<Runnable> sides = new ArrayList<>();
     builds.forEach(
         (build, fleet) -> {
@@ -233,16 +229,15 @@ public final class FollowUpBench {
   }
 
   /** The steps after the least time each end after a third of {@code bench.warm-up}. */
-  private void warmUp(
-      String name, Map<String, Fleet> fleets, Function<Fleet, Load> load, Duration atLeast) {
+  private void warmUp(String name, Function<Fleet, Load> load, Duration atLeast) {
     if (!form.warmUp().isZero()) {
       List<Consumer<Figures>> rounds = new ArrayList<>();
-      fleets.forEach(
+      builds.forEach(
           (build, fleet) ->
               rounds.add(
                   dropped -> dropped.add(name + "." + build, load.apply(fleet).perSecond())));
       new WarmUp(figures, form.warmUp().dividedBy(3))
-          .inTurn(atLeast.multipliedBy(fleets.size()), rounds);
+          .inTurn(atLeast.multipliedBy(builds.size()), rounds);
     }
   }
 }

@@ -17,6 +17,8 @@ import java.util.concurrent.ThreadLocalRandom;
 record OrdinaryFleet(BenchForm form, Costs costs, Fleet fleet) {
   private static final Duration TIME = Duration.ofSeconds(BenchForm.number("bench.sustain", 600));
 
+  private static final String MAX_AGE_SETTING = "restante.mailbox.tombstone.max-age";
+
   /** So short that tombstones are pruned at the rate at which they arise. */
   private static final Duration TOMBSTONE_MAX_AGE = Duration.ofMinutes(1);
 
@@ -27,7 +29,7 @@ record OrdinaryFleet(BenchForm form, Costs costs, Fleet fleet) {
     Servers servers = fleet.servers();
     Figures figures = costs.figures();
     fleet.connectToOneNode(0, 0);
-    servers.restartWith("restante.mailbox.tombstone.max-age", TOMBSTONE_MAX_AGE.toString());
+    servers.restartWith(MAX_AGE_SETTING, TOMBSTONE_MAX_AGE.toString());
     fleet.connectToOneNode(Fleet.DEVICES, Fleet.DEVICES);
     Receipts receipts = new Receipts(fleet);
     try (Gateway gateway = new Gateway(servers)) {
@@ -46,6 +48,9 @@ record OrdinaryFleet(BenchForm form, Costs costs, Fleet fleet) {
           name + ".callsPerSecond", (double) (gateway.calls() - callsBefore) / TIME.toSeconds());
     }
     figures.print(name + ".");
+    figures.note(name + ".endedStreams", fleet.streams().takeRetries().toString());
+    fleet.connectToOneNode(0, 0);
+    servers.restartWith(MAX_AGE_SETTING, "P30D");
   }
 
   private Load sustain(String name) {

@@ -88,6 +88,36 @@ record StoredDevices(Servers servers, int count, int connected) {
     }
   }
 
+  /**
+   * Gives each connected device tombstones with random ids, like those of a sender that has
+   * submitted before. They are one millisecond apart, and begin at the given time.
+   */
+  void addTombstones(int each, Instant first) {
+    StatementRunner sql = new StatementRunner(servers.database());
+    String original =
+        sql.run(
+            "SELECT CONCAT(mailbox_id, ' AND message_id = ', QUOTE(message_id)) FROM tombstone WHERE mailbox_id >= "
+                + FIRST_ID
+                + " LIMIT 1");
+    String copy =
+        copy(
+            sql,
+            "tombstone",
+            "mailbox_id = " + original,
+            Map.of(
+                "mailbox_id",
+                "%d + seq MOD %d".formatted(FIRST_ID, connected),
+                "message_id",
+                "INSERT(INSERT(INSERT(INSERT(MD5(seq), 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-')",
+                "finalized_at",
+                StatementRunner.literal(first) + " + INTERVAL 1000 * seq MICROSECOND"));
+    long rows = (long) each * connected;
+    for (long from = 0; from < rows; from += STEP) {
+      sql.run(copy.formatted("seq_%d_to_%d".formatted(from, Math.min(rows, from + STEP) - 1)));
+    }
+    sql.run("ANALYZE TABLE tombstone");
+  }
+
   /** Adds an envelope with a time of expiry to each of the first sleeping devices. */
   void addExpiring(int devices, Instant expiry) {
     StatementRunner sql = new StatementRunner(servers.database());
