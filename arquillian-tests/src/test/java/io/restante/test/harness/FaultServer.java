@@ -29,6 +29,7 @@ public final class FaultServer {
     OwnServer.Builder builder = OwnServer.builder();
     RULES.environment().forEach(builder::environment);
     return builder
+        .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
         // Prepared transactions of a killed server are rolled back at once, not after 2 min.
         .property("RecoveryEnvironmentBean.periodicRecoveryPeriod", "1")
         .property("RecoveryEnvironmentBean.recoveryBackoffPeriod", "1")

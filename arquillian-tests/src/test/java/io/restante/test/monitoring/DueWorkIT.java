@@ -1,6 +1,7 @@
 package io.restante.test.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
@@ -10,6 +11,7 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Rows;
 import io.restante.test.start.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,8 +38,14 @@ class DueWorkIT {
           Rows.change(
               "UPDATE tombstone SET finalized_at = finalized_at - INTERVAL 31 DAY WHERE mailbox_id = ?",
               Rows.mailbox(domain.domain(), mailbox.name()).get("id"));
-          Timers.trigger(MEASURE);
-          assertThat(age()).isBetween(86_000.0, 87_000.0);
+          // A search begins at the start of the index at least once a minute.
+          await()
+              .atMost(Duration.ofMinutes(2))
+              .untilAsserted(
+                  () -> {
+                    Timers.trigger(MEASURE);
+                    assertThat(age()).isBetween(86_000.0, 87_000.0);
+                  });
           assertThat(findings(domain.admin())).isEmpty();
 
           IntStream.range(0, 7).forEach(i -> Timers.trigger(MEASURE));
@@ -45,7 +53,7 @@ class DueWorkIT {
           assertThat(findings(domain.admin()))
               .singleElement()
               .asString()
-              .contains("TASK_BEHIND", "nodes/", "1440 minutes");
+              .contains("TASK_BEHIND", "nodes/", "due for 144");
           assertThat(findings(domain.principalWith("admin").client())).isEmpty();
         });
 

@@ -24,7 +24,12 @@ class FollowUpBesideReleaseIT {
   void workIsDoneBesideTheReleaseAndAfterAChangeInEachDirection(@TempDir Path directory)
       throws Exception {
     Path release = ReleasedBuild.ear(new Baseline("e6e9647f"), directory);
-    try (OwnServer own = OwnServer.builder().nodes(2).ear(0, release).start();
+    try (OwnServer own =
+            OwnServer.builder()
+                .nodes(2)
+                .environment("RESTANTE_WEBHOOK_ALLOWED_HOSTS", "127.0.0.1")
+                .ear(0, release)
+                .start();
         FollowUpBooks books = new FollowUpBooks(own)) {
       for (int node = 0; node < own.size(); node++) {
         books.begin(node);

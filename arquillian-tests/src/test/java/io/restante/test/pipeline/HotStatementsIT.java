@@ -78,6 +78,7 @@ class HotStatementsIT {
    */
   private static final List<String> OF_TIMERS =
       List.of(
+          "FORCE INDEX (envelope_expires_at) WHERE",
           "DELETE FROM tombstone",
           "DELETE FROM idempotency_record",
           "FROM mailbox c WHERE c.inconsistent_since",
@@ -101,6 +102,8 @@ class HotStatementsIT {
    */
   private static final List<String> OLD_ROWS =
       List.of(
+          "UPDATE /* test */ envelope SET accepted_at = accepted_at - INTERVAL 1 YEAR,"
+              + " expires_at = expires_at - INTERVAL 1 YEAR ORDER BY mailbox_id DESC LIMIT 1",
           "UPDATE /* test */ tombstone SET finalized_at = finalized_at - INTERVAL 1 YEAR LIMIT 1",
           "UPDATE /* test */ idempotency_record SET created_at = created_at - INTERVAL 1 YEAR,"
               + " expires_at = expires_at - INTERVAL 1 YEAR LIMIT 1",

@@ -115,10 +115,12 @@ class SharedTransactionsIT {
   void expiryOfMessagesAndMovesOfDeadLetters() throws SQLException {
     suspend("apply due transitions of messages", "move dead letters to their queues");
     RestQueue target = RestQueue.in(domain, Map.of());
-    List<RestQueue> queues = each(i -> RestQueue.in(domain, Map.of("expiryQueue", target.name())));
-    send(
-        "/messages",
-        i -> RestQueue.message("m", Map.of("queue", queues.get(i).name(), "ttlSeconds", 60)));
+    List<RestQueue> queues =
+        each(
+            i ->
+                RestQueue.in(
+                    domain, Map.of("expiryQueue", target.name(), "defaultTtlSeconds", 60)));
+    send("/messages", i -> RestQueue.message("m", Map.of("queue", queues.get(i).name())));
     own.setClockOffset(0, Duration.ofMinutes(2));
     String counters = "queue_counter x JOIN queue r ON r.id = x.queue_id AND ";
 

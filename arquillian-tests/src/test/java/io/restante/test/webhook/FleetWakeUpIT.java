@@ -88,6 +88,7 @@ class FleetWakeUpIT extends WakeUpCase {
     assertThat(events("o.detail <> '{}'")).isEqualTo(17);
     IntStream.range(1, 61)
         .forEach(batch -> submit(IntStream.range(batch * BATCH, (batch + 1) * BATCH)));
+    domain.mailboxNamed("d0").acknowledge(sender, "m1");
     int before = gateway.calls().size();
 
     domain.mailboxNamed("d9999").submit("m1", new byte[1]).expect(201);

@@ -92,20 +92,23 @@ public class PendingEnvelopeStore {
 
   private static final String EXPIRING =
       """
-       FROM envelope e FORCE INDEX (envelope_expires_at) WHERE e.expires_at >= ? AND e.expires_at <= ?
+       FROM envelope e FORCE INDEX (envelope_expires_at)%s WHERE e.expires_at >= ? AND e.expires_at <= ?
         AND e.mailbox_id NOT IN (SELECT m.id FROM mailbox m WHERE m.inconsistent_since IS NOT NULL)
       """;
 
   /** The times at which the envelopes of consistent mailboxes expire. */
   public static final TimeIndex REMOVABLE =
-      TimeIndex.searchedBy("SELECT e.expires_at" + EXPIRING + " ORDER BY e.expires_at LIMIT 1");
+      TimeIndex.searchedBy(
+          "SELECT e.expires_at" + EXPIRING.formatted("") + " ORDER BY e.expires_at LIMIT 1");
 
+  /** DISTINCT lets MariaDB index the list once. With NOT IN, it would parse it for each row. */
   private static final SqlStatement EXPIRED_IDENTITIES =
       new SqlStatement(
           "SELECT e.mailbox_id, e.sender, e.message_id, e.expires_at"
-              + EXPIRING
-              + " AND e.mailbox_id NOT IN (SELECT k.id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k)"
-              + " ORDER BY e.expires_at LIMIT ? OFFSET ?");
+              + EXPIRING.formatted(
+                  " LEFT JOIN (SELECT DISTINCT k.id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k)"
+                      + " left_out ON left_out.id = e.mailbox_id")
+              + " AND left_out.id IS NULL ORDER BY e.expires_at LIMIT ? OFFSET ?");
 
   /** Ranges up to this length are read by single sequences. */
   private static final int SHORT_RANGE = 256;
@@ -261,9 +264,9 @@ public class PendingEnvelopeStore {
     return EXPIRED_IDENTITIES.list(
         entities,
         row -> new Expired(new Identity(row.number(), row.text(), row.text()), row.instant()),
+        JsonList.ofIds(leftOut),
         from,
         now,
-        JsonList.ofIds(leftOut),
         limit,
         skipped);
   }
