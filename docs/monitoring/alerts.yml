@@ -147,7 +147,7 @@ groups:
       - alert: RestanteTaskBehind
         expr: >-
           max by (job, task) (restante_task_oldest_due_seconds > 600 and delta(restante_task_oldest_due_seconds[5m]) > 0)
-        for: 5m
+        for: 10m
         labels: {severity: warning}
         annotations:
           summary: "The task {{ $labels.task }} falls behind, by {{ $value | humanizeDuration }}."

@@ -12,7 +12,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -44,14 +43,18 @@ final class CallRecordBuffer {
     this.flushes = new CoalescingTask(LOG_SUBJECT, executor, this::flush);
   }
 
+  /** Never throws, because the lanes have further work after it. */
   void add(CallRecord result) {
     if (result.hasWoken()) {
       woken.add(result.called().mailbox().id());
     }
-    while (!waiting.offer(result)) {
-      flush();
+    boolean isAdded = waiting.offer(result);
+    while (!isAdded && flush()) {
+      isAdded = waiting.offer(result);
     }
-    if (!flushes.request()) {
+    if (!isAdded && !waiting.offer(result)) {
+      forget(result);
+    } else if (!flushes.request()) {
       flush();
     }
   }
@@ -63,21 +66,27 @@ final class CallRecordBuffer {
     }
   }
 
-  /** Returns true if results have waited. */
+  /** Returns false if no result has waited, or if an earlier flush has not ended in time. */
   private boolean flush() {
-    lock();
+    if (!tryLock()) {
+      return false;
+    }
     try {
       List<CallRecord> all = new ArrayList<>();
       waiting.drainTo(all);
       for (List<CallRecord> batch : ListChunks.of(all, BoundedSweep.BATCH_SIZE)) {
         store(batch);
-        batch.stream()
-            .filter(CallRecord::hasWoken)
-            .forEach(result -> woken.remove(result.called().mailbox().id()));
+        batch.forEach(this::forget);
       }
       return !all.isEmpty();
     } finally {
       flushing.unlock();
+    }
+  }
+
+  private void forget(CallRecord result) {
+    if (result.hasWoken()) {
+      woken.remove(result.called().mailbox().id());
     }
   }
 
@@ -93,14 +102,12 @@ final class CallRecordBuffer {
     }
   }
 
-  private void lock() {
+  private boolean tryLock() {
     try {
-      if (!flushing.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        throw new RejectedExecutionException("Earlier results wait for the database.");
-      }
+      return flushing.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
-      throw new RejectedExecutionException(stopping);
+      return false;
     }
   }
 }

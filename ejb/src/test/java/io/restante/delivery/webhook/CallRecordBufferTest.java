@@ -63,6 +63,18 @@ class CallRecordBufferTest {
     assertThat(transactions).hasSize(10);
   }
 
+  @Test
+  void interruptedCallerLosesItsResultWithoutAnError() {
+    LongStream.rangeClosed(1, 5_000).forEach(mailbox -> buffer.add(success(mailbox)));
+
+    Thread.currentThread().interrupt();
+    buffer.add(success(5_001));
+
+    assertThat(Thread.interrupted()).isTrue();
+    tasks.get(0).run();
+    assertThat(transactions.stream().mapToInt(List::size).sum()).isEqualTo(5_000);
+  }
+
   private static CallRecord success(long mailbox) {
     return new CallRecord(
         AttemptResult.done(mailbox),
