@@ -21,10 +21,11 @@ final class ExpiryRound {
     long earliest = clock.instant().getEpochSecond() + 2 + mailboxes / 4_000;
     expiry = Instant.ofEpochSecond((earliest / TIMER_SECONDS + 1) * TIMER_SECONDS).minusMillis(200);
     fleet.stored().addExpiring(mailboxes, expiry);
-    if (clock.instant().isAfter(expiry)) {
+    Duration left = Duration.between(clock.instant(), expiry);
+    if (left.isNegative()) {
       throw new IllegalStateException("The envelopes have expired before they were stored.");
     }
-    Await.until("the envelopes expire", () -> clock.instant().isAfter(expiry));
+    Await.during(left);
   }
 
   /** Returns the rate until all envelopes are gone, or until the limit. */
