@@ -89,7 +89,7 @@ class ReceiptBatchIT {
       for (int i = 0; i < ids.size(); i++) {
         held.acknowledge(sender, ids.get(i));
         finalizeFor(backend, List.of("m" + i));
-        long arrived = i + 1;
+        long arrived = i + 1L;
         await().pollDelay(Duration.ZERO).atMost(LIMIT).until(() -> backend.count() == arrived);
       }
 
