@@ -33,14 +33,19 @@ final class FollowUpBooks implements AutoCloseable {
   private int rounds;
   private int earlierCalls;
 
-  FollowUpBooks(OwnServer own) {
+  FollowUpBooks(OwnServer own) throws SQLException {
     this.own = own;
     domain = TestDomain.newDomain(own.admin(0));
     receipts = new AcknowledgedEnvelopes(own);
     devices = IntStream.range(0, DEVICES).mapToObj(i -> domain.mailbox().name()).toList();
+    // A subquery would wait for the mailboxes that a held transaction has locked.
+    String ids =
+        "SELECT %s(m.id) FROM mailbox m JOIN domain d ON d.id = m.domain_id WHERE d.name = '%s'";
     ofDevices =
-        " IN (SELECT m.id FROM mailbox m JOIN domain d ON d.id = m.domain_id WHERE d.name = '%s')"
-            .formatted(domain.domain());
+        " BETWEEN %d AND %d"
+            .formatted(
+                own.queryNumber(ids.formatted("MIN", domain.domain())),
+                own.queryNumber(ids.formatted("MAX", domain.domain())));
     domain
         .admin()
         .put(path("/webhook"), Map.of("url", gateway.url("/"), "delaySeconds", 1))

@@ -3,6 +3,7 @@ package io.restante.engine.outbox;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.keys.MissingKeyException;
@@ -56,12 +57,24 @@ public class FailedAttemptBuffer {
     return AttemptResult.aborted(eventId, ErrorCode.INTERNAL.name());
   }
 
-  /** Records the failed attempts. Throws the error of the database if it still refuses them. */
+  /** Records the failed attempts. Throws the error of the database if it accepts no writes. */
   void write() {
-    for (List<AttemptResult> batch :
-        ListChunks.of(List.copyOf(results.values()), BoundedSweep.BATCH_SIZE)) {
+    ListChunks.of(List.copyOf(results.values()), BoundedSweep.BATCH_SIZE).forEach(this::write);
+  }
+
+  /** A result that fails by itself is left to the reconciler, so that it stops no other event. */
+  private void write(List<AttemptResult> batch) {
+    try {
       retry.run(() -> events.finish(batch));
-      batch.forEach(result -> results.remove(result.eventId(), result));
+    } catch (RuntimeException failure) {
+      if (DatabaseErrors.isOfWholeDatabase(failure)) {
+        throw failure;
+      }
+      FailureLog.failed("A consumer of outbox events", failure);
+      if (batch.size() > 1) {
+        batch.forEach(result -> write(List.of(result)));
+      }
     }
+    batch.forEach(result -> results.remove(result.eventId(), result));
   }
 }
