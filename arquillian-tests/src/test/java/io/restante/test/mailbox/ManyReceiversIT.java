@@ -262,7 +262,10 @@ class ManyReceiversIT {
 
     List<String> lines = log.lines();
     server.startMissing();
-    assertThat(lines).noneMatch(line -> line.contains("UT000131") || line.contains(" ERROR "));
+    // The server itself logs WFLYEJB0467 if a timer fires just as it suspends the beans.
+    assertThat(lines)
+        .filteredOn(line -> !line.contains("WFLYEJB0467"))
+        .noneMatch(line -> line.contains("UT000131") || line.contains(" ERROR "));
   }
 
   /** Damages a body, or repairs it again. */
