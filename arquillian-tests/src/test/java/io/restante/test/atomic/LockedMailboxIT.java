@@ -69,7 +69,7 @@ record LockedMailboxIT(TestDomain domain, RestQueue input) {
   private static void awaitWaiting(int commands) {
     String lockWaits =
         "SELECT COUNT(*) FROM information_schema.processlist"
-            + " WHERE info LIKE 'SELECT%JOIN mailbox%FOR UPDATE'";
+            + " WHERE info LIKE 'SELECT% mailbox m %FOR UPDATE'";
     await()
         .atMost(Duration.ofSeconds(30))
         .until(

@@ -181,7 +181,7 @@ class ContendedRowsIT {
             () ->
                 Rows.count(
                         "SELECT count(*) FROM information_schema.processlist"
-                            + " WHERE info LIKE 'SELECT%STRAIGHT_JOIN%FOR UPDATE'")
+                            + " WHERE info LIKE 'SELECT%FORCE INDEX (PRIMARY)%FOR UPDATE'")
                     > 0);
   }
 }
