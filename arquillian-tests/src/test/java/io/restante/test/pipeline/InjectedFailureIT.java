@@ -41,7 +41,7 @@ class InjectedFailureIT {
   private static final List<String> STATEMENTS =
       List.of(
           "from idempotency_record",
-          "mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id FOR UPDATE",
+          "mailbox m FORCE INDEX (PRIMARY) WHERE m.id = ? FOR UPDATE",
           "LEFT JOIN envelope e FORCE INDEX (envelope_identity)",
           "insert into envelope",
           "insert into tombstone",

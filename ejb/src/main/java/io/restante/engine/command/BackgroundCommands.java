@@ -101,8 +101,7 @@ public class BackgroundCommands {
     List<R> left = new ArrayList<>();
     for (List<R> chunk : ListChunks.of(resources, FIRST_SWEEP_RESOURCES)) {
       // If applications have locked some rows, a command reports one less than its limit. These
-      // rows
-      // stay due, so only a larger batch reaches the rows behind them.
+      // rows stay due, so only a larger batch reaches the rows behind them.
       left.addAll(sweepOnce(chunk, command, FIRST_SWEEP_LIMIT, FIRST_SWEEP_LIMIT - 1, log));
     }
     int full = BoundedSweep.BATCH_SIZE;
