@@ -154,6 +154,16 @@ class SharedTransactionsIT {
         "topic_body x JOIN topic r ON r.id = x.topic_id", trigger("delete rows of removed events"));
   }
 
+  @Test
+  void erasureOfDevices() throws SQLException {
+    String task = "erase principals";
+    suspend(task);
+    send("/devices", i -> Map.of("name", "d" + i, "issueToken", true));
+    each(i -> domain.admin().delete(domainPath + "/devices/d" + i).expect(202));
+
+    requireFew("device r", () -> activate(task));
+  }
+
   /**
    * @param rows the due rows {@code x} of the resources {@code r}
    */
@@ -184,6 +194,11 @@ class SharedTransactionsIT {
   private void suspend(String... tasks) {
     suspended.addAll(List.of(tasks));
     List.of(tasks).forEach(task -> Timers.suspend(management, task));
+  }
+
+  private void activate(String task) {
+    suspended.remove(task);
+    Timers.activate(management, task);
   }
 
   private void send(String route, IntFunction<Map<String, ?>> item) {

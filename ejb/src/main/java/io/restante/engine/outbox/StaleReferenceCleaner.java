@@ -3,6 +3,7 @@ package io.restante.engine.outbox;
 import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.job.RunBudget;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -15,6 +16,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +40,6 @@ class StaleReferenceCleaner {
   private static final Duration REMOVAL_DELAY = Duration.ofMinutes(1);
 
   private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(1);
-  private static final int MAX_BATCHES = 40;
 
   /** The last timestamp that was examined in each queue. */
   private final Map<String, Long> positions = new HashMap<>();
@@ -49,18 +50,21 @@ class StaleReferenceCleaner {
 
   @Produces
   MaintenanceTask task() {
-    return MaintenanceTask.at("52", "remove stale references", this::remove);
+    return MaintenanceTask.inBatches("52", "remove stale references", this::remove);
   }
 
-  private synchronized void remove() {
+  private synchronized void remove(RunBudget budget) {
     try (JMSContext session = broker.connect(JMSContext.SESSION_TRANSACTED)) {
-      for (String kind : KINDS) {
-        Queue queue = session.createQueue(OutboxMessages.queueOfDead(kind));
-        int batches = 1;
-        while (removeBatch(session, queue) && batches++ < MAX_BATCHES) {
-          BoundedSweep.pause();
+      List<String> kinds = KINDS;
+      do {
+        List<String> unfinished = new ArrayList<>();
+        for (String kind : kinds) {
+          if (removeBatch(session, session.createQueue(OutboxMessages.queueOfDead(kind)))) {
+            unfinished.add(kind);
+          }
         }
-      }
+        kinds = unfinished;
+      } while (!kinds.isEmpty() && budget.allowsMore());
     } catch (JMSException | JMSRuntimeException failure) {
       FailureLog.failed("Removing stale references to dead letters", failure);
     }

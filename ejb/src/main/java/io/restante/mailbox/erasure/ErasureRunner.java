@@ -1,14 +1,17 @@
 package io.restante.mailbox.erasure;
 
 import io.restante.platform.database.FailureLog;
+import io.restante.platform.job.RunBudget;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Takes each erasure through its steps: the mailbox, the stored answers, the principal (ADR 76).
@@ -21,9 +24,12 @@ final class ErasureRunner {
   /** Each node evicts a principal or a mailbox within two seconds of its change (ADR 71). */
   static final Duration EVICTION_DELAY = Duration.ofSeconds(3);
 
-  private static final int MAX_ERASURES = 1_000;
+  private static final int MAX_ERASURES = 5_000;
 
-  /** After this time, a step begins no further transaction in one run. */
+  /** So many erasures share a transaction. */
+  static final int MAX_SHARED = 32;
+
+  /** After this time, a step begins no further transaction in one turn. */
   private static final Duration STEP_BUDGET = Duration.ofMillis(400);
 
   private enum Step {
@@ -38,6 +44,9 @@ final class ErasureRunner {
   private final LongSupplier nanos;
   private final Map<PendingErasure, NextStep> next = new LinkedHashMap<>();
 
+  /** The erasures that share no transaction, because they are large, or theirs has failed. */
+  private final Set<PendingErasure> isolated = new HashSet<>();
+
   /** The erasures that share the current scan of stored answers. Others wait for the next scan. */
   private List<PendingErasure> scanning = List.of();
 
@@ -49,14 +58,19 @@ final class ErasureRunner {
     this.nanos = nanos;
   }
 
-  synchronized void run() {
+  /** Gives each step a share of the time. With a backlog, the steps take turns until it ends. */
+  synchronized void run(RunBudget budget) {
     try {
       List<PendingErasure> unfinished = steps.oldest(MAX_ERASURES);
-      next.keySet().retainAll(Set.copyOf(unfinished));
+      Set<PendingErasure> known = Set.copyOf(unfinished);
+      next.keySet().retainAll(known);
+      isolated.retainAll(known);
       unfinished.forEach(erasure -> next.putIfAbsent(erasure, afterEviction(Step.MAILBOX)));
-      runEach(Step.MAILBOX, this::eraseMailbox);
-      scan();
-      runEach(Step.PRINCIPAL, this::erasePrincipal);
+      do {
+        runEach(Step.MAILBOX, this::eraseMailboxes);
+        scan();
+        runEach(Step.PRINCIPAL, this::erasePrincipals);
+      } while (hasBacklog() && budget.allowsMore());
     } catch (RuntimeException failure) {
       // A failover may have lost the last batches.
       next.clear();
@@ -65,26 +79,41 @@ final class ErasureRunner {
     }
   }
 
+  private boolean hasBacklog() {
+    return next.values().stream().filter(step -> hasPassed(step.dueNanos())).count() > MAX_SHARED;
+  }
+
   /** Gives the erasures one batch each in turn, so that a full or locked mailbox stops no other. */
-  private void runEach(Step step, Function<PendingErasure, NextStep> batch) {
+  private void runEach(Step step, Consumer<List<PendingErasure>> batch) {
     long end = in(STEP_BUDGET);
     for (List<PendingErasure> due = due(step); !due.isEmpty() && !hasPassed(end); due = due(step)) {
-      PendingErasure erasure = due.get(0);
-      next.remove(erasure);
+      List<PendingErasure> shared =
+          isolated.contains(due.get(0))
+              ? due.subList(0, 1)
+              : due.stream().filter(each -> !isolated.contains(each)).limit(MAX_SHARED).toList();
       try {
-        next.computeIfAbsent(erasure, batch);
+        batch.accept(shared);
       } catch (RuntimeException failure) {
-        // The next run finds this erasure again, and begins with its first step.
+        // The next run finds these erasures again, and begins with their first step.
+        shared.forEach(next::remove);
+        isolated.addAll(shared);
         FailureLog.failed("A step of an erasure", failure);
       }
     }
   }
 
-  private NextStep eraseMailbox(PendingErasure erasure) {
-    if (!steps.eraseMailbox(erasure)) {
-      return atOnce(Step.MAILBOX);
-    }
-    return afterEviction(steps.hasMail(erasure) ? Step.MAILBOX : Step.ANSWERS);
+  private void eraseMailboxes(List<PendingErasure> erasures) {
+    steps
+        .eraseMailboxes(erasures)
+        .forEach(
+            (erasure, isGone) -> {
+              if (isGone) {
+                moveBack(
+                    erasure, afterEviction(steps.hasMail(erasure) ? Step.MAILBOX : Step.ANSWERS));
+              } else {
+                repeatAlone(erasure, Step.MAILBOX);
+              }
+            });
   }
 
   private void scan() {
@@ -103,12 +132,30 @@ final class ErasureRunner {
     }
   }
 
-  /** Returns null if the erasure has finished. */
-  private NextStep erasePrincipal(PendingErasure erasure) {
-    if (steps.hasMail(erasure)) {
-      return afterEviction(Step.MAILBOX);
-    }
-    return steps.erasePrincipal(erasure) ? null : atOnce(Step.PRINCIPAL);
+  private void erasePrincipals(List<PendingErasure> erasures) {
+    Map<Boolean, List<PendingErasure>> byMail =
+        erasures.stream().collect(Collectors.partitioningBy(steps::hasMail));
+    byMail.get(true).forEach(erasure -> moveBack(erasure, afterEviction(Step.MAILBOX)));
+    steps
+        .erasePrincipals(byMail.get(false))
+        .forEach(
+            (erasure, isGone) -> {
+              if (isGone) {
+                next.remove(erasure);
+              } else {
+                repeatAlone(erasure, Step.PRINCIPAL);
+              }
+            });
+  }
+
+  private void repeatAlone(PendingErasure erasure, Step step) {
+    isolated.add(erasure);
+    moveBack(erasure, atOnce(step));
+  }
+
+  private void moveBack(PendingErasure erasure, NextStep step) {
+    next.remove(erasure);
+    next.put(erasure, step);
   }
 
   private List<PendingErasure> due(Step step) {

@@ -10,7 +10,7 @@ import jakarta.enterprise.inject.Produces;
 class ErasureTasks {
   @Produces
   MaintenanceTask erase(ErasureSteps steps, Ticker ticker) {
-    return MaintenanceTask.at(
+    return MaintenanceTask.inBatches(
         "1/2", "erase principals", new ErasureRunner(steps, ticker::nanos)::run);
   }
 }

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +23,7 @@ class ErasureRunnerTest {
   private final ErasureRunner runner = new ErasureRunner(new RecordedSteps(), () -> this.now);
   private long now;
   private int scanBatches = 1;
+  private int transactions;
   private boolean isDown;
 
   @Test
@@ -50,9 +55,31 @@ class ErasureRunnerTest {
   void fullOrLockedMailboxStopsNoOtherErasure() {
     begin("locked", "full", "a");
 
+    assertThat(run()).containsExactly("mailbox locked");
+    assertThat(run()).as("the wait begins again").isEmpty();
     assertThat(run()).containsExactly("mailbox locked", "mailbox full");
     assertThat(run()).containsExactly("mailbox a", "mailbox full");
     assertThat(run()).contains("principal a").doesNotContain("principal full", "principal locked");
+  }
+
+  @Test
+  void fullMailboxLeavesTheSharedTransaction() {
+    begin("full", "a", "b");
+
+    assertThat(run()).containsExactly("mailbox full");
+    assertThat(run()).containsExactly("mailbox a", "mailbox b", "mailbox full");
+    assertThat(transactions).isEqualTo(3);
+  }
+
+  @Test
+  void backlogSharesTransactionsAndUsesTheWholeRun() {
+    scanBatches = 3;
+    begin(IntStream.range(0, 1_000).mapToObj(i -> "d" + i).toArray(String[]::new));
+    run();
+    run();
+
+    assertThat(unfinished).isEmpty();
+    assertThat(transactions).isEqualTo(2 * (1_000 / ErasureRunner.MAX_SHARED + 1));
   }
 
   @Test
@@ -75,7 +102,7 @@ class ErasureRunnerTest {
     run();
     run();
     isDown = true;
-    assertThatIllegalStateException().isThrownBy(runner::run);
+    assertThatIllegalStateException().isThrownBy(this::run);
     isDown = false;
 
     assertThat(run()).isEmpty();
@@ -85,7 +112,7 @@ class ErasureRunnerTest {
 
   private void begin(String... names) {
     Stream.of(names).forEach(name -> unfinished.add(new PendingErasure(1, name, name, null, null)));
-    runner.run();
+    runner.run(() -> true);
   }
 
   private List<String> run() {
@@ -95,7 +122,7 @@ class ErasureRunnerTest {
   private List<String> runAfter(Duration time) {
     now += time.toNanos();
     calls.clear();
-    runner.run();
+    runner.run(() -> true);
     return calls;
   }
 
@@ -107,6 +134,16 @@ class ErasureRunnerTest {
         throw new IllegalStateException("down");
       }
       return List.copyOf(unfinished);
+    }
+
+    @Override
+    public Map<PendingErasure, Boolean> eraseMailboxes(List<PendingErasure> erasures) {
+      return untilFirstFullBatch(erasures, this::eraseMailbox);
+    }
+
+    @Override
+    public Map<PendingErasure, Boolean> erasePrincipals(List<PendingErasure> erasures) {
+      return untilFirstFullBatch(erasures, this::erasePrincipal);
     }
 
     @Override
@@ -140,6 +177,16 @@ class ErasureRunnerTest {
     public boolean erasePrincipal(PendingErasure erasure) {
       calls.add("principal " + erasure.name());
       return unfinished.remove(erasure);
+    }
+
+    private Map<PendingErasure, Boolean> untilFirstFullBatch(
+        List<PendingErasure> erasures, Predicate<PendingErasure> batch) {
+      transactions++;
+      Map<PendingErasure, Boolean> results = new LinkedHashMap<>();
+      for (int i = 0; i < erasures.size() && !results.containsValue(false); i++) {
+        results.put(erasures.get(i), batch.test(erasures.get(i)));
+      }
+      return results;
     }
 
     private boolean ends(boolean isLast) {
