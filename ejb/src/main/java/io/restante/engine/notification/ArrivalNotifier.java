@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -164,6 +165,17 @@ public class ArrivalNotifier implements ChangeListener {
   public boolean isAwaited(ResourceId resource) {
     return waiting(resource.kind()).getOrDefault(resource, Set.of()).stream()
         .anyMatch(waiter -> waiter.seen != Long.MAX_VALUE);
+  }
+
+  /**
+   * Returns such a consumer that is not notified yet, and has found no waiting message at all. Its
+   * next receive can take a new message.
+   */
+  public Optional<Waiter> drainedWaiter(ResourceId resource) {
+    return waitersOf(resource)
+        .filter(
+            waiter -> waiter.isDrained && waiter.seen != Long.MAX_VALUE && !waiter.notified.get())
+        .findAny();
   }
 
   /**

@@ -34,6 +34,12 @@ import org.jboss.logging.Logger;
 class IntakeCoordinator {
   private static final Logger LOG = Logger.getLogger("io.restante.queue.commit.UsedQueues");
 
+  /** Only the receive of a consumer that has left meanwhile takes so long. */
+  private static final Duration MAX_WAIT_FOR_RECEIVE = Duration.ofMillis(10);
+
+  /** Acknowledgements that no consumer waits for leave the worker to the sends of their commit. */
+  private static final Duration MIN_DELAY_OF_MARKS = Duration.ofMillis(10);
+
   @Inject private QueueStore queues;
   @Inject private IntakeStore intake;
   @Inject private FeatureStore features;
@@ -103,14 +109,18 @@ class IntakeCoordinator {
     if (!work.marks().isEmpty() && arrivals.isBlocked(resource)) {
       followUp(queue);
     }
+    boolean hasSent = work.sent().messages() > 0;
+    if (hasSent && batchEnd.isDone() && followUpWithReceive(queue)) {
+      return;
+    }
     var unused =
         batchEnd.thenRun(
             () -> {
-              if (arrivals.isAwaited(resource)) {
+              if (hasSent ? arrivals.isAwaited(resource) : arrivals.isBlocked(resource)) {
                 followUp(queue);
               }
             });
-    schedule(queue);
+    schedule(queue, hasSent ? Duration.ZERO : MIN_DELAY_OF_MARKS);
   }
 
   /** Starts a follow-up, if the queue has work for one. */
@@ -118,9 +128,26 @@ class IntakeCoordinator {
     queue.begin(ticker.nanos()).ifPresent(work -> run(queue, work));
   }
 
-  private void schedule(IntakeTracker queue) {
+  /**
+   * Notifies an idle consumer of this node, and lets the follow-up join its receive. So one
+   * transaction moves a message into the queue and leases it. Returns false without such a
+   * consumer.
+   */
+  private boolean followUpWithReceive(IntakeTracker queue) {
+    ResourceId resource = queue.entry().resource();
+    Optional<ArrivalNotifier.Waiter> consumer = arrivals.drainedWaiter(resource);
+    consumer.ifPresent(
+        waiter -> {
+          bus.withNextCommand(resource, MAX_WAIT_FOR_RECEIVE, () -> followUp(queue));
+          waiter.complete();
+        });
+    return consumer.isPresent();
+  }
+
+  private void schedule(IntakeTracker queue, Duration minDelay) {
     queue
         .schedule(ticker.nanos())
+        .map(delay -> delay.compareTo(minDelay) < 0 ? minDelay : delay)
         .ifPresent(
             delay -> bus.withNextCommand(queue.entry().resource(), delay, () -> followUp(queue)));
   }
@@ -135,7 +162,7 @@ class IntakeCoordinator {
                   }
                   queue.end(work, failure != null && mayPass(queue, failure.getCause()));
                   if (failure == null) {
-                    schedule(queue);
+                    schedule(queue, Duration.ZERO);
                   }
                 });
   }

@@ -81,6 +81,21 @@ class ArrivalNotifierTest {
   }
 
   @Test
+  void drainedWaiterHasFoundNoMessageAndIsNotNotifiedYet() {
+    ArrivalNotifier.Waiter drained = arrivals.listen(QUEUE);
+    arrivals.listen(QUEUE).await(1, LONG);
+    drained.setDrained(true);
+    assertThat(arrivals.drainedWaiter(QUEUE)).as("one is blocked, and one still reads").isEmpty();
+
+    drained.await(1, LONG);
+    assertThat(arrivals.drainedWaiter(QUEUE)).contains(drained);
+    assertThat(arrivals.drainedWaiter(TOPIC)).isEmpty();
+
+    drained.complete();
+    assertThat(arrivals.drainedWaiter(QUEUE)).isEmpty();
+  }
+
+  @Test
   void commitBetweenReadAndWaitIsNotMissed() {
     ArrivalNotifier.Waiter waiter = arrivals.listen(QUEUE);
     arrivals.committed(QUEUE);
