@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.core.postoffice.Binding;
 import org.apache.activemq.artemis.core.postoffice.BindingType;
+import org.apache.activemq.artemis.core.postoffice.PostOffice;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.Queue;
 
@@ -56,10 +57,10 @@ final class EmbeddedBrokers {
         && !queue.getAddress().toString().startsWith(OWN_PREFIX);
   }
 
+  /** A broker that has stopped since {@link #running} has no post office. */
   private static Stream<Queue> queuesOf(ActiveMQServer broker) {
-    return broker
-        .getPostOffice()
-        .getAllBindings()
+    return Stream.ofNullable(broker.getPostOffice())
+        .flatMap(PostOffice::getAllBindings)
         .filter(binding -> binding.getType() == BindingType.LOCAL_QUEUE)
         .map(Binding::getBindable)
         .map(Queue.class::cast)
