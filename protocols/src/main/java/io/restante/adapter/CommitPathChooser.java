@@ -238,6 +238,7 @@ final class CommitPathChooser implements AlternativeCommitPath {
           : refusal;
     }
     isPrepared = true;
+    protocol.commits().share(commit, deciding);
   }
 
   /** After a timeout, the insert of the decision may have been committed by itself. */

@@ -282,11 +282,15 @@ class ArchitectureTest {
                       a.getRawType().isEquivalentTo(Limited.class)
                           && a.as(Limited.class).value() == RateLimit.ADMINISTRATION));
 
-  /** Without the interceptor, a bean would add a second connection to the caller's transaction. */
+  /**
+   * Without the interceptor, a bean would add a second connection to the caller's transaction. The
+   * inbox calls it itself, because it does not always use that connection.
+   */
   @ArchTest
   static void beansOfApplicationsUseTheirConnection(JavaClasses all) {
     assertThat(all)
         .filteredOn(bean -> bean.isAnnotatedWith(Interceptors.class))
+        .filteredOn(bean -> !bean.getSimpleName().equals("InboxBean"))
         .map(bean -> List.<Class<?>>of(bean.getAnnotationOfType(Interceptors.class).value()))
         .filteredOn(interceptors -> interceptors.contains(StartupGateInterceptor.class))
         .isNotEmpty()

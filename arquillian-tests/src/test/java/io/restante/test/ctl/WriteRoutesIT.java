@@ -40,7 +40,8 @@ class WriteRoutesIT {
           "POST .*/devices", "The batch of a sign-up service. device enrol takes one device.",
           "POST .*/commands", "An atomic command joins the writes of an application.",
           "POST .*/deliveries/(nack|renew)", "Only the consumer that has a lease needs them.",
-          "POST .*/(discards|drain)", "Only a receiver needs them. receive acknowledges.",
+          "POST .*/(discards|drain|silent-acknowledgements)",
+              "Only a receiver needs them. receive acknowledges.",
           "PUT .*/(records|sagas)/[^/]+", "Records and sagas are the state of applications.",
           ".*/wake", "The former name of the routes for webhooks.",
           "POST .*/operator/sign-in", "Only a browser can sign in at an identity provider.");

@@ -63,6 +63,22 @@ class AcknowledgementEnvelopeIT {
   }
 
   @Test
+  void silentAcknowledgementSendsNoneAlsoForARepeatedSubmit() {
+    submit("older").expect(201);
+    submit("newest").expect(201);
+
+    assertThat(held.acknowledgeSilently(sender.id(), "older", "unknown"))
+        .containsExactly("COMMITTED", "NOT_FOUND");
+    assertThat(submit("older").expect(200).text("state")).isEqualTo("FINALIZED");
+    assertThat(held.acknowledge(sender.id(), "older", "newest"))
+        .containsExactly("ALREADY_COMMITTED", "COMMITTED");
+
+    awaitAcknowledgements(1);
+    assertThat(home.pendingIds()).containsExactly("newest");
+    assertThat(held.count()).isZero();
+  }
+
+  @Test
   void finalizedEnvelopeSendsAnAcknowledgementToTheMailboxOfItsSender() {
     Reply receipt = submit("m1").expect(201);
     assertThat(receipt.text("state")).isEqualTo("PENDING");

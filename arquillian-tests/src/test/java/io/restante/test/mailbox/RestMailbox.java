@@ -107,6 +107,13 @@ public final class RestMailbox extends RestResource<RestMailbox> {
             .expect(200));
   }
 
+  /** Does the same without acknowledgement envelopes. */
+  public List<String> acknowledgeSilently(String sender, String... messageIds) {
+    Object items = Arrays.stream(messageIds).map(id -> identity(sender, id)).toList();
+    return results(
+        caller.post(path() + "/silent-acknowledgements", Map.of("items", items)).expect(200));
+  }
+
   /** Returns the results of an acknowledgement, in order. */
   public static List<String> results(Reply acknowledgement) {
     List<String> results = new ArrayList<>();

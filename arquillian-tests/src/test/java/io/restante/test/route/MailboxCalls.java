@@ -49,6 +49,11 @@ public final class MailboxCalls {
           new Sample("GET", MAILBOX + "/envelopes/count", RECEIVE, null),
           new Sample(
               "POST", MAILBOX + "/acknowledgements", RECEIVE, "{\"items\":[" + IDENTITY + "}]}"),
+          new Sample(
+              "POST",
+              MAILBOX + "/silent-acknowledgements",
+              RECEIVE,
+              "{\"items\":[" + IDENTITY + "}]}"),
           new Sample("POST", MAILBOX + "/discards", RECEIVE, IDENTITY + ",\"reason\":\"OTHER\"}"),
           new Sample("POST", MAILBOX + "/drain", RECEIVE, null),
           new Sample("PUT", WEBHOOK, RECEIVE, TARGET),

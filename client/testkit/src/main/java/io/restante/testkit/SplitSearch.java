@@ -1,13 +1,8 @@
 package io.restante.testkit;
 
 import io.restante.testkit.ModelSession.Header;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import java.util.stream.IntStream;
 
 /**
@@ -74,14 +69,12 @@ public final class SplitSearch {
     }
   }
 
-  private record Step(State from, String event) {}
-
   private final Scenario scenario;
   private final Order order;
-  private final Map<State, Step> reachedBy = new HashMap<>();
-  private final Queue<State> open = new ArrayDeque<>();
+  private final ShortestWays<State> ways;
 
-  private SplitSearch(Scenario scenario, Order order) {
+  private SplitSearch(Scenario scenario, Order order, State start) {
+    this.ways = new ShortestWays<>(start);
     this.scenario = scenario;
     this.order = order;
   }
@@ -93,13 +86,13 @@ public final class SplitSearch {
     }
     Side alice = new Side("Alice", ModelSession.NONE, messages, List.of());
     Side bob = new Side("Bob", ModelSession.NONE, messages, List.of());
-    return new SplitSearch(scenario, order)
-        .from(new State(alice, bob, scenario != Scenario.BOTH_BEGIN));
+    return new SplitSearch(scenario, order, new State(alice, bob, scenario != Scenario.BOTH_BEGIN))
+        .search();
   }
 
-  private Report from(State start) {
+  private Report search() {
     List<State> ends = new ArrayList<>();
-    for (State state = start; state != null; state = open.poll()) {
+    for (State state = ways.next(); state != null; state = ways.next()) {
       if (state.isEnd()) {
         ends.add(state);
       }
@@ -114,7 +107,7 @@ public final class SplitSearch {
             .filter(end -> end.alice().session().isSplitFrom(end.bob().session()))
             .toList();
     return new Report(
-        ends.size(), splits.size(), splits.isEmpty() ? List.of() : wayTo(splits.get(0)));
+        ends.size(), splits.size(), splits.isEmpty() ? List.of() : ways.wayTo(splits.get(0)));
   }
 
   private void trySends(State state, Side sender, Side recipient) {
@@ -132,7 +125,7 @@ public final class SplitSearch {
 
   private void send(State state, Side sender, Side recipient) {
     Header message = sender.session().header();
-    reach(
+    ways.reach(
         state,
         sender.name() + " sends " + message + ".",
         state.with(sender.afterSend()).with(recipient.afterArrival(message)));
@@ -149,31 +142,17 @@ public final class SplitSearch {
                   message,
                   index == 0 ? "" : " out of order",
                   side.session().outcomeOf(message).description);
-      reach(state, event, state.with(side.afterReceive(index)));
+      ways.reach(state, event, state.with(side.afterReceive(index)));
     }
   }
 
   private void tryLoss(State state) {
     Side alice = state.alice();
     if (state.canLose() && alice.session().exists()) {
-      reach(
+      ways.reach(
           state,
           "Alice loses her session.",
           new State(alice.with(alice.session().lose()), state.bob(), false));
     }
-  }
-
-  private void reach(State from, String event, State to) {
-    if (reachedBy.putIfAbsent(to, new Step(from, event)) == null) {
-      open.add(to);
-    }
-  }
-
-  private List<String> wayTo(State end) {
-    Deque<String> events = new ArrayDeque<>();
-    for (Step step = reachedBy.get(end); step != null; step = reachedBy.get(step.from())) {
-      events.addFirst(step.event());
-    }
-    return List.copyOf(events);
   }
 }

@@ -9,14 +9,20 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Tombstone;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A command that commits envelopes of one mailbox. Each envelope has its own result. */
+/**
+ * A command that commits envelopes of one mailbox. Each envelope has its own result.
+ *
+ * @param isSilent whether the senders get no acknowledgement envelopes
+ */
 record AcknowledgeCommand(
     MailboxAddress mailbox,
     long mailboxId,
     List<EnvelopeIdentity> envelopes,
+    boolean isSilent,
     Optional<ReplayOptions<List<AcknowledgeResult>>> replay)
     implements MailboxCommand<List<AcknowledgeResult>> {
   private static final int ITEM_BYTES = 256;
@@ -56,7 +62,7 @@ record AcknowledgeCommand(
     return envelopes.stream().map(envelope -> Identity.of(mailboxId, envelope)).toList();
   }
 
-  private static AcknowledgeResult decide(LockedMailboxes mailboxes, Identity identity) {
+  private AcknowledgeResult decide(LockedMailboxes mailboxes, Identity identity) {
     Optional<Tombstone> tombstone = mailboxes.tombstone(identity);
     if (tombstone.isPresent()) {
       return tombstone.get().isCommitted()
@@ -73,7 +79,9 @@ record AcknowledgeCommand(
     if (mailboxes.isDamaged(head)) {
       return AcknowledgeResult.STORAGE_DAMAGED;
     }
-    mailboxes.finalizeWith(head, Tombstone.committed(head, mailboxes.now()));
+    Instant now = mailboxes.now();
+    mailboxes.finalizeWith(
+        head, isSilent ? Tombstone.silent(head, now) : Tombstone.committed(head, now));
     return AcknowledgeResult.COMMITTED;
   }
 }

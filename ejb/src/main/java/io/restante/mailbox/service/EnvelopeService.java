@@ -70,11 +70,16 @@ public class EnvelopeService {
                 .inOrder(order));
   }
 
-  /** Commits envelopes. Returns one result for each identity, in their order. */
+  /**
+   * Commits envelopes. Returns one result for each identity, in their order.
+   *
+   * @param isSilent whether the senders get no acknowledgement envelopes
+   */
   public CompletionStage<WriteAnswer<List<AcknowledgeResult>>> acknowledge(
       Caller caller,
       MailboxAddress mailbox,
       List<EnvelopeIdentity> identities,
+      boolean isSilent,
       Optional<ReplayableRequest<List<AcknowledgeResult>>> replay) {
     return onMailbox(
         caller,
@@ -84,6 +89,7 @@ public class EnvelopeService {
                 mailbox,
                 id,
                 commands.requireItems(identities),
+                isSilent,
                 replay.map(r -> ofReceiver(r, mailbox, false))));
   }
 

@@ -75,6 +75,7 @@ public class MailboxesBean implements Mailboxes {
                 mailbox,
                 commands.admitReceiver(caller, mailbox),
                 commands.requireItems(identities),
+                false,
                 Optional.empty()));
   }
 

@@ -68,6 +68,13 @@ public class Tombstone {
     return new Tombstone(envelope, null, now);
   }
 
+  /** Has no {@code acknowledgeTo}, so that a repeated submit is not acknowledged either. */
+  public static Tombstone silent(EnvelopeHead envelope, Instant now) {
+    Tombstone tombstone = committed(envelope, now);
+    tombstone.acknowledgeTo = null;
+    return tombstone;
+  }
+
   public static Tombstone discarded(EnvelopeHead envelope, DiscardReason reason, Instant now) {
     return new Tombstone(envelope, reason.code(), now);
   }

@@ -77,6 +77,7 @@ final class MailboxFeed extends CursorFeed {
               caller,
               mailbox,
               deliveries.stream().map(MailboxFeed::identity).toList(),
+              false,
               Optional.empty())
           .thenCompose(answer -> withoutEffect(deliveries));
     }

@@ -62,6 +62,29 @@ public class FinalizeResource {
       content = @Content(schema = @Schema(implementation = FinalizeView.Acknowledged.class)))
   public CompletionStage<Response> acknowledge(
       @BeanParam MailboxCall call, FinalizeView.AcknowledgeRequest request) {
+    return commit(call, request, false);
+  }
+
+  @POST
+  @Path("silent-acknowledgements")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Operation(
+      operationId = "acknowledgeEnvelopesSilently",
+      summary = "Acknowledge up to 100 envelopes, without acknowledgement envelopes",
+      description =
+          "For older copies of a message whose newest copy stays pending. The sender gets no"
+              + " acknowledgement envelope for them, also if it repeats the submit. Safe to repeat.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The result for each envelope, in the order of the request",
+      content = @Content(schema = @Schema(implementation = FinalizeView.Acknowledged.class)))
+  public CompletionStage<Response> acknowledgeSilently(
+      @BeanParam MailboxCall call, FinalizeView.AcknowledgeRequest request) {
+    return commit(call, request, true);
+  }
+
+  private CompletionStage<Response> commit(
+      MailboxCall call, FinalizeView.AcknowledgeRequest request, boolean isSilent) {
     List<EnvelopeIdentity> identities = request.toIdentities();
     WriteAnswer.Renderer<List<AcknowledgeResult>> renderer =
         results -> Responses.json(200, FinalizeView.Acknowledged.of(identities, results));
@@ -70,6 +93,7 @@ public class FinalizeResource {
             call.caller(),
             call.address(),
             identities,
+            isSilent,
             idempotency
                 .key(call.facts(), request)
                 .map(key -> new ReplayableRequest<>(key, renderer)))

@@ -93,7 +93,7 @@ class SecureMessagesIT {
     bob.restart();
 
     awaitHandled("a", "a", "b", "a", "b");
-    assertThat(bob.mailbox.count()).isEqualTo(3);
+    await().until(() -> bob.mailbox.count() == 2);
   }
 
   @Test

@@ -85,13 +85,27 @@ public final class MailboxRequests {
   /** Commits up to 100 envelopes. Returns a result for each. */
   public List<AcknowledgeResult> acknowledge(
       MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
-    return transport.send(acknowledgeRequest(mailbox, identities), MailboxRequests::acknowledged);
+    return transport.send(
+        acknowledgeRequest(mailbox, "/acknowledgements", identities),
+        MailboxRequests::acknowledged);
   }
 
   public CompletableFuture<List<AcknowledgeResult>> acknowledgeAsync(
       MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
     return transport.sendAsync(
-        acknowledgeRequest(mailbox, identities), MailboxRequests::acknowledged);
+        acknowledgeRequest(mailbox, "/acknowledgements", identities),
+        MailboxRequests::acknowledged);
+  }
+
+  /**
+   * Commits up to 100 envelopes, for which their senders get no acknowledgement envelopes. A node
+   * before release 7 rejects this with {@code NOT_FOUND}.
+   */
+  public List<AcknowledgeResult> acknowledgeSilently(
+      MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
+    return transport.send(
+        acknowledgeRequest(mailbox, "/silent-acknowledgements", identities),
+        MailboxRequests::acknowledged);
   }
 
   /** Discards an envelope for good. */
@@ -338,9 +352,9 @@ public final class MailboxRequests {
   }
 
   private static Request acknowledgeRequest(
-      MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
+      MailboxAddress mailbox, String route, List<EnvelopeIdentity> identities) {
     return path(mailbox)
-        .post("/acknowledgements")
+        .post(route)
         .body(JsonObject.of("items", identities.stream().map(MailboxRequests::json).toList()));
   }
 

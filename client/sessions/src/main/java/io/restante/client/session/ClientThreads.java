@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 /** The four threads of a client, and the events with which they wake each other. */
 final class ClientThreads {
   private static final String MAILBOX = "its mailbox";
+  private static final String SUPERSEDED = "superseded copies";
   private static final Backoff MAILBOX_RETRIES =
       new Backoff(Duration.ofMillis(100), Duration.ofSeconds(20));
   private static final Backoff MESSAGE_RETRIES =
@@ -22,6 +23,7 @@ final class ClientThreads {
   private final Parts parts;
   private final SecureMessageHandler handler;
   private final Sender sender;
+  private final MailboxReader reader;
   private final Receiver receiver;
   private final Finalizer finalizer;
   private final StepLoop sending;
@@ -46,6 +48,7 @@ final class ClientThreads {
     this.parts = parts;
     this.handler = handler;
     this.sender = sender;
+    this.reader = new MailboxReader(parts.relay()::pull, System::nanoTime);
     this.receiver = new Receiver(parts.store(), parts.protocol(), this::sendAgain);
     this.sending =
         new StepLoop(
@@ -61,7 +64,7 @@ final class ClientThreads {
             (peer, failure) -> events.report(listener -> listener.handlerFailed(peer, failure)));
     this.receiving = new StepLoop("receiver", MAILBOX_RETRIES, key -> receivePage(), mailboxFailed);
     this.acknowledging =
-        new StepLoop("acknowledger", MAILBOX_RETRIES, key -> acknowledgeBatch(), mailboxFailed);
+        new StepLoop("acknowledger", MAILBOX_RETRIES, this::acknowledgeBatch, mailboxFailed);
     this.finalizer = new Finalizer(parts, () -> acknowledging.wake(MAILBOX));
   }
 
@@ -79,7 +82,7 @@ final class ClientThreads {
 
   void start() {
     sending.start(parts.store().sent().peers());
-    acknowledging.start(List.of(MAILBOX));
+    acknowledging.start(List.of(MAILBOX, SUPERSEDED));
     receiving.start(List.of(MAILBOX));
     handling.start(parts.store().received().peers());
   }
@@ -94,14 +97,17 @@ final class ClientThreads {
   }
 
   private Optional<Duration> receivePage() {
-    for (PendingEnvelope envelope : parts.relay().pull()) {
-      Consumer<SessionListener> event = receiver.receive(envelope);
-      handling.wake(envelope.sender());
-      acknowledging.wake(MAILBOX);
-      event.accept(notifySender);
-      parts.events().report(event);
-    }
+    reader.readPage(this::receive);
     return StepLoop.AGAIN;
+  }
+
+  private void receive(PendingEnvelope envelope) {
+    Consumer<SessionListener> event = receiver.receive(envelope);
+    handling.wake(envelope.sender());
+    acknowledging.wake(MAILBOX);
+    acknowledging.wake(SUPERSEDED);
+    event.accept(notifySender);
+    parts.events().report(event);
   }
 
   private Optional<Duration> handleNext(String peer) throws Exception {
@@ -115,7 +121,9 @@ final class ClientThreads {
     return StepLoop.AGAIN;
   }
 
-  private Optional<Duration> acknowledgeBatch() {
-    return finalizer.acknowledgeDue() ? StepLoop.AGAIN : StepLoop.IDLE;
+  private Optional<Duration> acknowledgeBatch(String key) {
+    boolean hadWork =
+        key.equals(MAILBOX) ? finalizer.acknowledgeDue() : finalizer.removeSuperseded();
+    return hadWork ? StepLoop.AGAIN : StepLoop.IDLE;
   }
 }

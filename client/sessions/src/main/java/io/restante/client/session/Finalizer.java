@@ -72,6 +72,29 @@ final class Finalizer {
     return !due.isEmpty() && !acknowledge(due).isEmpty();
   }
 
+  /**
+   * Removes a batch of older copies of undecided messages from the server, without an
+   * acknowledgement for their senders. Returns false if none was due.
+   */
+  boolean removeSuperseded() {
+    List<EnvelopeIdentity> due = store.outcomes().due(BATCH);
+    if (due.isEmpty()) {
+      return false;
+    }
+    boolean areRemoved = relay.tryAcknowledgeSilently(due);
+    store.change(
+        () -> {
+          for (EnvelopeIdentity envelope : due) {
+            store.outcomes().setDue(envelope, false);
+            // A copy that stays is tried again with the next copy, or follows the decision.
+            if (areRemoved) {
+              store.envelopes().deleteSuperseded(envelope);
+            }
+          }
+        });
+    return true;
+  }
+
   private Decision decide(String sender, UUID id, DiscardReason reason) {
     Optional<Tombstone> earlier = store.finalized().find(sender, id);
     if (earlier.isPresent()) {
@@ -105,7 +128,11 @@ final class Finalizer {
    */
   private List<AcknowledgeResult> acknowledge(List<EnvelopeIdentity> envelopes) {
     List<AcknowledgeResult> results = relay.acknowledge(envelopes);
-    store.transaction(() -> store.envelopes().delete(envelopes));
+    store.change(
+        () -> {
+          store.envelopes().delete(envelopes);
+          envelopes.forEach(store.outcomes()::setFinalized);
+        });
     return results;
   }
 

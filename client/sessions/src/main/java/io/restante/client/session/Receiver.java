@@ -1,5 +1,6 @@
 package io.restante.client.session;
 
+import io.restante.client.session.store.EnvelopeOutcomes.Outcome;
 import io.restante.client.session.store.MessageRow;
 import io.restante.client.session.store.SentMessages;
 import io.restante.client.session.store.SessionStore;
@@ -13,12 +14,13 @@ import io.restante.mailbox.PendingEnvelope;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Stores envelopes, one at a time and in the order of the mailbox. Session, plaintext and position
- * commit together. After a crash before the commit, the same envelope is decrypted with the same
- * session.
+ * Stores envelopes, one at a time and in the order of the mailbox. Session, plaintext and the
+ * outcome of the envelope commit together. After a crash before the commit, the same envelope is
+ * decrypted with the same session. After the commit, it is never decrypted again.
  */
 final class Receiver {
   private final SessionStore store;
@@ -36,16 +38,19 @@ final class Receiver {
   }
 
   /**
-   * Processes an envelope, and returns the event to report. If the store is unavailable, the
-   * position stays.
+   * Processes an envelope, and returns the event to report. If the store is unavailable, nothing
+   * changes.
    */
   Consumer<SessionListener> receive(PendingEnvelope envelope) {
     try {
       return store.transaction(
           () -> {
-            store.state().moveTo(envelope.sequence());
-            return envelope.kind() == EnvelopeKind.ACK
-                ? receiveAck(envelope)
+            if (envelope.kind() == EnvelopeKind.ACK) {
+              return receiveAck(envelope);
+            }
+            Optional<Outcome> outcome = store.outcomes().of(envelope);
+            return outcome.isPresent()
+                ? repeat(envelope.identity(), outcome.get())
                 : receiveMessage(envelope);
           });
     } catch (GeneralSecurityException failure) {
@@ -58,14 +63,30 @@ final class Receiver {
     }
   }
 
+  private Consumer<SessionListener> repeat(EnvelopeIdentity envelope, Outcome outcome) {
+    switch (outcome) {
+      case KEPT -> {}
+      case SUPERSEDED -> store.outcomes().setDue(envelope, true);
+      case FINALIZED -> store.envelopes().addDue(envelope);
+    }
+    return listener -> {};
+  }
+
+  private void markRead(PendingEnvelope envelope) {
+    store.state().moveTo(envelope.sequence());
+    store.outcomes().add(envelope);
+  }
+
   /** Leaves the envelope at the server. An acknowledgement would end the retries of its sender. */
   private Consumer<SessionListener> reject(PendingEnvelope envelope, Exception failure) {
-    store.state().moveTo(envelope.sequence());
+    store.change(() -> markRead(envelope));
     Events.warn("Envelope " + envelope.sequence() + " was rejected", failure);
     return listener -> listener.rejected(envelope.identity(), failure);
   }
 
+  /** Records no outcome, because a second call changes nothing more. */
   private Consumer<SessionListener> receiveAck(PendingEnvelope ack) {
+    store.state().moveTo(ack.sequence());
     store.envelopes().addDue(ack.identity());
     SentMessages.Identity sent = store.sent().ofEnvelope(ack.messageId()).orElse(null);
     if (sent == null) {
@@ -77,6 +98,7 @@ final class Receiver {
 
   private Consumer<SessionListener> receiveMessage(PendingEnvelope envelope)
       throws GeneralSecurityException {
+    markRead(envelope);
     String sender = envelope.sender();
     Session session = store.sessions().of(sender);
     SessionProtocol.Result result = decrypt(envelope, session);
@@ -109,7 +131,7 @@ final class Receiver {
     String sender = envelope.sender();
     Tombstone tombstone = store.finalized().find(sender, frame.id()).orElse(null);
     if (tombstone == null) {
-      store.envelopes().addWaiting(envelope, keepPending(sender, frame));
+      store.envelopes().addWaiting(envelope, keepPending(envelope, frame));
       return listener -> {};
     }
     if (!tombstone.matches(frame.plaintext())) {
@@ -121,7 +143,8 @@ final class Receiver {
         : listener -> listener.alreadyCommitted(sender, frame.id());
   }
 
-  private long keepPending(String sender, Frame frame) {
+  private long keepPending(EnvelopeIdentity envelope, Frame frame) {
+    String sender = envelope.sender();
     MessageRow pending = store.received().find(sender, frame.id()).orElse(null);
     if (pending == null) {
       return store.received().add(sender, frame.id(), frame.plaintext());
@@ -130,6 +153,7 @@ final class Receiver {
       throw conflict(frame);
     }
     store.received().deliverAgain(pending.sequence());
+    store.outcomes().supersede(pending.sequence(), envelope);
     return pending.sequence();
   }
 

@@ -1,13 +1,14 @@
 package io.restante.client.session;
 
+import io.restante.client.error.RequestRejectedException;
 import io.restante.client.http.Transport;
 import io.restante.client.request.MailboxRequests;
 import io.restante.client.request.PrincipalRequests;
 import io.restante.client.session.store.StoreState;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.EnvelopeIdentity;
+import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Submission;
 import java.time.Duration;
@@ -39,15 +40,24 @@ final class Relay {
             .acknowledgedTo(ownMailbox().mailbox()));
   }
 
-  /** Waits for envelopes after the position of the store. */
-  List<PendingEnvelope> pull() {
-    return mailboxes
-        .pull(new PullQuery(ownMailbox(), state.position(), PullQuery.MAX_LIMIT, null), LONG_POLL)
-        .envelopes();
+  /** Waits for envelopes after a sequence. */
+  EnvelopePage pull(long after) {
+    return mailboxes.pull(new PullQuery(ownMailbox(), after, PullQuery.MAX_LIMIT, null), LONG_POLL);
   }
 
   List<AcknowledgeResult> acknowledge(List<EnvelopeIdentity> envelopes) {
     return mailboxes.acknowledge(ownMailbox(), envelopes);
+  }
+
+  /** Returns false if the route is refused, as by a node before release 7 or by a proxy. */
+  boolean tryAcknowledgeSilently(List<EnvelopeIdentity> envelopes) {
+    try {
+      mailboxes.acknowledgeSilently(ownMailbox(), envelopes);
+      return true;
+    } catch (RequestRejectedException refusal) {
+      Events.warn("Older copies of undecided messages stay in the mailbox", refusal);
+      return false;
+    }
   }
 
   /** Asks the server at the first use, so that a client can start without a network. */

@@ -168,10 +168,15 @@ public final class SecureMessageClient implements AutoCloseable {
 
   /**
    * Forgets the messages that were committed or discarded at least {@code maxAge} ago, and returns
-   * their number. A later copy of such a message is a new message.
+   * their number. A later copy of such a message is a new message. The outcomes of envelopes of
+   * this age are forgotten too, so they stay at the server if a restore brings them back.
    */
   public int prune(Duration maxAge) {
-    return store.finalized().prune(maxAge);
+    return store.transaction(
+        () -> {
+          store.outcomes().prune(maxAge);
+          return store.finalized().prune(maxAge);
+        });
   }
 
   /**

@@ -10,6 +10,9 @@ import java.util.Objects;
  * <p>{@code encrypt} and {@code decrypt} run one at a time, inside a transaction of the store. They
  * must have no side effects, because the transaction may be rolled back. {@code prepare} can run at
  * the same time as {@code decrypt}.
+ *
+ * <p>The server sees the length of each ciphertext. If lengths are secret, {@code encrypt} must
+ * pad.
  */
 public interface SessionProtocol {
   /**

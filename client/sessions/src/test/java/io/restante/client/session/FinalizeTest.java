@@ -106,6 +106,7 @@ class FinalizeTest extends OfflineCase {
     List<UUID> ids = List.of(receive(ALICE, "a"), committed("b"), discarded("c"));
     var before = allRows();
     before.remove("store_state");
+    before.remove("envelope_outcome");
 
     ids.forEach(id -> receive(ALICE, id, "other"));
 

@@ -128,9 +128,11 @@ abstract class OfflineCase {
 
   void arrive(String sender, String messageId, EnvelopeKind kind, byte[] body) {
     long sequence = store.state().position() + 1;
-    new Receiver(store, protocol, peer -> {})
-        .receive(new PendingEnvelope(sender, messageId, sequence, kind, now, null, 1, null, body))
-        .accept(recorder);
+    arrive(new PendingEnvelope(sender, messageId, sequence, kind, now, null, 1, null, body));
+  }
+
+  void arrive(PendingEnvelope envelope) {
+    new Receiver(store, protocol, peer -> {}).receive(envelope).accept(recorder);
   }
 
   UUID send(String peer, String text) {

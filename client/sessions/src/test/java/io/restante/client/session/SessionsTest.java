@@ -23,7 +23,7 @@ class SessionsTest extends OfflineCase {
   }
 
   @Test
-  void rejectedEnvelopeMovesOnlyThePosition() {
+  void rejectedEnvelopeChangesNoSessionAndNoMessage() {
     receive(ALICE, "a");
 
     receiveBody(ALICE, new byte[20]);

@@ -127,7 +127,7 @@ class StoreTest extends OfflineCase {
 
   @Test
   void newerSchemaIsRefused() throws SQLException {
-    execute("INSERT INTO restante_schema VALUES (2)");
+    execute("INSERT INTO restante_schema VALUES (3)");
 
     assertThatThrownBy(this::restart).hasMessageContaining("Upgrade the client");
   }
@@ -136,8 +136,7 @@ class StoreTest extends OfflineCase {
   void storeOpensAfterALaterScriptThatOnlyAdds() throws SQLException {
     receive(ALICE, "a");
     execute("ALTER TABLE received_message ADD COLUMN note TEXT");
-    execute("CREATE TABLE restante_schema_addition (version INTEGER PRIMARY KEY)");
-    execute("INSERT INTO restante_schema_addition VALUES (2)");
+    execute("INSERT INTO restante_schema_addition VALUES (3)");
 
     restart();
     receive(ALICE, "b");

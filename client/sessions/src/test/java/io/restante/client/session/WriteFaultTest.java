@@ -33,11 +33,11 @@ class WriteFaultTest extends OfflineCase {
   @Test
   void receiveIsAllOrNothing() throws SQLException {
     UUID id = UUID.randomUUID();
-    assertAtomic(6, () -> receive(ALICE, id, "a"));
-    assertAtomic(5, () -> receive(ALICE, id, "a"));
-    assertAtomic(3, () -> receive(ALICE, id, "other"));
+    assertAtomic(7, () -> receive(ALICE, id, "a"));
+    assertAtomic(7, () -> receive(ALICE, id, "a"));
+    assertAtomic(6, () -> receive(ALICE, id, "other"));
     chat.commit(ALICE, id);
-    assertAtomic(4, () -> receive(ALICE, id, "a"));
+    assertAtomic(5, () -> receive(ALICE, id, "a"));
 
     assertThat(events).containsExactly("MESSAGE_ID_CONFLICT", "committed");
   }

@@ -53,12 +53,16 @@ public final class FinalizedMessages {
 
   /** Deletes the tombstones that have at least this age, rounded up to milliseconds. */
   public int prune(Duration maxAge) {
+    return sql.update(
+        "DELETE FROM finalized_message WHERE finalized_at <= ?", cutoff(clock, maxAge));
+  }
+
+  /** Returns the latest time, in milliseconds, that has at least this age. */
+  static long cutoff(InstantSource clock, Duration maxAge) {
     if (maxAge.isNegative()) {
       throw new IllegalArgumentException("maxAge must not be negative.");
     }
-    long millis = maxAge.plusMillis(1).minusNanos(1).toMillis();
-    return sql.update(
-        "DELETE FROM finalized_message WHERE finalized_at <= ?", clock.millis() - millis);
+    return clock.millis() - maxAge.plusMillis(1).minusNanos(1).toMillis();
   }
 
   private static DiscardReason reason(ResultSet row) throws SQLException {

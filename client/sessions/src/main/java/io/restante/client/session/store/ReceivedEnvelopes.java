@@ -52,6 +52,17 @@ public final class ReceivedEnvelopes {
     return deleted;
   }
 
+  /** Deletes an envelope of a pending message, unless it is the newest one. */
+  public void deleteSuperseded(EnvelopeIdentity envelope) {
+    sql.update(
+        """
+        DELETE FROM received_envelope AS e WHERE sender = ? AND message_id = ? AND EXISTS (
+          SELECT 1 FROM received_envelope n WHERE n.sequence = e.sequence AND n.rowid > e.rowid)
+        """,
+        envelope.sender(),
+        envelope.messageId());
+  }
+
   private void put(EnvelopeIdentity envelope, Long sequence) {
     sql.update(
         "INSERT INTO received_envelope (sender, message_id, sequence) VALUES (?, ?, ?)",

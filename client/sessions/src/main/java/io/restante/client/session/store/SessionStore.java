@@ -35,6 +35,7 @@ public final class SessionStore implements AutoCloseable {
     try {
       store.rotation().requireCurrentKey();
       store.received().deliverAllAgain();
+      store.change(store.outcomes()::adoptUnrecorded);
       return store;
     } catch (RuntimeException failure) {
       store.close();
@@ -45,6 +46,15 @@ public final class SessionStore implements AutoCloseable {
   /** Runs the work under the lock of the store. If it throws, nothing changes. */
   public <T, E extends Exception> T transaction(Work<T, E> work) throws E {
     return sql.transaction(work);
+  }
+
+  /** Runs a {@link #transaction} without a result. */
+  public void change(Runnable work) {
+    transaction(
+        () -> {
+          work.run();
+          return null;
+        });
   }
 
   public StoreState state() {
@@ -65,6 +75,10 @@ public final class SessionStore implements AutoCloseable {
 
   public ReceivedEnvelopes envelopes() {
     return new ReceivedEnvelopes(sql);
+  }
+
+  public EnvelopeOutcomes outcomes() {
+    return new EnvelopeOutcomes(sql, state, clock);
   }
 
   public FinalizedMessages finalized() {

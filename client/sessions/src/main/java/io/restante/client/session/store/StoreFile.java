@@ -14,7 +14,7 @@ import java.util.List;
 /** Opens the database of a store, and migrates it in one transaction. */
 public final class StoreFile {
   private static final Migrations SCHEMA =
-      new Migrations(StoreFile.class, List.of("V1__create_store.sql"));
+      new Migrations(StoreFile.class, List.of("V1__create_store.sql", "V2__record_envelopes.sql"));
 
   private StoreFile() {}
 

@@ -3,6 +3,7 @@ package io.restante.client.session.store;
 import io.restante.client.session.key.RotationPhase;
 import io.restante.error.ErrorCode;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.PendingEnvelope;
 
 /** The one row of {@code store_state}. */
 public final class StoreState {
@@ -12,7 +13,7 @@ public final class StoreState {
     this.sql = sql;
   }
 
-  /** Binds a new store to the mailbox. In another mailbox, its position would skip envelopes. */
+  /** Binds a new store to the mailbox. Its sessions and outcomes belong to one principal. */
   public void requireOwner(MailboxAddress mailbox) {
     String name = mailbox.domain() + '/' + mailbox.mailbox();
     if (sql.update(
@@ -26,13 +27,41 @@ public final class StoreState {
     }
   }
 
-  /** Returns the sequence of the last envelope that the client has processed. */
+  /** Returns the highest sequence that the client has read. An earlier client continues there. */
   public long position() {
     return sql.number("SELECT position FROM store_state");
   }
 
+  /** Raises the position. */
   public void moveTo(long position) {
-    sql.update("UPDATE store_state SET position = ?", position);
+    sql.update(
+        "UPDATE store_state SET position = max(position, ?1), recorded_position = max(position, ?1)",
+        position);
+  }
+
+  /** Returns true if an earlier client has read envelopes since this one has last run. */
+  boolean hasUnrecordedPosition() {
+    return sql.number("SELECT position <> recorded_position FROM store_state") > 0;
+  }
+
+  /** Notes that envelopes up to this sequence and time may have been read without an outcome. */
+  void raiseUnrecorded(long sequence, long acceptedMillis) {
+    sql.update(
+        """
+        UPDATE store_state SET unrecorded_sequence = max(unrecorded_sequence, ?),
+          unrecorded_accepted_at = max(unrecorded_accepted_at, ?)
+        """,
+        sequence,
+        acceptedMillis);
+  }
+
+  /** Checks the time too, because a restored server gives old sequences to new envelopes. */
+  boolean mayBeUnrecorded(PendingEnvelope envelope) {
+    return sql.number(
+            "SELECT unrecorded_sequence >= ? AND unrecorded_accepted_at >= ? FROM store_state",
+            envelope.sequence(),
+            envelope.acceptedAt().toEpochMilli())
+        > 0;
   }
 
   /** Returns the highest sequence that a message has ever had. */

@@ -25,9 +25,9 @@ public record Tombstone(DiscardReason reason, byte[] digest, EnvelopeIdentity en
     return MessageDigest.isEqual(digest, sha256(plaintext));
   }
 
-  private static byte[] sha256(byte[] plaintext) {
+  static byte[] sha256(byte[] bytes) {
     try {
-      return MessageDigest.getInstance("SHA-256").digest(plaintext);
+      return MessageDigest.getInstance("SHA-256").digest(bytes);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("The Java runtime has no SHA-256.", e);
     }
