@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * An identity provider that the shared server accepts until it is closed. It writes its public keys
  * to a file, and signs tokens with the private keys.
  */
-final class IdentityProvider implements AutoCloseable {
+public final class IdentityProvider implements AutoCloseable {
 
   static final String ISSUER = "https://id.example/realms/bank";
 
@@ -50,7 +50,7 @@ final class IdentityProvider implements AutoCloseable {
   }
 
   /** Returns a provider for other nodes than the shared server. It is not to be closed. */
-  static IdentityProvider withoutServer(Path directory) {
+  public static IdentityProvider withoutServer(Path directory) {
     return new IdentityProvider(directory, null);
   }
 
@@ -59,7 +59,7 @@ final class IdentityProvider implements AutoCloseable {
     introduce(settings);
   }
 
-  LiveSettings introduce(LiveSettings ofNode) {
+  public LiveSettings introduce(LiveSettings ofNode) {
     return ofNode
         .set("restante.jwt.issuer", ISSUER)
         .set("restante.jwt.audience", "restante")
@@ -89,7 +89,7 @@ final class IdentityProvider implements AutoCloseable {
   }
 
   /** Replaces the file atomically, because the nodes read it in the background. */
-  void write() {
+  public void write() {
     String jwks =
         keys.entrySet().stream()
             .map(key -> jwk(key.getKey(), key.getValue()))
@@ -120,7 +120,7 @@ final class IdentityProvider implements AutoCloseable {
   }
 
   /** Returns a valid token of the subject, signed with the key. */
-  String token(String key, String subject) {
+  public String token(String key, String subject) {
     return sign(key, claims(subject));
   }
 

@@ -13,7 +13,6 @@ import io.restante.test.harness.RestClient;
 import io.restante.test.jms.Application;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -143,19 +142,6 @@ class BeansRestoreIT {
   }
 
   private void run(OwnServer own, String commands) {
-    String login =
-        "--no-defaults -h 127.0.0.1 -P %d -u administrator --password='%s'"
-            .formatted(
-                URI.create(own.database().jdbcUrl().replace("jdbc:", "")).getPort(),
-                own.databasePassword());
-    Program.shell(
-        """
-        cd '%s'
-        mariadb() { command mariadb %s "$@"; }
-        mariadb-dump() { command mariadb-dump %<s "$@"; }
-        %s
-        """
-            .formatted(directory, login, commands),
-        directory);
+    new DatabaseShell(own, own.database(), directory).run(commands);
   }
 }

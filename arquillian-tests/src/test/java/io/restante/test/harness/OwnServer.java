@@ -42,6 +42,7 @@ public final class OwnServer implements AutoCloseable {
   private final Path directory;
   private final Path keyFile;
   private final List<String> databaseOptions;
+  private final boolean isDatabaseInstalled;
   private final EmbeddedMariaDb database;
   private final List<EmbeddedMariaDb> databases = new ArrayList<>();
   private final List<WildFlyServer> nodes = new ArrayList<>();
@@ -55,7 +56,8 @@ public final class OwnServer implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     databaseOptions = List.copyOf(builder.databaseOptions);
-    database = mariaDb("mariadb").distribution(builder.databasePrograms).build();
+    isDatabaseInstalled = builder.isDatabaseInstalled;
+    database = mariaDb("mariadb").build();
     databases.add(database);
     WildFlyHome home = WildFlyHome.of(Distribution.current());
     for (int i = 0; i < builder.nodes; i++) {
@@ -66,6 +68,9 @@ public final class OwnServer implements AutoCloseable {
   private EmbeddedMariaDb.Builder mariaDb(String name) {
     EmbeddedMariaDb.Builder mariaDb = TestDatabase.in(directory.resolve(name));
     databaseOptions.forEach(mariaDb::option);
+    if (isDatabaseInstalled) {
+      mariaDb.installed();
+    }
     return mariaDb
         .statement(
             "CREATE USER IF NOT EXISTS administrator@127.0.0.1 IDENTIFIED BY '%s'"
@@ -266,7 +271,7 @@ public final class OwnServer implements AutoCloseable {
     private final Map<Integer, Consumer<WildFlyServer.Builder>> changes = new LinkedHashMap<>();
     private UnaryOperator<String> databaseUrl = UnaryOperator.identity();
     private final Map<Integer, String> databaseUrls = new LinkedHashMap<>();
-    private Distribution databasePrograms = Distribution.current();
+    private boolean isDatabaseInstalled;
     private int nodes = 1;
 
     private Builder() {}
@@ -324,9 +329,9 @@ public final class OwnServer implements AutoCloseable {
       return this;
     }
 
-    /** Runs another MariaDB than the embedded one. */
-    public Builder databasePrograms(Distribution programs) {
-      databasePrograms = programs;
+    /** Runs Debian's MariaDB in place of the embedded one. */
+    public Builder installedDatabase() {
+      isDatabaseInstalled = true;
       return this;
     }
 

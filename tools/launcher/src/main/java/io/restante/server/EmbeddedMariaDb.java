@@ -389,6 +389,11 @@ public final class EmbeddedMariaDb implements AutoCloseable {
       return build().start();
     }
 
+    /** Runs the first suitable MariaDB on PATH, and not that of the distribution. */
+    public Builder installed() {
+      return choice(MariaDbChoice.of(Distribution.current(), "system"));
+    }
+
     /** Sets the programs. By default, {@value MariaDbPrograms#VARIABLE} chooses them. */
     Builder choice(MariaDbChoice choice) {
       this.choice = choice;
