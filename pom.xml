@@ -892,6 +892,8 @@
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                 <excludes>
                   <exclude>io.restante.shaded</exclude>
+                  <!-- japicmp takes an element of an annotation for an abstract method, although it has a default. -->
+                  <exclude>io.restante.inbox.guard.InboxGuarded#datasource()</exclude>
                 </excludes>
               </parameter>
             </configuration>

@@ -242,6 +242,7 @@ CREATE TABLE `inbox` (
   `attempts` int(11) NOT NULL,
   `generation` int(11) NOT NULL DEFAULT 0,
   `last_error` varchar(2048) DEFAULT NULL,
+  `reserved_by` varchar(30) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`domain`,`scope`,`message_id`),
   KEY `inbox_completed_at` (`completed_at`),
   KEY `inbox_dead` (`domain`,`scope`,`dead_at`,`message_id`),
@@ -249,6 +250,18 @@ CREATE TABLE `inbox` (
   CONSTRAINT `inbox_generation` CHECK (`generation` >= 0),
   CONSTRAINT `inbox_version` CHECK (`message_version` >= 1),
   CONSTRAINT `inbox_one_end` CHECK (`completed_at` is null or `dead_at` is null)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `inbox_reservation` (
+  `millis` bigint(20) NOT NULL,
+  `nonce` bigint(20) NOT NULL,
+  `part` int(11) NOT NULL,
+  `origin` text DEFAULT NULL,
+  `restored` tinyint(1) NOT NULL DEFAULT 0,
+  `domain` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `scope` varchar(128) NOT NULL,
+  `message_id` varchar(200) NOT NULL,
+  PRIMARY KEY (`millis`,`nonce`,`part`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `installation` (

@@ -2,7 +2,9 @@ package io.restante.inbox;
 
 import io.restante.error.RestanteException;
 import jakarta.ejb.Local;
+import java.time.Duration;
 import java.util.Optional;
+import javax.sql.DataSource;
 
 /**
  * The transactional inbox, with which an application on the same server handles each message once,
@@ -10,8 +12,8 @@ import java.util.Optional;
  *
  * <p>A consumer begins a transaction, claims the message, makes its changes and completes the
  * message. The changes and the record of the message are committed together, or neither is. The
- * record is in the datasource {@code java:jboss/datasources/RestanteDS}. The changes can be in the
- * same datasource, or in an XA datasource of the application.
+ * record is in the datasource {@code java:jboss/datasources/RestanteDS}. If the changes are in
+ * another datasource, call {@link #commitWith} first.
  *
  * <p>The consumer ends the transaction, and then acknowledges the message or has the broker deliver
  * it again:
@@ -56,6 +58,32 @@ public interface Inbox {
   int MAX_ATTEMPTS = 1_000;
 
   /**
+   * Lets the commit of the application's own datasource complete the messages of the current
+   * transaction, which must exist. Call this method before the first claim. The datasource needs
+   * the table {@code restante_decision}, and no XA. Afterwards, {@link #find} reads only committed
+   * data in this transaction.
+   *
+   * @param maxWait how long this call and the claims of the transaction together wait for a
+   *     database, a missing table or another transaction with the same message. With zero, they
+   *     fail or return {@link InboxClaim.InProgress} at once
+   * @throws RestanteException UNSUPPORTED_CAPABILITY, with the remedy, if a feature is off or the
+   *     datasource cannot store the decision
+   */
+  default void commitWith(DataSource datasource, Duration maxWait) {
+    throw new UnsupportedOperationException("This implementation lacks commitWith.");
+  }
+
+  /**
+   * Checks that the features for {@link #commitWith} are on, for example at the start of an
+   * application. Needs no transaction.
+   *
+   * @throws RestanteException UNSUPPORTED_CAPABILITY, with the remedy, if one is off
+   */
+  default void checkFeatures() {
+    throw new UnsupportedOperationException("This implementation lacks checkFeatures.");
+  }
+
+  /**
    * Claims a message for the current transaction, which must exist. The caller may handle the
    * message only if the result is {@link InboxClaim.Claimed}.
    *
@@ -63,8 +91,8 @@ public interface Inbox {
    * message stays open, and the next claim succeeds again.
    *
    * <p>All results but {@code Claimed} have written nothing, so the transaction can still commit
-   * its other changes. A claim never waits for another transaction. It can be repeated in the same
-   * transaction, with the same result.
+   * its other changes. A claim waits for another transaction only as {@link #commitWith} allows. It
+   * can be repeated in the same transaction, with the same result.
    */
   InboxClaim claim(InboxScope scope, InboxMessage message);
 

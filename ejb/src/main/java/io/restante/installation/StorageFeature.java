@@ -17,7 +17,10 @@ public enum StorageFeature {
   PREPARED_COMMITS("prepared-commits", 32),
 
   /** Nodes report their changes and arrivals, so that caches and waiting consumers do not poll. */
-  CHANGE_NOTIFICATIONS(NotificationSwitch.FEATURE, NotificationSwitch.MIGRATION);
+  CHANGE_NOTIFICATIONS(NotificationSwitch.FEATURE, NotificationSwitch.MIGRATION),
+
+  /** The commit of an application's own datasource completes messages of the inbox. */
+  INBOX_RESERVATIONS("inbox-reservations", 44);
 
   private final String label;
   private final int migration;

@@ -4,6 +4,9 @@ import static io.restante.test.harness.Management.operation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.server.EmbeddedMariaDb;
+import io.restante.test.decision.Host;
+import io.restante.test.decision.Ledger;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
@@ -28,13 +31,22 @@ class InboxCost {
     try (OwnServer own = OwnServer.start();
         Management management = own.management(0)) {
       ShopArchive.prepare(management);
+      own.administerDatabase(
+          Ledger.table("mariadb").replace("restante_decision", "shop.restante_decision"));
+      EmbeddedMariaDb database = own.database();
+      Host.of(own, 0)
+          .datasource(
+              "Own",
+              database.jdbcUrl().replaceFirst("\\w+$", "shop"),
+              database.user(),
+              database.password());
       management.deploy(ShopArchive.alone().addClass(InboxCostServlet.class));
       RestClient shop = RestClient.at(own.rootUri(0).resolve("/shop"));
       Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> answers(shop));
       for (int round = 1; round <= ROUNDS; round++) {
         print(round, "unguarded bean", consume(own, management, shop, false, round));
         print(round, "guarded bean", consume(own, management, shop, true, round));
-        for (String kind : new String[] {"jdbc", "inbox"}) {
+        for (String kind : new String[] {"jdbc", "inbox", "row", "own-row"}) {
           String rate =
               new String(
                   shop.get("/cost?kind=" + kind + "&round=" + round).expect(200).bytes(), UTF_8);

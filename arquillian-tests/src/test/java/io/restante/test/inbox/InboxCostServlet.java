@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,7 +27,8 @@ import javax.sql.DataSource;
 
 /**
  * A benchmark that claims and completes messages, each in its own transaction. It uses either the
- * inbox or the same statements over JDBC.
+ * inbox or the same statements over JDBC. The kinds {@code row} and {@code own-row} also book a
+ * row: on {@code RestanteDS}, or on an own datasource whose commit decides.
  */
 @WebServlet("/cost")
 public class InboxCostServlet extends HttpServlet {
@@ -51,6 +54,9 @@ public class InboxCostServlet extends HttpServlet {
   @Resource(lookup = "java:jboss/datasources/RestanteDS")
   private transient DataSource dataSource;
 
+  @Resource(lookup = "java:jboss/datasources/Own")
+  private transient DataSource own;
+
   @Resource private transient UserTransaction transaction;
 
   @Resource private transient jakarta.enterprise.concurrent.ManagedExecutorService threads;
@@ -59,9 +65,9 @@ public class InboxCostServlet extends HttpServlet {
   protected void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException, ServletException {
     String prefix = request.getParameter("kind") + request.getParameter("round") + "-";
-    boolean plain = request.getParameter("kind").equals("jdbc");
+    String kind = request.getParameter("kind");
     List<Callable<Void>> works = new ArrayList<>();
-    IntStream.range(0, THREADS).forEach(t -> works.add(() -> run(prefix + t + "-", plain)));
+    IntStream.range(0, THREADS).forEach(t -> works.add(() -> run(prefix + t + "-", kind)));
     long began = System.nanoTime();
     try {
       for (Future<Void> done : threads.invokeAll(works)) {
@@ -73,20 +79,35 @@ public class InboxCostServlet extends HttpServlet {
     response.getWriter().print(THREADS * MESSAGES * 1e9 / (System.nanoTime() - began));
   }
 
-  private Void run(String prefix, boolean plain) throws Exception {
+  private Void run(String prefix, String kind) throws Exception {
     InboxScope scope = InboxScope.of("cost");
     for (int i = 0; i < MESSAGES; i++) {
       transaction.begin();
-      if (plain) {
+      if (kind.equals("jdbc")) {
         runStatements(prefix + i);
       } else {
         InboxMessage message = InboxMessage.of(prefix + i, "order.placed");
+        if (kind.equals("own-row")) {
+          inbox.commitWith(own, Duration.ZERO);
+        }
         inbox.claim(scope, message);
+        if (kind.endsWith("row")) {
+          book(kind.equals("row") ? dataSource : own, prefix + i);
+        }
         inbox.complete(scope, message.id());
       }
       transaction.commit();
     }
     return null;
+  }
+
+  private static void book(DataSource source, String order) throws SQLException {
+    try (Connection connection = source.getConnection();
+        PreparedStatement insert =
+            connection.prepareStatement("INSERT INTO shop.booking (order_id) VALUES (?)")) {
+      insert.setString(1, order);
+      insert.executeUpdate();
+    }
   }
 
   private void runStatements(String id) throws Exception {

@@ -139,6 +139,10 @@ final class StoredRows {
         statement.execute(
             "INSERT INTO prepared_part (millis, nonce, part, kind, resource_id, body_bytes, facts) VALUES (1, 1, 1, 'QUEUE', 0, 0, '[]')");
       }
+      if (table.equals("inbox_reservation")) {
+        statement.execute(
+            "INSERT INTO inbox_reservation VALUES (1, 1, 1, NULL, FALSE, 'd', 's', 'm')");
+      }
       if (table.equals("restante_decision")) {
         statement.execute("INSERT INTO restante_decision VALUES ('1', 'test', 'aborted', 0)");
       }
@@ -153,7 +157,7 @@ final class StoredRows {
       case "announcement" -> "TRUE";
       case "domain" -> "id = " + domainId;
       case "domain_webhook" -> "domain_id = " + domainId;
-      case "prepared_part" -> "millis = 1";
+      case "prepared_part", "inbox_reservation" -> "millis = 1";
       case "restante_decision" -> "id = '1'";
       case "mailbox", "queue", "topic", "collection", "schedule", "saga" ->
           "domain_id = " + domainId;

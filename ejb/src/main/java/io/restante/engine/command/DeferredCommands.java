@@ -42,6 +42,14 @@ public class DeferredCommands {
     JoinedCommands.join(batch().commands, command);
   }
 
+  /**
+   * Adds a step that runs just before the current transaction commits: after the flush of JPA, and
+   * after its commands. If the step throws, the commit fails.
+   */
+  public void runLast(Runnable step) {
+    batch().lastSteps.add(step);
+  }
+
   /** Returns the bypass of the current transaction. It has only one, which the first call makes. */
   public <B extends LockBypass> B bypass(Class<B> type, Supplier<B> first) {
     Batch batch = batch();
@@ -93,6 +101,7 @@ public class DeferredCommands {
 
   private final class Batch implements Synchronization {
     private final List<Command<?>> commands = new ArrayList<>();
+    private final List<Runnable> lastSteps = new ArrayList<>();
     private final CallersConnection connection;
     private volatile LockBypass bypass;
     private AlternativeCommitPath alternativePath;
@@ -112,10 +121,12 @@ public class DeferredCommands {
     public void beforeCompletion() {
       if (isLast) {
         begun = true;
-        if (alternativePath == null || !alternativePath.take()) {
+        boolean hasWrites = !commands.isEmpty() || bypass != null || alternativePath != null;
+        if (hasWrites && (alternativePath == null || !alternativePath.take())) {
           connection.noteLocks();
           run(commands, bypass, alternativePath);
         }
+        lastSteps.forEach(Runnable::run);
       } else {
         isLast = true;
         registry.registerInterposedSynchronization(this);

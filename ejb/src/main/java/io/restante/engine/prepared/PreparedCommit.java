@@ -51,27 +51,33 @@ public record PreparedCommit(
   }
 
   static PreparedCommit read(ResultRow row) throws SQLException {
-    CommitId id = new CommitId(row.number(), row.number());
-    RecoveryFacts origin = RecoveryFacts.parse(row.text());
+    return stored(new CommitId(row.number(), row.number()), row.text(), row.flag());
+  }
+
+  /** Returns the commit of a row that has its {@link #origin}. */
+  public static PreparedCommit stored(CommitId id, String json, boolean isRestored) {
+    RecoveryFacts origin = RecoveryFacts.parse(json);
     return new PreparedCommit(
         id,
         origin.text(0),
         origin.text(1),
         origin.text(2),
         origin.text(3) == null ? null : new ServerProcess(origin.text(3), origin.text(4)),
-        row.flag(),
+        isRestored,
         origin.get(5, text -> CommitId.parse(text).orElse(null)),
         origin.text(6));
   }
 
-  RecoveryFacts origin() {
+  /** Returns where the commit is decided, as it is stored. */
+  public String origin() {
     return RecoveryFacts.of(
-        datasource,
-        database,
-        node,
-        process == null ? null : process.server(),
-        process == null ? null : process.run(),
-        marker == null ? null : marker.text(),
-        table);
+            datasource,
+            database,
+            node,
+            process == null ? null : process.server(),
+            process == null ? null : process.run(),
+            marker == null ? null : marker.text(),
+            table)
+        .json();
   }
 }

@@ -16,11 +16,13 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +30,10 @@ import java.util.stream.Stream;
  * prepared_part}, and the quota that they reserve in the column {@code prepared} of the resources.
  * The rows of a commit are inserted and deleted together, under the locks of all its resources. The
  * table has no other index, because it only has the commits that are in flight or in doubt.
+ *
+ * <p>A commit can also reserve messages of the inbox, with or without such parts. The inbox writes
+ * them to {@code inbox_reservation}. The reads of commits and the mark of a restore cover both
+ * tables.
  */
 @ApplicationScoped
 public class PreparedStore {
@@ -71,9 +77,9 @@ public class PreparedStore {
               + " WHERE p.kind = ? AND p.resource_id = ? AND p.item_id IS NOT NULL");
   private static final SqlStatement PARTS =
       new SqlStatement("SELECT " + String.join(", ", PART) + OF_ONE + " ORDER BY part");
-  private static final SqlStatement COMMITS =
-      new SqlStatement(
-          "SELECT millis, nonce, origin, restored FROM prepared_part WHERE millis >= ? AND part = 0 ORDER BY millis, nonce LIMIT ?");
+  private static final List<SqlStatement> COMMITS =
+      onBothTables(
+          "SELECT millis, nonce, origin, restored FROM %s WHERE millis >= ? AND part = 0 ORDER BY millis, nonce LIMIT ?");
   private static final SqlStatement COUNTS =
       new SqlStatement("SELECT COUNT(pinned), COUNT(item_id)" + OF_ONE);
   private static final SqlStatement PINNING =
@@ -81,23 +87,28 @@ public class PreparedStore {
           "SELECT DISTINCT millis, nonce FROM prepared_part WHERE kind = ? AND resource_id = ? AND pinned IS NOT NULL LOCK IN SHARE MODE");
 
   /** A datasource may also lead to Restante's own table, which then has the id of its database. */
-  private static final SqlStatement RESTORED =
-      new SqlStatement(
+  private static final List<SqlStatement> RESTORED =
+      onBothTables(
           """
-          UPDATE prepared_part SET restored = TRUE
+          UPDATE %s SET restored = TRUE
           WHERE part = 0 AND JSON_VALUE(origin, '$[1]') NOT IN
             ('restante', COALESCE((SELECT installation FROM restante_decision WHERE id = '0'), ''))
           """);
 
   /** A restore gives this schema a new name, so the stored name of the table no longer holds. */
-  private static final SqlStatement FORGET_OWN_TABLE =
-      new SqlStatement(
-          "UPDATE prepared_part SET origin = JSON_REPLACE(origin, '$[6]', NULL) WHERE part = 0 AND NOT restored");
+  private static final List<SqlStatement> FORGET_OWN_TABLE =
+      onBothTables(
+          "UPDATE %s SET origin = JSON_REPLACE(origin, '$[6]', NULL) WHERE part = 0 AND NOT restored");
 
   private static final SqlStatement COUNT_RESTORED =
-      new SqlStatement("SELECT COUNT(*) FROM prepared_part WHERE restored");
-  private static final SqlStatement COMMIT =
-      new SqlStatement("SELECT millis, nonce, origin, restored" + OF_ONE + " AND part = 0");
+      new SqlStatement(
+          """
+          SELECT COUNT(*) FROM (SELECT millis, nonce FROM prepared_part WHERE restored
+            UNION SELECT millis, nonce FROM inbox_reservation WHERE restored) c
+          """);
+  private static final List<SqlStatement> COMMIT =
+      onBothTables(
+          "SELECT millis, nonce, origin, restored FROM %s WHERE millis = ? AND nonce = ? AND part = 0");
 
   /** Each join is by a primary key. The item of a mailbox is its sender, a space, and its id. */
   private static final SqlStatement MESSAGES =
@@ -139,7 +150,7 @@ public class PreparedStore {
       row.setLong(1, commit.id().millis());
       row.setLong(2, commit.id().nonce());
       row.setInt(3, number);
-      row.setString(4, number == 0 ? commit.origin().json() : null);
+      row.setString(4, number == 0 ? commit.origin() : null);
       row.setString(5, part.resource().kind().name());
       row.setLong(6, part.resource().id());
       // A null number would have another type, at which the driver begins a new statement.
@@ -155,11 +166,22 @@ public class PreparedStore {
 
   /** Returns the commits from a time on, the oldest first. Takes no lock. */
   public List<PreparedCommit> commits(Instant from, int limit) {
-    return COMMITS.list(entities, PreparedCommit::read, from.toEpochMilli(), limit);
+    Map<CommitId, PreparedCommit> found =
+        new TreeMap<>(
+            Comparator.comparingLong(CommitId::millis).thenComparingLong(CommitId::nonce));
+    for (SqlStatement query : COMMITS) {
+      query
+          .list(entities, PreparedCommit::read, from.toEpochMilli(), limit)
+          .forEach(commit -> found.putIfAbsent(commit.id(), commit));
+    }
+    return found.values().stream().limit(limit).toList();
   }
 
   public Optional<PreparedCommit> commit(CommitId id) {
-    return COMMIT.list(entities, PreparedCommit::read, id.millis(), id.nonce()).stream().findAny();
+    return COMMIT.stream()
+        .flatMap(
+            query -> query.list(entities, PreparedCommit::read, id.millis(), id.nonce()).stream())
+        .findFirst();
   }
 
   /** Returns the first messages of a commit, the received ones first. Takes no lock. */
@@ -221,8 +243,8 @@ public class PreparedStore {
    * decides, because their decisions are in the same snapshot.
    */
   public void markRestored() {
-    RESTORED.execute(entities);
-    FORGET_OWN_TABLE.execute(entities);
+    RESTORED.forEach(update -> update.execute(entities));
+    FORGET_OWN_TABLE.forEach(update -> update.execute(entities));
   }
 
   /** Returns the ids that some commits take in a resource. */
@@ -257,6 +279,12 @@ public class PreparedStore {
     return body.encryptionKey() != null && keys.olderEncryptionKeys().contains(body.encryptionKey())
         ? body.encryptedAgain(keys).orElse(body)
         : body;
+  }
+
+  private static List<SqlStatement> onBothTables(String sql) {
+    return Stream.of("prepared_part", "inbox_reservation")
+        .map(table -> new SqlStatement(sql.replace("%s", table)))
+        .toList();
   }
 
   private static CommitId id(ResultRow row) throws SQLException {

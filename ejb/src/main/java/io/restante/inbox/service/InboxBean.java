@@ -17,6 +17,7 @@ import io.restante.inbox.NotClaimedException;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.time.Deadline;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -25,9 +26,13 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 
 /**
  * Implements {@link Inbox}. Claims and completes messages in the transaction of the caller. An
@@ -36,15 +41,22 @@ import java.util.function.Supplier;
  *
  * <p>After a crash before the commit of the caller, nothing remains of the claim. After the commit,
  * the completed row and the changes of the caller remain. If a crash prevents the call of {@link
- * #fail}, the attempt is not counted.
+ * #fail}, the attempt is not counted. After {@link #commitWith}, a {@link ClaimTransaction} has the
+ * claims instead.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.MANDATORY)
-@Interceptors({StartupGateInterceptor.class, CallersConnectionInterceptor.class})
+@Interceptors(StartupGateInterceptor.class)
 public class InboxBean implements Inbox {
+  private static final Duration MAX_WAIT = Duration.ofMinutes(5);
+
   @Inject private InboxStore store;
   @Inject private InboxTransaction transactions;
   @Inject private InboxClaims claims;
+  @Inject private DatasourceClaims datasourceClaims;
+  @Inject private ApplicationDecisions decisions;
+  @Inject private ReservationProbe probe;
+  @Inject private OutsideTransaction outside;
   @Inject private InboxDomains domains;
   @Inject private InboxConfig config;
   @Inject private TransactionRetry retry;
@@ -54,30 +66,84 @@ public class InboxBean implements Inbox {
   private TransactionSynchronizationRegistry transaction;
 
   @Override
-  public InboxClaim claim(InboxScope scope, InboxMessage message) {
+  public void commitWith(DataSource datasource, Duration maxWait) {
+    if (datasource == null) {
+      throw new ValidationFailedException("datasource", "is required");
+    }
+    if (maxWait == null || maxWait.isNegative() || maxWait.compareTo(MAX_WAIT) > 0) {
+      throw new ValidationFailedException("maxWait", "must be 0 to 5 minutes");
+    }
     requireNotTimedOut(null);
-    domains.require(scope.domain());
-    return translated(() -> store.claim(scope, message, clock.instant()))
-        .map(state -> claimed(scope, message, state))
-        .orElseGet(InboxClaim.InProgress::new);
+    datasourceClaims.begin(datasource, Deadline.in(maxWait), claims.hasBegun());
   }
 
-  private InboxClaim claimed(InboxScope scope, InboxMessage message, InboxStore.State state) {
-    if (state.isCompleted()) {
-      return new InboxClaim.AlreadyCompleted();
+  @Override
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public void checkFeatures() {
+    outside.run(decisions::requireFeatures);
+  }
+
+  @Override
+  public InboxClaim claim(InboxScope scope, InboxMessage message) {
+    requireNotTimedOut(null);
+    InboxTable.Work<InboxClaim> work = connection -> claim(connection, scope, message);
+    Optional<ClaimTransaction> apart = datasourceClaims.current();
+    InboxClaim claim;
+    if (apart.isPresent()) {
+      claim = datasourceClaims.claim(apart.get(), new MessageKey(scope, message.id()), work);
+    } else {
+      CallersConnectionInterceptor.joinCaller();
+      domains.require(scope.domain());
+      claim = translated(() -> claimWithCaller(work));
+    }
+    if (claim instanceof InboxClaim.Claimed) {
+      claims.add(scope, message.id());
+    }
+    return claim;
+  }
+
+  private InboxClaim claimWithCaller(InboxTable.Work<InboxClaim> work) {
+    InboxClaim claim = store.run(work);
+    if (claim instanceof InboxClaim.Claimed && !claims.hasBegun()) {
+      decisions.warnOfOtherDatasources();
+    }
+    return claim;
+  }
+
+  /**
+   * Leaves the end of a reservation to its node or the recovery, so it writes only if it claims.
+   */
+  private InboxClaim claim(Connection connection, InboxScope scope, InboxMessage message)
+      throws SQLException {
+    InboxStore.State state = store.claim(connection, scope, message, clock.instant()).orElse(null);
+    if (state == null) {
+      return new InboxClaim.InProgress();
     }
     if (state.isDead()) {
       return new InboxClaim.Dead();
     }
-    claims.add(scope, message.id());
-    return new InboxClaim.Claimed(state.attempts() + 1);
+    Optional<Boolean> isCompleted =
+        state.reservedBy() == null
+            ? Optional.of(state.isCompleted())
+            : probe.isCommitted(connection, state.reservedBy());
+    if (isCompleted.isEmpty()) {
+      return new InboxClaim.InProgress();
+    }
+    return isCompleted.get()
+        ? new InboxClaim.AlreadyCompleted()
+        : new InboxClaim.Claimed(state.attempts() + 1);
   }
 
   @Override
   public void complete(InboxScope scope, MessageId id) {
     requireNotTimedOut(null);
-    if (!claims.remove(scope, id)
-        || !translated(() -> store.complete(scope, id, clock.instant()))) {
+    if (!claims.remove(scope, id)) {
+      throw new NotClaimedException();
+    }
+    Optional<ClaimTransaction> apart = datasourceClaims.current();
+    if (apart.isPresent()) {
+      apart.get().complete(new MessageKey(scope, id));
+    } else if (!translated(() -> store.complete(scope, id, clock.instant()))) {
       throw new NotClaimedException();
     }
   }
@@ -131,8 +197,16 @@ public class InboxBean implements Inbox {
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public Optional<InboxRecord> find(InboxScope scope, MessageId id) {
     requireNotTimedOut(null);
-    domains.require(scope.domain());
-    return translated(() -> store.find(scope, id));
+    Supplier<Optional<InboxRecord>> read =
+        () -> {
+          domains.require(scope.domain());
+          return store.find(scope, id);
+        };
+    if (datasourceClaims.current().isPresent()) {
+      return outside.call(read);
+    }
+    CallersConnectionInterceptor.joinCaller();
+    return translated(read);
   }
 
   private <T> T translated(Supplier<T> work) {

@@ -15,23 +15,26 @@ class InboxClaims {
   private TransactionSynchronizationRegistry transaction;
 
   void add(InboxScope scope, MessageId id) {
-    claims().add(new Claim(scope, id));
+    claims().add(new MessageKey(scope, id));
   }
 
   /** Removes a claim. Returns false if there was none. */
   boolean remove(InboxScope scope, MessageId id) {
-    return claims().remove(new Claim(scope, id));
+    return claims().remove(new MessageKey(scope, id));
+  }
+
+  /** Returns true if the transaction has claimed a message, also one that it has completed. */
+  boolean hasBegun() {
+    return transaction.getResource(InboxClaims.class) != null;
   }
 
   @SuppressWarnings("unchecked")
-  private Set<Claim> claims() {
-    Set<Claim> claims = (Set<Claim>) transaction.getResource(InboxClaims.class);
+  private Set<MessageKey> claims() {
+    Set<MessageKey> claims = (Set<MessageKey>) transaction.getResource(InboxClaims.class);
     if (claims == null) {
       claims = new HashSet<>();
       transaction.putResource(InboxClaims.class, claims);
     }
     return claims;
   }
-
-  private record Claim(InboxScope scope, MessageId id) {}
 }

@@ -74,7 +74,7 @@ class InboxOperatorStore extends InboxTable {
       "SELECT "
           + RECORD
           + " FROM inbox FORCE INDEX (inbox_completed_at) WHERE completed_at IS NULL"
-          + " AND domain = ? AND scope = ? AND message_id > ? AND dead_at IS NULL"
+          + " AND domain = ? AND scope = ? AND message_id > ? AND dead_at IS NULL AND reserved_by IS NULL"
           + " AND updated_at < ? ORDER BY message_id LIMIT ?";
 
   private static final Instant FIRST = Instant.parse("1970-01-01T00:00:00Z");

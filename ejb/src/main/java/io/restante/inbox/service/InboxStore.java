@@ -1,5 +1,6 @@
 package io.restante.inbox.service;
 
+import io.restante.engine.prepared.CommitId;
 import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxRecord;
 import io.restante.inbox.InboxScope;
@@ -35,15 +36,18 @@ class InboxStore extends InboxTable {
           + " message_type, message_version, conversation_id, correlation_id, causation_id,"
           + " received_at, updated_at, attempts) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0)"
           + " ON DUPLICATE KEY UPDATE attempts = attempts"
-          + " RETURNING attempts, completed_at, dead_at, generation, received_at";
+          + " RETURNING attempts, completed_at, dead_at, generation, received_at, reserved_by";
 
   private static final String STATE =
-      "SELECT attempts, completed_at, dead_at, generation, received_at FROM inbox"
+      "SELECT attempts, completed_at, dead_at, generation, received_at, reserved_by FROM inbox"
           + " WHERE domain = ? AND scope = ? AND message_id = ?";
 
   private static final String COMPLETE =
-      "UPDATE inbox SET completed_at = ?, updated_at = ? WHERE domain = ? AND scope = ?"
+      "UPDATE inbox SET completed_at = ?, updated_at = ?, reserved_by = NULL WHERE domain = ? AND scope = ?"
           + " AND message_id = ? AND completed_at IS NULL AND dead_at IS NULL";
+
+  private static final String IS_OPEN =
+      "completed_at IS NULL AND dead_at IS NULL AND reserved_by IS NULL";
 
   /** The assignments take effect from left to right: the last one sees the new attempts. */
   private static final String FAIL =
@@ -51,14 +55,22 @@ class InboxStore extends InboxTable {
           + " conversation_id, correlation_id, causation_id, received_at, updated_at, attempts,"
           + " last_error, dead_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, ?, ?)"
           + " ON DUPLICATE KEY UPDATE"
-          + " updated_at = IF(completed_at IS NULL AND dead_at IS NULL, VALUES(updated_at),"
+          + " updated_at = IF("
+          + IS_OPEN
+          + ", VALUES(updated_at),"
           + " updated_at),"
-          + " last_error = IF(completed_at IS NULL AND dead_at IS NULL, VALUES(last_error),"
+          + " last_error = IF("
+          + IS_OPEN
+          + ", VALUES(last_error),"
           + " last_error),"
-          + " attempts = IF(completed_at IS NULL AND dead_at IS NULL, attempts + 1, attempts),"
-          + " dead_at = IF(completed_at IS NULL AND dead_at IS NULL AND attempts >= ?,"
+          + " attempts = IF("
+          + IS_OPEN
+          + ", attempts + 1, attempts),"
+          + " dead_at = IF("
+          + IS_OPEN
+          + " AND attempts >= ?,"
           + " VALUES(updated_at), dead_at)"
-          + " RETURNING attempts, completed_at, dead_at, generation, received_at";
+          + " RETURNING attempts, completed_at, dead_at, generation, received_at, reserved_by";
 
   private static final String FIND =
       "SELECT " + RECORD + " FROM inbox WHERE domain = ? AND scope = ? AND message_id = ?";
@@ -73,11 +85,11 @@ class InboxStore extends InboxTable {
   enum PurgeCategory {
     COMPLETED("i.completed_at BETWEEN ? AND ?"),
     INCOMPLETE(
-        "i.completed_at IS NULL AND i.dead_at IS NULL AND i.attempts > 0"
+        "i.completed_at IS NULL AND i.dead_at IS NULL AND i.attempts > 0 AND i.reserved_by IS NULL"
             + " AND i.updated_at BETWEEN ? AND ?"),
     /** Open without a failure: claimed but not completed, or retried but not delivered again. */
     ABANDONED(
-        "i.completed_at IS NULL AND i.dead_at IS NULL AND i.attempts = 0"
+        "i.completed_at IS NULL AND i.dead_at IS NULL AND i.attempts = 0 AND i.reserved_by IS NULL"
             + " AND i.updated_at BETWEEN ? AND ?"),
     DEAD("i.completed_at IS NULL AND i.dead_at BETWEEN ? AND ?");
 
@@ -88,9 +100,18 @@ class InboxStore extends InboxTable {
     }
   }
 
-  /** The state of a message in its row. */
+  /**
+   * The state of a message in its row.
+   *
+   * @param reservedBy null, or the commit whose outcome completes the message
+   */
   record State(
-      int attempts, Instant completedAt, Instant deadAt, int generation, Instant receivedAt) {
+      int attempts,
+      Instant completedAt,
+      Instant deadAt,
+      int generation,
+      Instant receivedAt,
+      CommitId reservedBy) {
     boolean isCompleted() {
       return completedAt != null;
     }
@@ -105,7 +126,8 @@ class InboxStore extends InboxTable {
           instant(row, "completed_at"),
           instant(row, "dead_at"),
           row.getInt("generation"),
-          instant(row, "received_at"));
+          instant(row, "received_at"),
+          Optional.ofNullable(row.getString("reserved_by")).flatMap(CommitId::parse).orElse(null));
     }
   }
 
@@ -127,20 +149,18 @@ class InboxStore extends InboxTable {
    *       delivered again after the retry.
    * </ul>
    */
-  Optional<State> claim(InboxScope scope, InboxMessage message, Instant now) {
-    return run(
-        connection -> {
-          try (PreparedStatement claim = connection.prepareStatement(CLAIM)) {
-            bind(claim, 1, head(scope, message, now));
-            return Optional.of(state(claim));
-          } catch (SQLException e) {
-            if (DatabaseErrors.isLockWaitTimeout(e)) {
-              return committed(connection, scope, message.id())
-                  .filter(state -> state.isCompleted() || state.isDead());
-            }
-            throw e;
-          }
-        });
+  Optional<State> claim(Connection connection, InboxScope scope, InboxMessage message, Instant now)
+      throws SQLException {
+    try (PreparedStatement claim = connection.prepareStatement(CLAIM)) {
+      bind(claim, 1, head(scope, message, now));
+      return Optional.of(state(claim));
+    } catch (SQLException e) {
+      if (DatabaseErrors.isLockWaitTimeout(e)) {
+        return committed(connection, scope, message.id())
+            .filter(state -> state.isCompleted() || state.isDead());
+      }
+      throw e;
+    }
   }
 
   /** Returns the committed state of the row. Takes no lock. */
@@ -166,7 +186,10 @@ class InboxStore extends InboxTable {
         == 1;
   }
 
-  /** Counts a failure of an open message, and returns its state. Waits for the row's lock. */
+  /**
+   * Counts a failure of an open message that is not reserved, and returns its state. Waits for the
+   * row's lock.
+   */
   State fail(InboxScope scope, InboxMessage message, Instant now, String error, int maxAttempts) {
     return run(
         connection -> {

@@ -102,14 +102,18 @@ abstract class InboxTable {
       return work.on(connection);
     } catch (SQLException e) {
       if (DatabaseErrors.isLockWaitTimeout(e)) {
-        throw new RestanteException(
-            ErrorCode.UNAVAILABLE,
-            "Another transaction has locked the message. Nothing was changed. Try again later.",
-            Duration.ofSeconds(1),
-            e);
+        throw locked(e);
       }
       throw new PersistenceException(e);
     }
+  }
+
+  static RestanteException locked(SQLException cause) {
+    return new RestanteException(
+        ErrorCode.UNAVAILABLE,
+        "Another transaction has locked the message. Nothing was changed. Try again later.",
+        Duration.ofSeconds(1),
+        cause);
   }
 
   interface Work<T> {

@@ -11,9 +11,10 @@ class InboxTasks {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.inbox.InboxTasks");
 
-  /** Deletes old records of completed, open and dead messages. */
+  /** Deletes old records of completed, open and dead messages, and closes idle connections. */
   @Produces
-  MaintenanceTask purge(InboxTransaction transactions, InboxConfig config) {
+  MaintenanceTask purge(
+      InboxTransaction transactions, InboxConfig config, ClaimConnections connections) {
     if (config.forgetsTooEarly()) {
       LOG.warnf(
           "Messages can be delivered again for %s (restante.inbox.redelivery.longest), but their"
@@ -25,6 +26,7 @@ class InboxTasks {
             "9/10",
             "purge the inbox",
             budget -> {
+              connections.closeIdle();
               for (InboxStore.PurgeCategory sweep : InboxStore.PurgeCategory.values()) {
                 budget.repeat(limit -> transactions.sweep(sweep, limit));
               }

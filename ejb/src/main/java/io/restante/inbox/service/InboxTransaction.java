@@ -1,6 +1,7 @@
 package io.restante.inbox.service;
 
 import io.restante.engine.outbox.Outbox;
+import io.restante.engine.prepared.CommitId;
 import io.restante.inbox.InboxFailure;
 import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxScope;
@@ -24,6 +25,8 @@ public class InboxTransaction {
   static final TimeIndex COMPLETED = TimeIndex.of("inbox", "inbox_completed_at", "completed_at");
 
   @Inject private InboxStore store;
+  @Inject private ReservationStore reservations;
+  @Inject private ReservationProbe probe;
   @Inject private OldestEntryFinder oldestEntries;
   @Inject private Outbox outbox;
   @Inject private InboxConfig config;
@@ -36,6 +39,12 @@ public class InboxTransaction {
   public InboxFailure fail(InboxScope scope, InboxMessage message, String error, int maxAttempts) {
     Instant now = clock.instant();
     InboxStore.State state = store.fail(scope, message, now, error, maxAttempts);
+    if (state.reservedBy() != null) {
+      if (isCommittedOrReopen(state.reservedBy(), new MessageKey(scope, message.id()))) {
+        return new InboxFailure.Ignored();
+      }
+      state = store.fail(scope, message, now, error, maxAttempts);
+    }
     if (state.isCompleted()) {
       return new InboxFailure.Ignored();
     }
@@ -46,6 +55,18 @@ public class InboxTransaction {
       outbox.insert(List.of(InboxReference.of(scope, message.id(), state).intent(now)));
     }
     return new InboxFailure.NowDead(state.attempts());
+  }
+
+  private boolean isCommittedOrReopen(CommitId reservedBy, MessageKey message) {
+    return store.run(
+        connection -> {
+          boolean isCommitted =
+              probe.isCommitted(connection, reservedBy).orElseThrow(() -> InboxTable.locked(null));
+          if (!isCommitted) {
+            reservations.reopen(connection, reservedBy, message);
+          }
+          return isCommitted;
+        });
   }
 
   /** Deletes up to {@code limit} records that are older than the configured age. */

@@ -2,16 +2,20 @@ package io.restante.transaction.lastresource;
 
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
+import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.command.prepared.CommitOutcome;
 import io.restante.engine.command.prepared.EndCommitCommand;
+import io.restante.engine.command.prepared.PreparedParts;
 import io.restante.engine.prepared.CommitId;
 import io.restante.engine.prepared.PreparedCommit;
 import io.restante.engine.prepared.PreparedStore;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.inbox.service.InboxReservations;
+import io.restante.inbox.service.MessageKey;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import io.restante.transaction.lastresource.table.MissingDecision;
 import jakarta.ejb.Stateless;
@@ -26,10 +30,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * Lists the commits in doubt, and ends one as an administrator decides. That locks its resources as
- * a batch does, then the audit and the stored answer. A crash leaves the commit prepared, or ended.
+ * Lists the commits in doubt, and ends one as an administrator decides. That locks its messages of
+ * the inbox, then its resources as a batch does, then the audit and the stored answer. A crash
+ * leaves the commit prepared, or ended.
  */
 @Stateless
 public class CommitAdministration {
@@ -43,6 +49,8 @@ public class CommitAdministration {
   @Inject private ApplicationDatabases databases;
   @Inject private SharedCommitBatches batches;
   @Inject private CommandTransaction transaction;
+  @Inject private InboxReservations reservations;
+  @Inject private AuditTrail audit;
   @Inject private AccessControl access;
   @Inject private Clock clock;
 
@@ -74,17 +82,22 @@ public class CommitAdministration {
       String reason = commits.recovery().obstacleOf(id);
       if (reason != null || id.time().isBefore(latest)) {
         PreparedStore.Counts parts = store.counts(id);
+        List<MessageKey> reserved = reservations.of(id);
         found.add(
             new CommitInDoubt(
                 id.text(),
                 id.time(),
                 commit.datasource(),
                 commit.node(),
-                parts.acknowledgements(),
+                parts.acknowledgements() + reserved.size(),
                 parts.sends(),
                 commit.isRestored(),
                 reason,
-                store.messages(id, MAX_LISTED_MESSAGES)));
+                Stream.concat(
+                        reserved.stream().map(CommitAdministration::describe),
+                        store.messages(id, MAX_LISTED_MESSAGES).stream())
+                    .limit(MAX_LISTED_MESSAGES)
+                    .toList()));
       }
     }
     return found;
@@ -125,12 +138,20 @@ public class CommitAdministration {
   public void end(Caller caller, String id, boolean finishes) {
     String action = finishes ? "commit.finish" : "commit.abort";
     access.requireAdministrator(caller, action);
+    CommitId commit = CommitId.parse(id).orElseThrow(NotFoundException::new);
+    AuditEntry entry = AuditEntry.of(caller.principalId(), action).withDetail(id);
+    Optional<PreparedParts> parts = reader.parts(commit);
+    boolean hadReservations = reservations.end(commit, finishes);
+    if (parts.isEmpty() && hadReservations) {
+      audit.record(entry);
+      return;
+    }
     EndCommitCommand command =
         new EndCommitCommand(
-            CommitId.parse(id).flatMap(reader::parts).orElseThrow(NotFoundException::new),
+            parts.orElseThrow(NotFoundException::new),
             finishes ? CommitOutcome.FINISH : CommitOutcome.RELEASE,
             false,
-            AuditEntry.of(caller.principalId(), action).withDetail(id));
+            entry);
     EndCommitCommand.Result result = batches.counted(command, transaction.runWithCaller(command));
     if (result.waitsFor() != null) {
       throw new RestanteException(
@@ -141,6 +162,11 @@ public class CommitAdministration {
     if (!result.isApplied()) {
       throw new NotFoundException();
     }
+  }
+
+  private static PreparedStore.CommitMessage describe(MessageKey reserved) {
+    String address = "/domains/" + reserved.scope().domain() + "/inbox/" + reserved.scope().name();
+    return new PreparedStore.CommitMessage(address, reserved.id().value(), true);
   }
 
   private Optional<Boolean> probe(PreparedCommit commit) {

@@ -20,6 +20,9 @@ import java.util.concurrent.CompletableFuture;
 interface CommitBatches {
   CompletableFuture<EndCommitCommand.Result> end(EndCommitCommand command);
 
+  /** Completes or removes the reservations of the inbox. Returns false if the commit has none. */
+  boolean endReservations(CommitId id, boolean finishes);
+
   /** Runs a task with the next command of a resource, or after a time. */
   void withNextCommand(ResourceId resource, Duration latest, Runnable task);
 

@@ -181,6 +181,10 @@ final class CommitRecovery {
       }
       Optional<PreparedParts> parts = batches.parts(commit.id());
       if (parts.isEmpty()) {
+        // The reservations of a commit with parts keep it in the list, so they end in a later run.
+        if (batches.endReservations(commit.id(), ending.finishes())) {
+          logRecovered(commit, ending);
+        }
         return true;
       }
       decided.resources = parts.get().resources();
@@ -193,12 +197,7 @@ final class CommitRecovery {
       EndCommitCommand.Result result =
           batch.copy().orTimeout(BATCH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
       if (result.isApplied()) {
-        LOG.infof(
-            "The commit %s of the node %s on %s is recovered: %s.",
-            commit.id().text(),
-            commit.node(),
-            commit.datasource(),
-            ending.finishes() ? "finished" : "aborted");
+        logRecovered(commit, ending);
       } else if (result.waitsFor() != null) {
         decided.waitsFor = result.waitsFor();
         decided.obstacle =
@@ -210,6 +209,15 @@ final class CommitRecovery {
           "It is " + (ending.finishes() ? "committed. " : "rolled back. ") + textOf(failure);
       return false;
     }
+  }
+
+  private static void logRecovered(PreparedCommit commit, CommitOutcome ending) {
+    LOG.infof(
+        "The commit %s of the node %s on %s is recovered: %s.",
+        commit.id().text(),
+        commit.node(),
+        commit.datasource(),
+        ending.finishes() ? "finished" : "aborted");
   }
 
   private boolean isBusy(TrackedCommit decided) {

@@ -102,13 +102,11 @@ public final class InFlightCommit {
 
   private CompletableFuture<CommitOutcome> decide(
       DecidingTransaction.CommitReport reported, DecisionLookup decisions) {
-    if (isAbandoned || reported.isCertain()) {
-      return CompletableFuture.completedFuture(
-          isAbandoned ? CommitOutcome.RELEASE : CommitOutcome.FINISH);
+    if (isAbandoned) {
+      return CompletableFuture.completedFuture(CommitOutcome.RELEASE);
     }
-    return (reported.isCommitted() && reported.failure() == null
-            ? decisions.read(commit)
-            : decisions.probe(commit))
+    return decisions
+        .resolve(commit, reported)
         .thenApply(isCommitted -> ending(reported, isCommitted));
   }
 

@@ -9,6 +9,7 @@ import io.restante.engine.prepared.PreparedCommit;
 import io.restante.engine.prepared.ReservedIdException;
 import io.restante.engine.resource.ResourceId;
 import io.restante.installation.InstallationService;
+import io.restante.installation.StorageFeature;
 import io.restante.node.ThisNode;
 import io.restante.platform.config.HeapShare;
 import io.restante.platform.dispatch.DispatchGate;
@@ -18,20 +19,24 @@ import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import io.restante.transaction.lastresource.table.DecidingTransaction;
 import io.restante.transaction.lastresource.table.DecisionLookup;
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Starts the {@linkplain PreparedCommit prepared commits} of this node, and keeps those of each
@@ -57,12 +62,19 @@ public class PreparedCommits {
   @Inject private ThisNode node;
   @Inject private Clock clock;
 
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry registry;
+
   private final AtomicLong numbers = new AtomicLong();
   private final UnfinishedCommits unfinished = new UnfinishedCommits();
   private PreparedCommit.ServerProcess process;
   private CommitFinisher finisher;
   private CommitRecovery recovery;
   private volatile Boolean isOn;
+  private volatile boolean isOnForInbox;
+
+  /** A commit whose decision is in its transaction. */
+  record RecordedDecision(PreparedCommit commit, DecidingTransaction transaction) {}
 
   /**
    * The thread or the slot whose commits keep their order.
@@ -101,6 +113,27 @@ public class PreparedCommits {
 
   public boolean isOn() {
     return Boolean.TRUE.equals(isOn);
+  }
+
+  /** Returns the features that reservations of the inbox lack. Reads them only while one is off. */
+  List<StorageFeature> missingForInbox() {
+    if (isOn() && isOnForInbox) {
+      return List.of();
+    }
+    readFeature();
+    return Stream.of(StorageFeature.PREPARED_COMMITS, StorageFeature.INBOX_RESERVATIONS)
+        .filter(feature -> !reader.isUsable(feature))
+        .toList();
+  }
+
+  /** Offers the decision of the thread's transaction to the inbox, so that both have one commit. */
+  public void share(PreparedCommit commit, DecidingTransaction transaction) {
+    registry.putResource(RecordedDecision.class, new RecordedDecision(commit, transaction));
+  }
+
+  Optional<RecordedDecision> sharedDecision(String datasource) {
+    return Optional.ofNullable((RecordedDecision) registry.getResource(RecordedDecision.class))
+        .filter(shared -> shared.commit().datasource().equals(datasource));
   }
 
   /** Returns a new commit for a transaction. */
@@ -177,7 +210,8 @@ public class PreparedCommits {
 
   private void readFeature() {
     installation.read().ifPresent(row -> databases.belongTo(row.id()));
-    isOn = reader.isFeatureOn();
+    isOnForInbox = reader.isUsable(StorageFeature.INBOX_RESERVATIONS);
+    isOn = reader.isUsable(StorageFeature.PREPARED_COMMITS);
   }
 
   /** An operator can start a run beside that of the timer. */

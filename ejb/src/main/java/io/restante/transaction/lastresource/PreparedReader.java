@@ -44,8 +44,8 @@ public class PreparedReader {
     readers.forEach(reader -> kinds.put(reader.kind(), reader));
   }
 
-  public boolean isFeatureOn() {
-    return features.isUsable(StorageFeature.PREPARED_COMMITS);
+  public boolean isUsable(StorageFeature feature) {
+    return features.isUsable(feature);
   }
 
   public List<PreparedCommit> commits(Instant from, int limit) {

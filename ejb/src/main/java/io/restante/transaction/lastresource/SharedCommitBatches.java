@@ -8,6 +8,7 @@ import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.prepared.CommitId;
 import io.restante.engine.prepared.PreparedCommit;
 import io.restante.engine.resource.ResourceId;
+import io.restante.inbox.service.InboxReservations;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.metrics.MetricDefinition;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,6 +40,7 @@ class SharedCommitBatches implements CommitBatches {
   @Inject private CommandBus bus;
   @Inject private ArrivalNotifier arrivals;
   @Inject private PreparedReader reader;
+  @Inject private InboxReservations reservations;
   @Inject private MeterFactory meters;
 
   private Counter finished;
@@ -56,6 +58,11 @@ class SharedCommitBatches implements CommitBatches {
     return bus.run(command)
         .thenApply(answer -> counted(command, answer.outcome()))
         .toCompletableFuture();
+  }
+
+  @Override
+  public boolean endReservations(CommitId id, boolean finishes) {
+    return reservations.end(id, finishes);
   }
 
   @Override

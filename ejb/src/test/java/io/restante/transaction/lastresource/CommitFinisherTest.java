@@ -83,6 +83,11 @@ class CommitFinisherTest implements CommitBatches {
   }
 
   @Override
+  public boolean endReservations(CommitId id, boolean finishes) {
+    return false;
+  }
+
+  @Override
   public void withNextCommand(ResourceId resource, Duration latest, Runnable task) {
     transactions++;
     task.run();

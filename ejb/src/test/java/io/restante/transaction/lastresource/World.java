@@ -200,6 +200,11 @@ final class World {
     }
 
     @Override
+    public boolean endReservations(CommitId id, boolean finishes) {
+      return false;
+    }
+
+    @Override
     public void withNextCommand(ResourceId resource, Duration latest, Runnable task) {
       unlessDead(task);
     }

@@ -13,8 +13,12 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
 
 /**
  * The interceptor that lets a message-driven bean handle each message once:
@@ -34,7 +38,8 @@ import java.util.Optional;
  *   <li>If the message is completed or dead, it is acknowledged, and the bean does not run.
  *   <li>If another transaction is handling the message, the guard waits for up to a second. Then it
  *       rolls back, and the broker delivers the message again. The broker counts this as an
- *       attempt, and the inbox does not.
+ *       attempt, and the inbox does not. With {@link InboxGuarded#datasource}, the guard waits for
+ *       20 seconds, also for a database that is unavailable.
  *   <li>If the bean throws an exception, the guard rolls back and then records the failure with
  *       {@link Inbox#fail}. It does not throw the exception on. An {@link Error} is recorded and
  *       thrown on.
@@ -48,6 +53,15 @@ import java.util.Optional;
  */
 public class InboxGuard {
   private static final String UNKNOWN = "unknown";
+
+  /** The wait for another delivery of the message. It is short, because it occupies a thread. */
+  private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
+
+  /**
+   * The wait beside an own datasource. With it, the ten deliveries of Artemis outlast the restart
+   * of a database, and the XA recovery of a node.
+   */
+  private static final Duration LONG_WAIT = Duration.ofSeconds(20);
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
@@ -67,7 +81,10 @@ public class InboxGuard {
     }
     InboxGuarded guarded = settings(delivery.getTarget().getClass());
     InboxScope scope = new InboxScope(guarded.domain(), guarded.scope());
-    Optional<MessageInProgress> begun = MessageInProgress.begin(scope, message(delivery, guarded));
+    boolean hasDatasource = !guarded.datasource().isEmpty();
+    Optional<MessageInProgress> begun =
+        MessageInProgress.begin(
+            scope, message(delivery, guarded), hasDatasource ? LONG_WAIT : SHORT_WAIT);
     if (begun.isEmpty()) {
       transaction.setRollbackOnly();
       return null;
@@ -78,6 +95,9 @@ public class InboxGuard {
     try {
       // Not interposed: it must run after the connection went back to the pool.
       transactions.getTransaction().registerSynchronization(failures);
+      if (hasDatasource) {
+        inbox.commitWith(datasource(guarded), LONG_WAIT);
+      }
       InboxClaim claim = inbox.claim(scope, delivered.message());
       claimed = claim instanceof InboxClaim.Claimed;
       if (claim instanceof InboxClaim.InProgress) {
@@ -128,6 +148,18 @@ public class InboxGuard {
           "maxAttempts of " + bean.getName() + " must be 1 to " + Inbox.MAX_ATTEMPTS);
     }
     return settings;
+  }
+
+  @SuppressWarnings("BanJNDI") // The name is a constant of the application.
+  private static DataSource datasource(InboxGuarded guarded) {
+    try {
+      return InitialContext.doLookup(guarded.datasource());
+    } catch (NamingException | ClassCastException failure) {
+      throw new IllegalStateException(
+          "@InboxGuarded of scope %s names %s, which is no datasource. Correct the JNDI name."
+              .formatted(guarded.scope(), guarded.datasource()),
+          failure);
+    }
   }
 
   private static InboxMessage message(InvocationContext delivery, InboxGuarded guarded)

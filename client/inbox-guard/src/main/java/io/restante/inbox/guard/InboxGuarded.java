@@ -37,4 +37,10 @@ public @interface InboxGuarded {
    * Inbox#MAX_ATTEMPTS}.
    */
   int maxAttempts() default 10;
+
+  /**
+   * Returns the JNDI name of the application's own datasource, whose commit then completes the
+   * message: see {@link Inbox#commitWith}. It is empty if the bean writes to {@code RestanteDS}.
+   */
+  String datasource() default "";
 }

@@ -27,9 +27,6 @@ import java.util.concurrent.TimeUnit;
  * docs/guides/inbox.md describes the effects.
  */
 final class MessageInProgress {
-  /** The longest wait. It is short, because each waiting delivery occupies a thread. */
-  private static final Duration LIMIT = Duration.ofSeconds(1);
-
   private static final ConcurrentMap<Key, MessageInProgress> MESSAGES = new ConcurrentHashMap<>();
 
   private final InboxScope scope;
@@ -42,14 +39,14 @@ final class MessageInProgress {
   }
 
   /**
-   * Begins to handle a message. Returns nothing if another delivery is still handling it after the
-   * longest wait.
+   * Begins to handle a message. Returns nothing if another delivery is still handling it after
+   * {@code maxWait}.
    */
-  static Optional<MessageInProgress> begin(InboxScope scope, InboxMessage message)
+  static Optional<MessageInProgress> begin(InboxScope scope, InboxMessage message, Duration maxWait)
       throws InterruptedException {
     Key key = new Key(scope, message.id());
     MessageInProgress mine = new MessageInProgress(scope, message);
-    long deadline = System.nanoTime() + LIMIT.toNanos();
+    long deadline = System.nanoTime() + maxWait.toNanos();
     for (MessageInProgress other = MESSAGES.putIfAbsent(key, mine);
         other != null;
         other = MESSAGES.putIfAbsent(key, mine)) {

@@ -10,9 +10,14 @@ import jakarta.interceptor.InvocationContext;
 public class CallersConnectionInterceptor {
   @AroundInvoke
   Object join(InvocationContext call) throws Exception {
+    joinCaller();
+    return call.proceed();
+  }
+
+  /** Does the same for one call of a bean that does not always use that connection. */
+  public static void joinCaller() {
     if (ConnectionPools.isInForeignTransaction()) {
       ConnectionPools.joinCaller().noteLocks();
     }
-    return call.proceed();
   }
 }

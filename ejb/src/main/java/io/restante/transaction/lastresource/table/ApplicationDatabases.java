@@ -3,6 +3,7 @@ package io.restante.transaction.lastresource.table;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.engine.prepared.CommitId;
+import io.restante.error.ErrorCode;
 import io.restante.platform.config.ProcessState;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.config.WarningOnce;
@@ -31,6 +32,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
 /**
@@ -62,11 +64,21 @@ public class ApplicationDatabases {
   private final Cache<Object, Optional<PoolConnection>> connections =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
+  /** Whether a JNDI name of a pool is that of a datasource, and not of a connection factory. */
+  private final Map<String, Boolean> datasourceNames = new ConcurrentHashMap<>();
+
   private final DuplicateDatabaseIds duplicates = new DuplicateDatabaseIds();
   private ServerInternals server;
   private ApplicationDatabase.NodeContext shared;
   private ApplicationDatabase own;
   private volatile String installation;
+
+  /**
+   * A datasource that an application has chosen for the decision of its transaction.
+   *
+   * @param deciding checks the table again, just before the commit
+   */
+  public record JoinedDatasource(String name, Supplier<EnlistedResources.OfApplication> deciding) {}
 
   @PostConstruct
   void start() {
@@ -138,6 +150,61 @@ public class ApplicationDatabases {
       WarningOnce.log(missing.getMessage() + " Only RestanteDS commits together with messages.");
       return new EnlistedResources.Unfit(missing.getMessage(), false);
     }
+  }
+
+  /**
+   * Enlists a datasource in the thread's transaction. Returns nothing for {@code RestanteDS}.
+   *
+   * @throws DecisionFailure if it is unavailable, or cannot store a decision
+   */
+  public Optional<JoinedDatasource> join(DataSource datasource) {
+    try (Connection handle = datasource.getConnection()) {
+      Object transaction = server.transaction();
+      boolean hasRestanteDs = false;
+      for (Object resource : server.resources(transaction)) {
+        if (server.nameOf(resource).equals(RESTANTE_DS)) {
+          hasRestanteDs = true;
+        } else if (leadsTo(resource, handle)) {
+          PoolConnection connection = connectionOf(resource).orElseThrow();
+          var unused = usableTable(connection);
+          return Optional.of(
+              new JoinedDatasource(
+                  server.nameOf(resource),
+                  () -> deciding(transaction, resource, connection, usableTable(connection))));
+        }
+      }
+      if (hasRestanteDs && !handle.getAutoCommit()) {
+        return Optional.empty();
+      }
+      throw new DecisionFailure(
+          ErrorCode.UNSUPPORTED_CAPABILITY,
+          "The datasource of the inbox does not join the transaction. Use a datasource of the server with jta=true.",
+          null);
+    } catch (SQLException failure) {
+      throw DecisionFailure.unavailable("the inbox's datasource", failure);
+    } catch (ServerInternals.Missing missing) {
+      throw new DecisionFailure(
+          ErrorCode.UNSUPPORTED_CAPABILITY,
+          "The datasource of the inbox must be a pool of WildFly. " + missing.getMessage(),
+          missing);
+    }
+  }
+
+  /**
+   * Returns true if a JNDI name of {@link #enlistedNames} is that of an application's datasource.
+   */
+  public boolean isOfApplication(String name) {
+    return !name.equals(RESTANTE_DS)
+        && datasourceNames.computeIfAbsent(name, same -> !visibleBehind(name).isEmpty());
+  }
+
+  /** Opens a connection like those of {@code RestanteDS}, which belongs to no pool. */
+  public Connection openOutsidePools() throws SQLException {
+    return server.datasources(RESTANTE_DS).stream()
+        .findAny()
+        .orElseThrow(() -> new SQLException("RestanteDS is stopped.", "08000"))
+        .open()
+        .connection();
   }
 
   /**
@@ -329,7 +396,26 @@ public class ApplicationDatabases {
     }
   }
 
-  private EnlistedResources deciding(
+  @SuppressWarnings("ReferenceEquality")
+  private boolean leadsTo(Object resource, Connection handle) throws SQLException {
+    Optional<PoolConnection> connection = connectionOf(resource);
+    if (connection.isEmpty()) {
+      return false;
+    }
+    try (Connection enlisted = connection.get().database().datasource().ofTransaction()) {
+      return server.underlying(enlisted) == server.underlying(handle);
+    }
+  }
+
+  private static DecisionTableCheck.Result usableTable(PoolConnection connection) {
+    DecisionTableCheck.Result table = connection.database().check().result(true);
+    if (table.obstacle() != null) {
+      throw new DecisionFailure(ErrorCode.UNSUPPORTED_CAPABILITY, table.obstacle(), null);
+    }
+    return table;
+  }
+
+  private EnlistedResources.OfApplication deciding(
       Object transaction,
       Object resource,
       PoolConnection connection,

@@ -18,4 +18,15 @@ public interface DecisionLookup {
   default CompletableFuture<Boolean> read(PreparedCommit commit) {
     return probe(commit);
   }
+
+  /**
+   * Returns the decision about a commit of this node, in the cheapest way that its report allows.
+   */
+  default CompletableFuture<Boolean> resolve(
+      PreparedCommit commit, DecidingTransaction.CommitReport report) {
+    if (report.isCertain()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    return report.isCommitted() && report.failure() == null ? read(commit) : probe(commit);
+  }
 }

@@ -1,0 +1,78 @@
+package io.restante.test.decision.inbox;
+
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/** What the servlet and the MDBs do in the thread's transaction. */
+@SuppressWarnings("BanJNDI") // The tests choose the names.
+final class Moments {
+  static final String DATASOURCES = "java:jboss/datasources/";
+
+  private Moments() {}
+
+  static <T> T lookUp(String name) {
+    try {
+      return InitialContext.doLookup(name);
+    } catch (NamingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  static TransactionSynchronizationRegistry registry() {
+    return lookUp("java:comp/TransactionSynchronizationRegistry");
+  }
+
+  static void book(String datasource, String text) {
+    DataSource source = lookUp(datasource);
+    try (Connection connection = source.getConnection();
+        PreparedStatement insert =
+            connection.prepareStatement("INSERT INTO entry (text) VALUES (?)")) {
+      insert.setString(1, text);
+      insert.executeUpdate();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Runs a task after the reservation, before the commit. */
+  static void whenReserved(Runnable task) {
+    TransactionSynchronizationRegistry registry = registry();
+    registry.registerInterposedSynchronization(
+        new Synchronization() {
+          private int calls;
+
+          @Override
+          public void beforeCompletion() {
+            if (++calls < 3) {
+              registry.registerInterposedSynchronization(this);
+            } else {
+              task.run();
+            }
+          }
+
+          @Override
+          public void afterCompletion(int status) {}
+        });
+  }
+
+  /** Runs a task after the commit, before the inbox learns of it. */
+  static void whenCommitted(Runnable task) {
+    registry()
+        .registerInterposedSynchronization(
+            new Synchronization() {
+              @Override
+              public void beforeCompletion() {}
+
+              @Override
+              public void afterCompletion(int status) {
+                task.run();
+              }
+            });
+  }
+}

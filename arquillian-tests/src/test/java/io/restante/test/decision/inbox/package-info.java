@@ -1,0 +1,2 @@
+/** An application with its own datasources, which uses the inbox. */
+package io.restante.test.decision.inbox;

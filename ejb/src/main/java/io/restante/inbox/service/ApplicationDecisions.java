@@ -1,0 +1,52 @@
+package io.restante.inbox.service;
+
+import io.restante.engine.prepared.PreparedCommit;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javax.sql.DataSource;
+
+/**
+ * Gives the inbox the decisions in the databases of applications. The logging last resource
+ * protocol implements it, in a higher layer.
+ */
+public interface ApplicationDecisions {
+  /** The decision of one transaction, on one datasource. */
+  interface Decision {
+    /** Returns the JNDI name. */
+    String datasource();
+
+    /**
+     * Inserts the decision into the thread's transaction, unless its messages or an earlier call
+     * have. Follows the flush of JPA.
+     */
+    PreparedCommit record();
+
+    /** Notes the end of the transaction. Yields true for a commit, and fails while in doubt. */
+    CompletableFuture<Boolean> end(boolean isReportedAsCommitted);
+  }
+
+  /**
+   * Requires the features of reservations. Must run outside a transaction.
+   *
+   * @throws io.restante.error.RestanteException UNSUPPORTED_CAPABILITY if one is off
+   */
+  void requireFeatures();
+
+  /**
+   * Enlists a datasource in the thread's transaction. Returns nothing for {@code RestanteDS}.
+   *
+   * @throws io.restante.error.RestanteException if it is unavailable, or cannot store a decision
+   */
+  Optional<Decision> join(DataSource datasource);
+
+  /** Yields the outcome of a commit of any node, or nothing while it is unknown. */
+  CompletableFuture<Optional<Boolean>> probe(PreparedCommit commit);
+
+  /** Opens a connection to Restante's database outside all pools. The caller must close it. */
+  Connection openConnection() throws SQLException;
+
+  /** Logs a warning at the end of the thread's transaction if it has used another datasource. */
+  void warnOfOtherDatasources();
+}

@@ -1,0 +1,154 @@
+package io.restante.transaction.lastresource;
+
+import io.restante.engine.prepared.CommitId;
+import io.restante.engine.prepared.PreparedCommit;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import io.restante.inbox.service.ApplicationDecisions;
+import io.restante.installation.StorageFeature;
+import io.restante.platform.config.WarningOnce;
+import io.restante.transaction.lastresource.table.ApplicationDatabases;
+import io.restante.transaction.lastresource.table.DecidingTransaction;
+import io.restante.transaction.lastresource.table.EnlistedResources;
+import io.restante.transaction.lastresource.table.OnePhaseCheck;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+
+/**
+ * Lets the commit of an application's own datasource decide about messages of the inbox (ADR 89).
+ */
+@ApplicationScoped
+class InboxDecisions implements ApplicationDecisions {
+  @Inject private PreparedCommits commits;
+  @Inject private ApplicationDatabases databases;
+
+  @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+  private TransactionSynchronizationRegistry registry;
+
+  /** The copies of a message share one probe, because it may wait for an open transaction. */
+  private final Map<CommitId, CompletableFuture<Optional<Boolean>>> probes =
+      new ConcurrentHashMap<>();
+
+  @Override
+  public void requireFeatures() {
+    List<StorageFeature> missing = commits.missingForInbox();
+    if (!missing.isEmpty()) {
+      throw new RestanteException(
+          ErrorCode.UNSUPPORTED_CAPABILITY,
+          "The inbox cannot commit with an application's own datasource, because a feature is off or a node runs an earlier build. When all nodes are upgraded, run: "
+              + missing.stream()
+                  .map(feature -> "restantectl feature enable " + feature.label() + " --yes")
+                  .collect(Collectors.joining(" && ")));
+    }
+  }
+
+  @Override
+  public Optional<Decision> join(DataSource datasource) {
+    return databases.join(datasource).map(TransactionDecision::new);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Boolean>> probe(PreparedCommit commit) {
+    CompletableFuture<Optional<Boolean>> answer =
+        probes.computeIfAbsent(
+            commit.id(),
+            id ->
+                databases
+                    .named(commit.datasource(), same -> true)
+                    .probe(commit)
+                    .handle((isCommitted, inDoubt) -> Optional.ofNullable(isCommitted)));
+    return answer.whenComplete((outcome, failure) -> probes.remove(commit.id(), answer));
+  }
+
+  @Override
+  public Connection openConnection() throws SQLException {
+    return databases.openOutsidePools();
+  }
+
+  /** JPA may use its datasource only in the flush, so the resources are known only at the end. */
+  @Override
+  public void warnOfOtherDatasources() {
+    Supplier<List<String>> names = databases.enlistedNames();
+    registry.registerInterposedSynchronization(
+        new Synchronization() {
+          @Override
+          public void beforeCompletion() {}
+
+          @Override
+          public void afterCompletion(int status) {
+            names.get().stream().filter(databases::isOfApplication).forEach(InboxDecisions::warn);
+          }
+        });
+  }
+
+  private static void warn(String datasource) {
+    WarningOnce.log(
+        "A transaction uses the inbox beside %s, so a crash can complete a message and lose its changes. Name this datasource in @InboxGuarded(datasource = ...), or call Inbox.commitWith. See the guide \"The transactional inbox\"."
+            .formatted(datasource));
+  }
+
+  private final class TransactionDecision implements Decision {
+    private final ApplicationDatabases.JoinedDatasource joined;
+    private PreparedCommits.RecordedDecision recorded;
+    private OnePhaseCheck check;
+
+    TransactionDecision(ApplicationDatabases.JoinedDatasource joined) {
+      this.joined = joined;
+    }
+
+    @Override
+    public String datasource() {
+      return joined.name();
+    }
+
+    @Override
+    public PreparedCommit record() {
+      if (recorded == null) {
+        recorded = commits.sharedDecision(joined.name()).orElseGet(this::insert);
+      }
+      return recorded.commit();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> end(boolean isReportedAsCommitted) {
+      if (check != null) {
+        check.remove();
+      }
+      DecidingTransaction transaction = recorded.transaction();
+      return transaction
+          .decisions()
+          .resolve(recorded.commit(), transaction.report(isReportedAsCommitted));
+    }
+
+    private PreparedCommits.RecordedDecision insert() {
+      EnlistedResources.OfApplication own = joined.deciding().get();
+      DecidingTransaction transaction = own.transaction();
+      PreparedCommit commit = commits.newCommit(transaction).withMarker(own.marker());
+      transaction.record(commit.id());
+      // After a timeout, the insert of the decision may have been committed by itself.
+      if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
+        throw new IllegalStateException(
+            "The transaction has timed out, or is marked for rollback.");
+      }
+      check = own.check();
+      if (check != null) {
+        check.install(() -> transaction.decisions().probe(commit));
+      }
+      return new PreparedCommits.RecordedDecision(commit, transaction);
+    }
+  }
+}
