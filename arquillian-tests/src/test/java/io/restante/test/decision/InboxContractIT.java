@@ -37,7 +37,7 @@ class InboxContractIT {
   private static InboxShop shop;
 
   private final String id = TestDomain.unique("m");
-  private final Host host = Host.of(shop.own, 0);
+  private final Host host = shop.hosts.get(0);
 
   @BeforeAll
   static void start() throws IOException {
@@ -54,7 +54,6 @@ class InboxContractIT {
     run("open #");
     patiently().until(() -> shop.column("SELECT 1 FROM inbox_reservation").isEmpty());
     assertThat(shop.column("SELECT 1 FROM inbox WHERE reserved_by IS NOT NULL")).isEmpty();
-    host.close();
   }
 
   @ParameterizedTest
@@ -225,7 +224,7 @@ class InboxContractIT {
       assertThatThrownBy(() -> host.deploy(InboxShop.archive("early.war")))
           .hasMessageContaining(remedy);
     } finally {
-      host.admin().send("POST", "/admin/features/inbox-reservations/enable", null).expect(200);
+      host.admin().send("POST", "/admin/features/inbox-reservations/enable", null).expect(204);
     }
     assertThat(claim("Postgres")).isEqualTo(CLAIMED);
   }

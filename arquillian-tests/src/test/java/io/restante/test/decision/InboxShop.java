@@ -13,6 +13,7 @@ import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,7 @@ final class InboxShop implements AutoCloseable {
   final ShopDatabase mariadb;
   final OwnServer own;
   final RestQueue queue;
+  final List<Host> hosts = new ArrayList<>();
 
   InboxShop(Path directory, int nodes) throws IOException {
     postgres = ShopDatabase.postgres(true);
@@ -60,6 +62,7 @@ final class InboxShop implements AutoCloseable {
     queue.put(Map.of("retryBaseMillis", 0, "maxAttempts", 10)).expect(201);
     for (int node = 0; node < nodes; node++) {
       Host host = Host.of(own, node);
+      hosts.add(host);
       for (String name : DATASOURCES) {
         databaseOf(name).addTo(host, name);
         ModelNode add = Management.onArtemis("add", "jms-queue", name);
@@ -90,7 +93,8 @@ final class InboxShop implements AutoCloseable {
   }
 
   CompletableFuture<String> start(int node, String steps) {
-    return Host.of(own, node)
+    return hosts
+        .get(node)
         .application("orders")
         .sendAsync("GET", "/steps?v=" + URLEncoder.encode(steps, UTF_8), null)
         .thenApply(reply -> reply.expect(200).text());

@@ -1,14 +1,9 @@
 package io.restante.test.decision.inbox;
 
-import io.restante.inbox.guard.InboxGuard;
 import io.restante.inbox.guard.InboxGuarded;
 import io.restante.test.jms.scripted.Gates;
-import jakarta.ejb.ActivationConfigProperty;
-import jakarta.ejb.MessageDriven;
-import jakarta.interceptor.Interceptors;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
-import jakarta.jms.MessageListener;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -35,52 +30,4 @@ public abstract class BookingConsumer {
       default -> {}
     }
   }
-
-  @MessageDriven(
-      activationConfig = {
-        @ActivationConfigProperty(propertyName = "destination", propertyValue = "Postgres"),
-        @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
-      })
-  @Interceptors(InboxGuard.class)
-  @InboxGuarded(scope = "Postgres", id = "orderId", datasource = Moments.DATASOURCES + "Postgres")
-  public static class OnPostgres extends BookingConsumer implements MessageListener {}
-
-  @MessageDriven(
-      activationConfig = {
-        @ActivationConfigProperty(propertyName = "destination", propertyValue = "PostgresXa"),
-        @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
-      })
-  @Interceptors(InboxGuard.class)
-  @InboxGuarded(
-      scope = "PostgresXa",
-      id = "orderId",
-      datasource = Moments.DATASOURCES + "PostgresXa")
-  public static class OnPostgresXa extends BookingConsumer implements MessageListener {}
-
-  @MessageDriven(
-      activationConfig = {
-        @ActivationConfigProperty(propertyName = "destination", propertyValue = "MariaDb"),
-        @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
-      })
-  @Interceptors(InboxGuard.class)
-  @InboxGuarded(scope = "MariaDb", id = "orderId", datasource = Moments.DATASOURCES + "MariaDb")
-  public static class OnMariaDb extends BookingConsumer implements MessageListener {}
-
-  @MessageDriven(
-      activationConfig = {
-        @ActivationConfigProperty(propertyName = "destination", propertyValue = "MariaDbXa"),
-        @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
-      })
-  @Interceptors(InboxGuard.class)
-  @InboxGuarded(scope = "MariaDbXa", id = "orderId", datasource = Moments.DATASOURCES + "MariaDbXa")
-  public static class OnMariaDbXa extends BookingConsumer implements MessageListener {}
-
-  @MessageDriven(
-      activationConfig = {
-        @ActivationConfigProperty(propertyName = "destination", propertyValue = "Restante"),
-        @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
-      })
-  @Interceptors(InboxGuard.class)
-  @InboxGuarded(scope = "Restante", id = "orderId", datasource = Moments.DATASOURCES + "Postgres")
-  public static class OnRestante extends BookingConsumer implements MessageListener {}
 }
