@@ -204,6 +204,23 @@ class InboxContractIT {
   }
 
   @Test
+  void deliveryWaitsForADatasourceThatIsMissing() {
+    InboxShop.addQueue(host, "Late");
+    host.deploy(InboxShop.archive("late.war").addClass(OnLateDatasource.class));
+    run("send Late 1 2");
+    patiently()
+        .until(
+            () ->
+                Files.readString(shop.own.node(0).serverLog())
+                    .contains("datasources/Late, which is no datasource"));
+
+    shop.postgres.addTo(host, "Late");
+
+    patiently().until(() -> shop.postgres.rows("Late:").equals(List.of("Late:1")));
+    host.remove("late.war");
+  }
+
+  @Test
   void missingTableGetsAnErrorWithTheRemedy() {
     shop.postgres.execute("CREATE DATABASE bare");
     Host.Login login = shop.postgres.login();

@@ -65,12 +65,16 @@ final class InboxShop implements AutoCloseable {
       hosts.add(host);
       for (String name : DATASOURCES) {
         databaseOf(name).addTo(host, name);
-        ModelNode add = Management.onArtemis("add", "jms-queue", name);
-        add.get("entries").add("java:/" + name);
-        host.add(add);
+        addQueue(host, name);
       }
       host.deploy(archive("orders.war"));
     }
+  }
+
+  static void addQueue(Host host, String name) {
+    ModelNode add = Management.onArtemis("add", "jms-queue", name);
+    add.get("entries").add("java:/" + name);
+    host.add(add);
   }
 
   static WebArchive archive(String name) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 
 /** Runs steps such as {@code begin;with Postgres;claim a;commit}. Prints their results. */
 @WebServlet("/steps")
@@ -57,7 +58,7 @@ public class InboxServlet extends HttpServlet {
       case "commit" -> transaction.commit();
       case "with" ->
           inbox.commitWith(
-              Moments.lookUp(Moments.DATASOURCES + words[1]),
+              Moments.lookUp(DataSource.class, Moments.DATASOURCES + words[1]),
               Duration.ofSeconds(words.length > 2 ? Integer.parseInt(words[2]) : 0));
       case "claim" -> results.add(inbox.claim(SCOPE, message(words[1])));
       case "complete" -> inbox.complete(SCOPE, new MessageId(words[1]));
@@ -85,6 +86,7 @@ public class InboxServlet extends HttpServlet {
   private static void send(String queue, int from, int until) {
     ConnectionFactory factory =
         Moments.lookUp(
+            ConnectionFactory.class,
             queue.equals("Restante") ? "java:/restante/ConnectionFactory" : "java:/JmsXA");
     try (JMSContext jms = factory.createContext()) {
       IntStream.range(from, until)

@@ -16,20 +16,21 @@ final class Moments {
 
   private Moments() {}
 
-  static <T> T lookUp(String name) {
+  static <T> T lookUp(Class<T> type, String name) {
     try {
-      return InitialContext.doLookup(name);
+      return type.cast(InitialContext.doLookup(name));
     } catch (NamingException e) {
       throw new IllegalStateException(e);
     }
   }
 
   static TransactionSynchronizationRegistry registry() {
-    return lookUp("java:comp/TransactionSynchronizationRegistry");
+    return lookUp(
+        TransactionSynchronizationRegistry.class, "java:comp/TransactionSynchronizationRegistry");
   }
 
   static void book(String datasource, String text) {
-    DataSource source = lookUp(datasource);
+    DataSource source = lookUp(DataSource.class, datasource);
     try (Connection connection = source.getConnection();
         PreparedStatement insert =
             connection.prepareStatement("INSERT INTO entry (text) VALUES (?)")) {

@@ -150,15 +150,27 @@ public class InboxGuard {
     return settings;
   }
 
+  /**
+   * Waits for a missing datasource, so that a wrong name does not use up the deliveries at once.
+   */
   @SuppressWarnings("BanJNDI") // The name is a constant of the application.
-  private static DataSource datasource(InboxGuarded guarded) {
-    try {
-      return InitialContext.doLookup(guarded.datasource());
-    } catch (NamingException | ClassCastException failure) {
-      throw new IllegalStateException(
-          "@InboxGuarded of scope %s names %s, which is no datasource. Correct the JNDI name."
-              .formatted(guarded.scope(), guarded.datasource()),
-          failure);
+  private static DataSource datasource(InboxGuarded guarded) throws InterruptedException {
+    long deadline = System.nanoTime() + LONG_WAIT.toNanos();
+    for (boolean isFirst = true; ; isFirst = false) {
+      try {
+        return InitialContext.doLookup(guarded.datasource());
+      } catch (NamingException | ClassCastException failure) {
+        String problem =
+            "@InboxGuarded of scope %s names %s, which is no datasource. Correct the JNDI name, or add the datasource."
+                .formatted(guarded.scope(), guarded.datasource());
+        if (System.nanoTime() - deadline >= 0) {
+          throw new IllegalStateException(problem, failure);
+        }
+        if (isFirst) {
+          System.getLogger(InboxGuard.class.getName()).log(System.Logger.Level.WARNING, problem);
+        }
+        Thread.sleep(SHORT_WAIT.toMillis());
+      }
     }
   }
 

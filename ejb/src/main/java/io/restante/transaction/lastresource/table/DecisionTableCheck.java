@@ -184,7 +184,7 @@ final class DecisionTableCheck {
           List.of(),
           false,
           refusal.getMessage()
-              + " The datasource needs SELECT, INSERT, UPDATE and DELETE on it. If it is missing, \"restantectl decision-table\" prints its SQL, or restante.jms.create-decision-table=true lets Restante create it. A database in memory, such as that of ExampleDS, needs this setting.");
+              + " The datasource needs SELECT, INSERT, UPDATE and DELETE on it. If it is missing, \"restantectl decision-table DATABASE\" prints its SQL, or restante.jms.create-decision-table=true lets Restante create it. A database in memory, such as that of ExampleDS, needs this setting.");
     }
     throw new CompletionException(cause);
   }
