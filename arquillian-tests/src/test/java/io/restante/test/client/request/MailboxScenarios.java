@@ -72,6 +72,8 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(mailboxes.count(mailbox, first.sender())).isEqualTo(3);
     assertThat(mailboxes.acknowledge(mailbox, List.of(new EnvelopeIdentity(first.sender(), "m1"))))
         .containsExactly(AcknowledgeResult.COMMITTED);
+    assertThat(mailboxes.acknowledgeSilently(mailbox, List.of(first.identity())))
+        .containsExactly(AcknowledgeResult.ALREADY_COMMITTED);
     mailboxes.discard(mailbox, new EnvelopeIdentity(first.sender(), "m2"), DiscardReason.OTHER);
     assertThat(mailboxes.drain(mailbox, 10))
         .extracting(PendingEnvelope::messageId)
