@@ -1,7 +1,6 @@
 package io.restante.adapter;
 
 import io.restante.engine.command.AlternativeCommitPath;
-import io.restante.engine.prepared.CommitId;
 import io.restante.engine.prepared.PreparedCommit;
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
@@ -14,10 +13,10 @@ import io.restante.transaction.lastresource.CommitPath;
 import io.restante.transaction.lastresource.DatabaseOutages;
 import io.restante.transaction.lastresource.InFlightCommit;
 import io.restante.transaction.lastresource.PreparedCommits;
+import io.restante.transaction.lastresource.TransactionDecision;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import io.restante.transaction.lastresource.table.DecidingTransaction;
 import io.restante.transaction.lastresource.table.EnlistedResources;
-import io.restante.transaction.lastresource.table.OnePhaseCheck;
 import jakarta.transaction.Status;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,8 +45,7 @@ final class CommitPathChooser implements AlternativeCommitPath {
   private volatile boolean isPrepared;
   private volatile RestanteException outage;
   private volatile String datasource;
-  private volatile OnePhaseCheck check;
-  private DecidingTransaction transaction;
+  private TransactionDecision decision;
   private InFlightCommit open;
   private boolean hasEnded;
 
@@ -152,12 +150,11 @@ final class CommitPathChooser implements AlternativeCommitPath {
   /** Notes the end of the transaction. After a timeout, another thread does this. */
   synchronized void end(int status) {
     hasEnded = true;
-    if (check != null) {
-      check.remove();
+    if (decision == null) {
+      return;
     }
+    DecidingTransaction.CommitReport report = decision.end(status == Status.STATUS_COMMITTED);
     if (open != null) {
-      DecidingTransaction.CommitReport report =
-          transaction.report(status == Status.STATUS_COMMITTED);
       if (isPrepared
           && report.failure() != null
           && DatabaseOutages.isLostConnection(report.failure())
@@ -175,17 +172,16 @@ final class CommitPathChooser implements AlternativeCommitPath {
 
   private CommitPath choose() {
     String refusal = refusalOfAnyDatasource();
-    EnlistedResources enlisted = protocol.databases().enlisted(refusal);
+    EnlistedResources enlisted = protocol.databases().ofTransaction().enlisted(refusal);
     if (enlisted instanceof EnlistedResources.OfApplication own) {
-      check = own.check();
-      prepare(own.transaction(), own.marker());
+      prepare(protocol.commits().newDecision(own));
       return CommitPath.OWN_DATASOURCE;
     }
     if (enlisted instanceof EnlistedResources.Unfit unfit) {
       return unfit(unfit);
     }
     if (refusal == null && gainsByPreparation()) {
-      prepare(((EnlistedResources.OfRestante) enlisted).transaction(), null);
+      prepare(protocol.commits().newDecision((EnlistedResources.OfRestante) enlisted));
       return CommitPath.RESTANTE_DS_PREPARED;
     }
     protocol.awaitEarlierCommits(writes, null);
@@ -221,12 +217,12 @@ final class CommitPathChooser implements AlternativeCommitPath {
     return CommitPath.TWO_PHASES;
   }
 
-  private void prepare(DecidingTransaction deciding, CommitId marker) {
-    PreparedCommit commit = protocol.commits().newCommit(deciding).withMarker(marker);
+  private void prepare(TransactionDecision deciding) {
+    PreparedCommit commit = deciding.commit();
     protocol.awaitEarlierCommits(writes, commit.database());
     datasource = commit.datasource();
-    deciding.record(commit.id());
-    InFlightCommit begun = begin(deciding, commit);
+    deciding.insert();
+    InFlightCommit begun = begin(deciding);
     RestanteException refusal =
         BoundedWait.decision(begun.prepared(), Deadline.in(PREPARE_TIMEOUT)).refusal();
     if (refusal != null) {
@@ -238,24 +234,18 @@ final class CommitPathChooser implements AlternativeCommitPath {
           : refusal;
     }
     isPrepared = true;
-    protocol.commits().share(commit, deciding);
+    protocol.commits().share(deciding);
   }
 
-  /** After a timeout, the insert of the decision may have been committed by itself. */
-  private synchronized InFlightCommit begin(DecidingTransaction deciding, PreparedCommit commit) {
-    if (hasEnded || !protocol.isActive().getAsBoolean()) {
-      throw new IllegalStateException("The transaction has timed out, or is marked for rollback.");
-    }
-    transaction = deciding;
-    if (check != null) {
-      check.install(() -> deciding.decisions().probe(commit));
-    }
+  private synchronized InFlightCommit begin(TransactionDecision deciding) {
+    deciding.watchCommit(!hasEnded && protocol.isActive().getAsBoolean());
+    decision = deciding;
     open =
         protocol
             .commits()
             .prepare(
-                commit,
-                deciding.decisions(),
+                deciding.commit(),
+                deciding.lookup(),
                 new PreparedCommits.Writer(
                     CurrentWriter.current(), owner == Owner.NO_BEAN, CurrentWriter.batchEnd()),
                 List.copyOf(writes));

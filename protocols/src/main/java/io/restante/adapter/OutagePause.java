@@ -35,7 +35,7 @@ final class OutagePause {
 
   /** Returns a view of the datasources of the thread's transaction. */
   Supplier<List<String>> watch() {
-    return databases.enlistedNames();
+    return databases.ofTransaction().enlistedNames();
   }
 
   void noteSuccess(List<String> datasources) {

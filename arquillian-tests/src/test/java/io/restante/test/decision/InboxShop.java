@@ -10,10 +10,13 @@ import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.jms.scripted.Gates;
 import io.restante.test.queue.RestQueue;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -51,24 +54,37 @@ final class InboxShop implements AutoCloseable {
   final OwnServer own;
   final RestQueue queue;
   final List<Host> hosts = new ArrayList<>();
+  private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
   InboxShop(Path directory, int nodes) throws IOException {
-    postgres = ShopDatabase.postgres(true);
-    mariadb = ShopDatabase.mariadb(directory);
-    postgres.execute(Ledger.table("postgresql"));
-    mariadb.execute(Ledger.table("mariadb"));
-    own = Broker.server().nodes(nodes).start();
-    queue = RestQueue.named(own.admin(0), "main", RESTANTE);
-    queue.put(Map.of("retryBaseMillis", 0, "maxAttempts", 10)).expect(201);
-    for (int node = 0; node < nodes; node++) {
-      Host host = Host.of(own, node);
-      hosts.add(host);
-      for (String name : DATASOURCES) {
-        databaseOf(name).addTo(host, name);
-        addQueue(host, name);
+    try {
+      postgres = started(ShopDatabase.postgres(true));
+      mariadb = started(ShopDatabase.mariadb(directory));
+      postgres.execute(Ledger.table("postgresql"));
+      mariadb.execute(Ledger.table("mariadb"));
+      own = started(Broker.server().nodes(nodes).start());
+      queue = RestQueue.named(own.admin(0), "main", RESTANTE);
+      queue.put(Map.of("retryBaseMillis", 0, "maxAttempts", 10)).expect(201);
+      for (int node = 0; node < nodes; node++) {
+        Host host = Host.of(own, node);
+        hosts.add(host);
+        for (String name : DATASOURCES) {
+          databaseOf(name).addTo(host, name);
+          addQueue(host, name);
+        }
+        host.deploy(archive("orders.war"));
       }
-      host.deploy(archive("orders.war"));
+    } catch (Throwable failure) {
+      Closeable servers = this::close;
+      try (servers) {
+        throw failure;
+      }
     }
+  }
+
+  private <T extends AutoCloseable> T started(T server) {
+    running.push(server);
+    return server;
   }
 
   static void addQueue(Host host, String name) {
@@ -115,8 +131,12 @@ final class InboxShop implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    own.close();
-    postgres.close();
-    mariadb.close();
+    for (AutoCloseable server : running) {
+      try {
+        server.close();
+      } catch (Exception failure) {
+        throw new IOException(failure);
+      }
+    }
   }
 }

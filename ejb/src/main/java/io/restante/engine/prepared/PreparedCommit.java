@@ -1,7 +1,11 @@
 package io.restante.engine.prepared;
 
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import io.restante.platform.database.ResultRow;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 
 /**
  * Identifies a prepared commit, and the database that has its outcome. A prepared commit is the
@@ -27,6 +31,7 @@ public record PreparedCommit(
     boolean isRestored,
     CommitId marker,
     String table) {
+  private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
   public PreparedCommit(
       CommitId id,
@@ -40,6 +45,18 @@ public record PreparedCommit(
 
   public PreparedCommit withMarker(CommitId row) {
     return new PreparedCommit(id, datasource, database, node, process, isRestored, row, table);
+  }
+
+  /**
+   * Refuses to store a commit that is five minutes old. The deletion of old decisions relies on
+   * this limit.
+   */
+  public void requireRecent(Instant now) {
+    if (id.time().plus(MAX_AGE).isBefore(now)) {
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE,
+          "The commit has waited for five minutes. Nothing was changed. Try again.");
+    }
   }
 
   /** One run of a server. */

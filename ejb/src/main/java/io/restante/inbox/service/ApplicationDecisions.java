@@ -27,6 +27,9 @@ public interface ApplicationDecisions {
     CompletableFuture<Boolean> end(boolean isReportedAsCommitted);
   }
 
+  /** Returns true if {@link #requireFeatures} would pass without a read. */
+  boolean hasSeenFeatures();
+
   /**
    * Requires the features of reservations. Must run outside a transaction.
    *
@@ -41,7 +44,10 @@ public interface ApplicationDecisions {
    */
   Optional<Decision> join(DataSource datasource);
 
-  /** Yields the outcome of a commit of any node, or nothing while it is unknown. */
+  /**
+   * Yields the outcome of a commit of any node, or nothing while it is unknown. Each call gets a
+   * future of its own.
+   */
   CompletableFuture<Optional<Boolean>> probe(PreparedCommit commit);
 
   /** Opens a connection to Restante's database outside all pools. The caller must close it. */

@@ -50,15 +50,17 @@ final class ClaimTransaction implements Synchronization {
   private int reserved;
   private boolean hasEnded;
 
-  /** The collaborators of all transactions. */
-  record Services(ClaimConnections connections, ReservationStore store, Clock clock) {}
-
-  ClaimTransaction(ApplicationDecisions.Decision decision, Deadline waitEnd, Services services) {
+  ClaimTransaction(
+      ApplicationDecisions.Decision decision,
+      Deadline waitEnd,
+      ClaimConnections connections,
+      ReservationStore store,
+      Clock clock) {
     this.decision = decision;
     this.waitEnd = waitEnd;
-    this.connections = services.connections();
-    this.store = services.store();
-    this.clock = services.clock();
+    this.connections = connections;
+    this.store = store;
+    this.clock = clock;
   }
 
   String datasource() {
@@ -113,6 +115,7 @@ final class ClaimTransaction implements Synchronization {
       }
       for (; reserved < completed.size(); reserved++) {
         store.reserve(connection, commit, reserved, completed.get(reserved));
+        commit.requireRecent(clock.instant());
       }
       connection.commit();
     } catch (SQLException failure) {

@@ -62,8 +62,7 @@ class DatasourceClaims {
       }
     } else if (decision.isPresent()) {
       ClaimTransaction claims =
-          new ClaimTransaction(
-              decision.get(), waitEnd, new ClaimTransaction.Services(connections, store, clock));
+          new ClaimTransaction(decision.get(), waitEnd, connections, store, clock);
       registry.registerInterposedSynchronization(claims);
       // WildFly drops a synchronization without a word if the transaction was marked before.
       if (!isActive()) {
@@ -77,7 +76,9 @@ class DatasourceClaims {
   InboxClaim claim(ClaimTransaction claims, MessageKey message, InboxTable.Work<InboxClaim> claim) {
     for (Duration pause = MIN_CLAIM_PAUSE; ; pause = doubled(pause)) {
       try {
-        outside.run(() -> domains.require(message.scope().domain()));
+        if (!domains.isKnown(message.scope().domain())) {
+          outside.run(() -> domains.require(message.scope().domain()));
+        }
         InboxClaim result = claims.claim(message, claim);
         if (result instanceof InboxClaim.Claimed) {
           deferred.runLast(claims::reserve);
@@ -99,7 +100,7 @@ class DatasourceClaims {
     while (true) {
       try {
         Optional<ApplicationDecisions.Decision> decision = decisions.join(datasource);
-        if (decision.isPresent()) {
+        if (decision.isPresent() && !decisions.hasSeenFeatures()) {
           outside.run(decisions::requireFeatures);
         }
         return decision;

@@ -24,13 +24,18 @@ class InboxDomains {
               .<String, Boolean>build()
               .asMap());
 
+  /** Returns true if {@link #require} would pass without a read. */
+  boolean isKnown(String domain) {
+    return known.contains(domain);
+  }
+
   /**
    * Requires that the domain exists.
    *
    * @throws NotFoundException if there is no such domain
    */
   void require(String domain) {
-    if (!known.contains(domain)) {
+    if (!isKnown(domain)) {
       domains.requireId(domain);
       known.add(domain);
     }

@@ -7,6 +7,7 @@ import io.restante.inbox.InboxRecord;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
 import io.restante.platform.database.DatabaseErrors;
+import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.ConnectionPools;
 import jakarta.persistence.PersistenceException;
@@ -51,13 +52,13 @@ abstract class InboxTable {
   }
 
   int update(String sql, Object... values) {
-    return run(
-        connection -> {
-          try (PreparedStatement update = connection.prepareStatement(sql)) {
-            bind(update, 1, Arrays.asList(values));
-            return update.executeUpdate();
-          }
-        });
+    return run(connection -> update(connection, sql, values));
+  }
+
+  static int update(Connection connection, String sql, Object... values) throws SQLException {
+    try (PreparedStatement update = connection.prepareStatement(sql)) {
+      return SqlStatement.bound(update, values).executeUpdate();
+    }
   }
 
   private static InboxRecord inboxRecord(ResultSet row) throws SQLException {

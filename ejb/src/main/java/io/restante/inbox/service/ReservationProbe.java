@@ -28,7 +28,6 @@ class ReservationProbe {
             commit ->
                 decisions
                     .probe(commit)
-                    .copy()
                     .completeOnTimeout(Optional.empty(), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join());
   }

@@ -58,11 +58,11 @@ class ReservationStore extends InboxTable {
     CommitId id = commit.id();
     String domain = message.scope().domain();
     String scope = message.scope().name();
-    if (execute(connection, RESERVE, id.text(), domain, scope, message.id().value()) != 1) {
+    if (update(connection, RESERVE, id.text(), domain, scope, message.id().value()) != 1) {
       throw new SQLException("The claim was lost with its transaction.", "08000");
     }
     String origin = part == 0 ? commit.origin() : null;
-    execute(
+    update(
         connection,
         INSERT,
         id.millis(),
@@ -103,7 +103,7 @@ class ReservationStore extends InboxTable {
   boolean finish(Connection connection, CommitId id, List<MessageKey> messages, Instant now)
       throws SQLException {
     for (MessageKey each : messages) {
-      execute(
+      update(
           connection,
           COMPLETE,
           now,
@@ -113,34 +113,27 @@ class ReservationStore extends InboxTable {
           each.id().value(),
           id.text());
     }
-    return execute(connection, DELETE, id.millis(), id.nonce()) > 0;
+    return update(connection, DELETE, id.millis(), id.nonce()) > 0;
   }
 
   /** Removes the reservations of a commit. Returns false if the commit had ended already. */
   boolean abort(Connection connection, CommitId id, List<MessageKey> messages) throws SQLException {
     for (MessageKey each : messages) {
-      if (execute(connection, DELETE_NEW, reserved(each, id)) == 0) {
+      if (update(connection, DELETE_NEW, reserved(each, id)) == 0) {
         reopen(connection, id, each);
       }
     }
-    return execute(connection, DELETE, id.millis(), id.nonce()) > 0;
+    return update(connection, DELETE, id.millis(), id.nonce()) > 0;
   }
 
   /** Removes one reservation of an aborted commit. The recovery deletes the rest. */
   void reopen(Connection connection, CommitId id, MessageKey message) throws SQLException {
-    execute(connection, REOPEN, reserved(message, id));
+    update(connection, REOPEN, reserved(message, id));
   }
 
   private static Object[] reserved(MessageKey message, CommitId id) {
     return new Object[] {
       message.scope().domain(), message.scope().name(), message.id().value(), id.text()
     };
-  }
-
-  private static int execute(Connection connection, String sql, Object... values)
-      throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      return SqlStatement.bound(statement, values).executeUpdate();
-    }
   }
 }

@@ -8,9 +8,7 @@ import io.restante.inbox.service.ApplicationDecisions;
 import io.restante.installation.StorageFeature;
 import io.restante.platform.config.WarningOnce;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
-import io.restante.transaction.lastresource.table.DecidingTransaction;
-import io.restante.transaction.lastresource.table.EnlistedResources;
-import io.restante.transaction.lastresource.table.OnePhaseCheck;
+import io.restante.transaction.lastresource.table.TransactionResources;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -44,6 +42,11 @@ class InboxDecisions implements ApplicationDecisions {
       new ConcurrentHashMap<>();
 
   @Override
+  public boolean hasSeenFeatures() {
+    return commits.isOnForInbox();
+  }
+
+  @Override
   public void requireFeatures() {
     List<StorageFeature> missing = commits.missingForInbox();
     if (!missing.isEmpty()) {
@@ -58,7 +61,7 @@ class InboxDecisions implements ApplicationDecisions {
 
   @Override
   public Optional<Decision> join(DataSource datasource) {
-    return databases.join(datasource).map(TransactionDecision::new);
+    return databases.ofTransaction().join(datasource).map(DatasourceDecision::new);
   }
 
   @Override
@@ -82,7 +85,7 @@ class InboxDecisions implements ApplicationDecisions {
   /** JPA may use its datasource only in the flush, so the resources are known only at the end. */
   @Override
   public void warnOfOtherDatasources() {
-    Supplier<List<String>> names = databases.enlistedNames();
+    Supplier<List<String>> names = databases.ofTransaction().enlistedNames();
     registry.registerInterposedSynchronization(
         new Synchronization() {
           @Override
@@ -101,12 +104,11 @@ class InboxDecisions implements ApplicationDecisions {
             .formatted(datasource));
   }
 
-  private final class TransactionDecision implements Decision {
-    private final ApplicationDatabases.JoinedDatasource joined;
-    private PreparedCommits.RecordedDecision recorded;
-    private OnePhaseCheck check;
+  private final class DatasourceDecision implements Decision {
+    private final TransactionResources.JoinedDatasource joined;
+    private TransactionDecision recorded;
 
-    TransactionDecision(ApplicationDatabases.JoinedDatasource joined) {
+    DatasourceDecision(TransactionResources.JoinedDatasource joined) {
       this.joined = joined;
     }
 
@@ -125,30 +127,14 @@ class InboxDecisions implements ApplicationDecisions {
 
     @Override
     public CompletableFuture<Boolean> end(boolean isReportedAsCommitted) {
-      if (check != null) {
-        check.remove();
-      }
-      DecidingTransaction transaction = recorded.transaction();
-      return transaction
-          .decisions()
-          .resolve(recorded.commit(), transaction.report(isReportedAsCommitted));
+      return recorded.lookup().resolve(recorded.commit(), recorded.end(isReportedAsCommitted));
     }
 
-    private PreparedCommits.RecordedDecision insert() {
-      EnlistedResources.OfApplication own = joined.deciding().get();
-      DecidingTransaction transaction = own.transaction();
-      PreparedCommit commit = commits.newCommit(transaction).withMarker(own.marker());
-      transaction.record(commit.id());
-      // After a timeout, the insert of the decision may have been committed by itself.
-      if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
-        throw new IllegalStateException(
-            "The transaction has timed out, or is marked for rollback.");
-      }
-      check = own.check();
-      if (check != null) {
-        check.install(() -> transaction.decisions().probe(commit));
-      }
-      return new PreparedCommits.RecordedDecision(commit, transaction);
+    private TransactionDecision insert() {
+      TransactionDecision decision = commits.newDecision(joined.deciding().get());
+      decision.insert();
+      decision.watchCommit(registry.getTransactionStatus() == Status.STATUS_ACTIVE);
+      return decision;
     }
   }
 }

@@ -18,6 +18,7 @@ import io.restante.platform.time.Deadline;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import io.restante.transaction.lastresource.table.DecidingTransaction;
 import io.restante.transaction.lastresource.table.DecisionLookup;
+import io.restante.transaction.lastresource.table.EnlistedResources;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -73,9 +74,6 @@ public class PreparedCommits {
   private volatile Boolean isOn;
   private volatile boolean isOnForInbox;
 
-  /** A commit whose decision is in its transaction. */
-  record RecordedDecision(PreparedCommit commit, DecidingTransaction transaction) {}
-
   /**
    * The thread or the slot whose commits keep their order.
    *
@@ -115,29 +113,42 @@ public class PreparedCommits {
     return Boolean.TRUE.equals(isOn);
   }
 
+  /** Returns true if the last read has found the features that reservations of the inbox need. */
+  boolean isOnForInbox() {
+    return isOn() && isOnForInbox;
+  }
+
   /** Returns the features that reservations of the inbox lack. Reads them only while one is off. */
   List<StorageFeature> missingForInbox() {
-    if (isOn() && isOnForInbox) {
-      return List.of();
+    if (!isOnForInbox()) {
+      readFeature();
     }
-    readFeature();
     return Stream.of(StorageFeature.PREPARED_COMMITS, StorageFeature.INBOX_RESERVATIONS)
-        .filter(feature -> !reader.isUsable(feature))
+        .filter(feature -> feature == StorageFeature.PREPARED_COMMITS ? !isOn() : !isOnForInbox)
         .toList();
   }
 
   /** Offers the decision of the thread's transaction to the inbox, so that both have one commit. */
-  public void share(PreparedCommit commit, DecidingTransaction transaction) {
-    registry.putResource(RecordedDecision.class, new RecordedDecision(commit, transaction));
+  public void share(TransactionDecision decision) {
+    registry.putResource(TransactionDecision.class, decision);
   }
 
-  Optional<RecordedDecision> sharedDecision(String datasource) {
-    return Optional.ofNullable((RecordedDecision) registry.getResource(RecordedDecision.class))
+  Optional<TransactionDecision> sharedDecision(String datasource) {
+    return Optional.ofNullable(
+            (TransactionDecision) registry.getResource(TransactionDecision.class))
         .filter(shared -> shared.commit().datasource().equals(datasource));
   }
 
-  /** Returns a new commit for a transaction. */
-  public PreparedCommit newCommit(DecidingTransaction transaction) {
+  public TransactionDecision newDecision(EnlistedResources.OfApplication own) {
+    return new TransactionDecision(
+        newCommit(own.transaction()).withMarker(own.marker()), own.transaction(), own.check());
+  }
+
+  public TransactionDecision newDecision(EnlistedResources.OfRestante own) {
+    return new TransactionDecision(newCommit(own.transaction()), own.transaction(), null);
+  }
+
+  private PreparedCommit newCommit(DecidingTransaction transaction) {
     return transaction.describe(CommitId.at(clock.instant()), node.name(), process);
   }
 

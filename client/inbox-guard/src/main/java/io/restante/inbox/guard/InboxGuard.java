@@ -58,8 +58,8 @@ public class InboxGuard {
   private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
 
   /**
-   * The wait beside an own datasource. With it, the ten deliveries of Artemis outlast the restart
-   * of a database, and the XA recovery of a node.
+   * All waits of a delivery beside an own datasource. With it, the ten deliveries of Artemis
+   * outlast the restart of a database, and the XA recovery of a node.
    */
   private static final Duration LONG_WAIT = Duration.ofSeconds(20);
 
@@ -82,9 +82,9 @@ public class InboxGuard {
     InboxGuarded guarded = settings(delivery.getTarget().getClass());
     InboxScope scope = new InboxScope(guarded.domain(), guarded.scope());
     boolean hasDatasource = !guarded.datasource().isEmpty();
+    long deadline = System.nanoTime() + (hasDatasource ? LONG_WAIT : SHORT_WAIT).toNanos();
     Optional<MessageInProgress> begun =
-        MessageInProgress.begin(
-            scope, message(delivery, guarded), hasDatasource ? LONG_WAIT : SHORT_WAIT);
+        MessageInProgress.begin(scope, message(delivery, guarded), until(deadline));
     if (begun.isEmpty()) {
       transaction.setRollbackOnly();
       return null;
@@ -96,7 +96,7 @@ public class InboxGuard {
       // Not interposed: it must run after the connection went back to the pool.
       transactions.getTransaction().registerSynchronization(failures);
       if (hasDatasource) {
-        inbox.commitWith(datasource(guarded), LONG_WAIT);
+        inbox.commitWith(datasource(guarded, deadline), until(deadline));
       }
       InboxClaim claim = inbox.claim(scope, delivered.message());
       claimed = claim instanceof InboxClaim.Claimed;
@@ -154,8 +154,8 @@ public class InboxGuard {
    * Waits for a missing datasource, so that a wrong name does not use up the deliveries at once.
    */
   @SuppressWarnings("BanJNDI") // The name is a constant of the application.
-  private static DataSource datasource(InboxGuarded guarded) throws InterruptedException {
-    long deadline = System.nanoTime() + LONG_WAIT.toNanos();
+  private static DataSource datasource(InboxGuarded guarded, long deadline)
+      throws InterruptedException {
     for (boolean isFirst = true; ; isFirst = false) {
       try {
         return InitialContext.doLookup(guarded.datasource());
@@ -163,7 +163,7 @@ public class InboxGuard {
         String problem =
             "@InboxGuarded of scope %s names %s, which is no datasource. Correct the JNDI name, or add the datasource."
                 .formatted(guarded.scope(), guarded.datasource());
-        if (System.nanoTime() - deadline >= 0) {
+        if (until(deadline).isZero()) {
           throw new IllegalStateException(problem, failure);
         }
         if (isFirst) {
@@ -172,6 +172,11 @@ public class InboxGuard {
         Thread.sleep(SHORT_WAIT.toMillis());
       }
     }
+  }
+
+  /** Returns the time that is left until a {@code nanoTime}. */
+  private static Duration until(long deadline) {
+    return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
   }
 
   private static InboxMessage message(InvocationContext delivery, InboxGuarded guarded)

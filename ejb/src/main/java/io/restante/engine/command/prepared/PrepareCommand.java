@@ -12,7 +12,6 @@ import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.keys.KeyedDigest;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,9 +30,6 @@ import java.util.function.LongSupplier;
 public record PrepareCommand(
     PreparedCommit commit, String writer, List<? extends Write> writes, LongSupplier numbers)
     implements Command<PreparedParts> {
-  /** The deletion of old decisions relies on this limit. */
-  private static final Duration MAX_COMMIT_AGE = Duration.ofMinutes(5);
-
   /** A write of the transaction. As a command, it does the same without a preparation. */
   public interface Write extends Command<Void> {
     PendingWrite pending();
@@ -64,11 +60,7 @@ public record PrepareCommand(
 
   @Override
   public PreparedParts execute(UnitOfWork work) {
-    if (commit.id().time().plus(MAX_COMMIT_AGE).isBefore(work.now())) {
-      throw new RestanteException(
-          ErrorCode.UNAVAILABLE,
-          "The commit has waited for five minutes. Nothing was changed. Try again.");
-    }
+    commit.requireRecent(work.now());
     Map<ResourceId, SendReservations> targets = new HashMap<>();
     List<CommitPart> checked;
     try {

@@ -4,6 +4,7 @@ import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.PendingEnvelope;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,6 +23,11 @@ public final class EnvelopeOutcomes {
     /** Acknowledges it, because its message is decided. */
     FINALIZED
   }
+
+  /**
+   * @param digest null for an envelope that an earlier client has read
+   */
+  private record StoredOutcome(Outcome outcome, byte[] digest) {}
 
   private static final String IDENTITY = " WHERE sender = ? AND message_id = ?";
 
@@ -47,11 +53,13 @@ public final class EnvelopeOutcomes {
    */
   public Optional<Outcome> of(PendingEnvelope envelope) {
     return sql.find(
-            "SELECT outcome FROM envelope_outcome" + IDENTITY + " AND coalesce(digest = ?, 1)",
-            row -> Outcome.valueOf(row.getString(1)),
+            "SELECT outcome, digest FROM envelope_outcome" + IDENTITY,
+            row -> new StoredOutcome(Outcome.valueOf(row.getString(1)), row.getBytes(2)),
             envelope.sender(),
-            envelope.messageId(),
-            digest(envelope))
+            envelope.messageId())
+        .filter(
+            stored -> stored.digest() == null || Arrays.equals(stored.digest(), digest(envelope)))
+        .map(StoredOutcome::outcome)
         .or(() -> Optional.of(Outcome.KEPT).filter(kept -> state.mayBeUnrecorded(envelope)));
   }
 
