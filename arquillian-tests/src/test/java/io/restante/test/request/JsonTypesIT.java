@@ -144,8 +144,8 @@ class JsonTypesIT {
       String body = "{\"items\":[" + item + "]}";
       assertThat(admin.post(path, body).expect(200).json().at("/items/0/problem/detail").asText())
           .isEqualTo("An item must be an object");
-      Refusals.require(
-          admin.post(mailbox.path() + "/acknowledgements", body), 400, "VALIDATION_FAILED");
+      assertThat(admin.post(mailbox.path() + "/acknowledgements", body).expect(400).text())
+          .contains("VALIDATION_FAILED", "items[0] must be an object");
     }
   }
 

@@ -33,6 +33,9 @@ import java.util.TreeMap;
  */
 @JsonSerialize(using = BatchItems.Serializer.class)
 public final class BatchItems<T> extends AbstractList<T> {
+  /** The field of a refusal that concerns no single field of an item. */
+  public static final String WHOLE_ITEM = "An item";
+
   /** The greatest number of items. */
   public static final int MAX_ITEMS = 100;
 
@@ -136,7 +139,7 @@ public final class BatchItems<T> extends AbstractList<T> {
         JsonParser json, DeserializationContext context, Object[] values) throws IOException {
       FieldReader reader = new FieldReader(json);
       return reader.read(
-          "An item",
+          WHOLE_ITEM,
           name -> {
             SettableBeanProperty field = fields.get(name);
             if (field != null) {

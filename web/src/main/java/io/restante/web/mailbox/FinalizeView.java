@@ -27,7 +27,10 @@ public final class FinalizeView {
         try {
           identities.add(BatchItems.require(present, i).toIdentity());
         } catch (ValidationFailedException e) {
-          throw e.in("items[" + i + "]");
+          String item = "items[" + i + "]";
+          throw e.field().equals(BatchItems.WHOLE_ITEM)
+              ? new ValidationFailedException(item, e.rule())
+              : e.in(item);
         }
       }
       return identities;
