@@ -10,10 +10,10 @@
   <artifactId>restante-console</artifactId>
   <packaging>war</packaging>
   <name>Restante: console</name>
-  <description>The Restante console: static files that call the REST API.</description>
+  <description>The Restante console and the API page: static files that call the REST API.</description>
 
-  <!-- The WAR has single files of these libraries, not their jars. .ci/lint/package.json has the same versions, for
-       their types. -->
+  <!-- The WAR has single files of these libraries, not their jars. .ci/lint/package.json has the versions of
+       the first three, for their types. -->
   <dependencies>
     <!-- Versions 10.26.5 to 10.28.1 can turn JSON into markup (CVE-2026-22028). -->
     <dependency>
@@ -34,6 +34,12 @@
       <version>1.6.30</version>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>org.webjars</groupId>
+      <artifactId>swagger-ui</artifactId>
+      <version>5.35.1</version>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>
@@ -49,10 +55,11 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>preact,htm,uplot</includeArtifactIds>
+              <includeArtifactIds>preact,htm,uplot,swagger-ui</includeArtifactIds>
               <includes>
                 META-INF/resources/*/*/*/LICENSE,**/dist/preact.module.js,**/dist/hooks.module.js,
-                META-INF/resources/*/*/*/dist/htm.module.js,**/dist/uPlot.esm.js,**/dist/uPlot.min.css
+                META-INF/resources/*/*/*/dist/htm.module.js,**/dist/uPlot.esm.js,**/dist/uPlot.min.css,
+                **/swagger-ui.css,**/swagger-ui-bundle.js,**/swagger-ui-bundle.js.LICENSE.txt
               </includes>
               <outputDirectory>${project.build.directory}/libraries/lib</outputDirectory>
               <fileMappers>

@@ -1,6 +1,8 @@
 /** All texts of the console. `{name}` stands for a value. A noun has its singular and its plural. */
 export const T = {
   // Several files
+  reference: "Reference",
+  restApi: "REST API",
   noGrant: "No grant",
   deadLetterReference: "Reference to a dead letter",
   doneAction: "Done: {title}",

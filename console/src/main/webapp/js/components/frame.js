@@ -60,6 +60,8 @@ export function Frame() {
           present=${SECTION_OF_PAGE.get(parts[0]) ?? parts[0]}
         />
         <${Sections} title=${T.installation} sections=${OF_INSTALLATION} present=${parts[0]} />
+        <p>${T.reference}</p>
+        <a href="api/" target="_blank" rel="noopener">${T.restApi}</a>
       </nav>
       <main ref=${main} tabindex="-1">
         <${isAdministrator() ? DispatchBanner : PauseBanner} />

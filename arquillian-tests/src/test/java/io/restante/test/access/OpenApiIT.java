@@ -62,6 +62,35 @@ class OpenApiIT {
   }
 
   @Test
+  void everyGroupHasASentenceAndMailboxesComeFirst() {
+    JsonNode document = ApiDocument.read();
+    JsonNode groups = document.path("tags");
+
+    assertThat(groups)
+        .allSatisfy(group -> assertThat(group.path("description").asText()).endsWith("."));
+    assertThat(groups.findValuesAsText("name"))
+        .startsWith("Mailboxes", "Envelopes")
+        .hasSameElementsAs(
+            ApiDocument.routes().stream()
+                .map(route -> operation(document.path("paths"), route).at("/tags/0").asText())
+                .toList());
+  }
+
+  @Test
+  void viewerSendsNoSettingThatTheUserHasNotEntered() {
+    JsonNode document = ApiDocument.read();
+
+    assertThat(document.at("/components/schemas").findValues("default")).isEmpty();
+    for (String resource : List.of("mailboxes/{mailbox}", "collections/{collection}")) {
+      Route put = new Route("PUT", "/restante/v1/domains/{domain}/" + resource);
+      assertThat(
+              operation(document.path("paths"), put)
+                  .at("/requestBody/content/application~1json/example"))
+          .hasToString("{}");
+    }
+  }
+
+  @Test
   void everyPathParameterIsInTheDocument() {
     JsonNode paths = ApiDocument.read().path("paths");
 

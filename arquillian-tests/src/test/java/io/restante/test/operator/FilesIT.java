@@ -46,6 +46,20 @@ class FilesIT {
   }
 
   @Test
+  void apiPageHasAPolicyOfItsOwn() {
+    Reply page = files.get("/api/").expect(200);
+
+    assertThat(page.header("Content-Security-Policy").orElseThrow())
+        .contains(
+            "default-src 'none'; script-src 'self';",
+            "connect-src 'self';",
+            "frame-ancestors 'none'");
+    files.get("/lib/swagger-ui/swagger-ui-bundle.js").expect(200);
+    assertThat(files.get("/js/api.js").header("Content-Security-Policy").orElseThrow())
+        .contains("trusted-types 'none'");
+  }
+
+  @Test
   void rootOfTheApplicationLeadsToThePage() {
     Reply root = RestClient.at(TestServer.rootUri().resolve("/restante")).get("/").expect(302);
 

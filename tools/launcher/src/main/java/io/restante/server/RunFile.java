@@ -43,6 +43,7 @@ final class RunFile {
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("baseUrl", quoted(baseUrl()));
     facts.put("operatorUrl", quoted(operatorUrl()));
+    facts.put("apiPageUrl", quoted(apiPageUrl()));
     facts.put("consoleUrl", quoted(server.consoleUri().toString()));
     facts.put("consoleUser", quoted(server.consoleUser()));
     facts.put("consolePassword", quoted(server.consolePassword()));
@@ -68,6 +69,7 @@ final class RunFile {
         Restante is ready.
 
           Restante console  %6$s (sign in with the admin token)
+          API page          %8$s
           Admin token       %5$s
           Base URL          %1$s
           WildFly console   %2$s (user %3$s, password in %4$s)
@@ -83,7 +85,8 @@ final class RunFile {
             file,
             adminToken,
             operatorUrl() + (demo ? "#/" + DEMO_DOMAIN : ""),
-            nextSteps(distribution, state));
+            nextSteps(distribution, state),
+            apiPageUrl());
   }
 
   /** Returns one line for a shell. The JSON must have no apostrophe. */
@@ -169,6 +172,10 @@ final class RunFile {
 
   private String operatorUrl() {
     return server.rootUri().resolve("operator/").toString();
+  }
+
+  private String apiPageUrl() {
+    return operatorUrl() + "api/";
   }
 
   private String baseUrl() {

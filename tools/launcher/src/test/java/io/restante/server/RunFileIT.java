@@ -58,6 +58,7 @@ class RunFileIT {
         .contains(fact("operatorUrl") + "#/shop")
         .doesNotContain(fact("databasePassword"), fact("consolePassword"));
     assertThat(fact("operatorUrl")).endsWith("/restante/operator/");
+    assertThat(fact("apiPageUrl")).endsWith("/restante/operator/api/");
     assertThat(fact("databaseUrl")).matches("jdbc:mariadb://127.0.0.1:\\d+/restante");
     URI hello = URI.create(fact("baseUrl") + "/domains/main/mailboxes/hello");
     assertThat(Http.put(hello, fact("adminToken"), "{}").statusCode())

@@ -29,7 +29,7 @@ public final class Fields {
     return listed.contains(ALL) != listed.contains(field);
   }
 
-  private static Properties read(String resource) {
+  static Properties read(String resource) {
     try (Reader text = new InputStreamReader(Fields.class.getResourceAsStream(resource), UTF_8)) {
       Properties properties = new Properties();
       properties.load(text);

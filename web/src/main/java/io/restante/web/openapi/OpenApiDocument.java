@@ -60,8 +60,12 @@ public class OpenApiDocument implements OASFilter {
         .forEach(
             (path, item) ->
                 item.getOperations()
-                    .values()
-                    .forEach(operation -> Operations.complete(path, operation)));
+                    .forEach(
+                        (method, operation) -> {
+                          Operations.complete(path, operation);
+                          Examples.add(method, operation, schemas);
+                        }));
+    document.setTags(Groups.tags());
     // A server that merges the documents of its applications adds the root after this filter.
     if (!ServerClass.MERGED_OPENAPI.exists()) {
       document.setPaths(withContextRoot(document.getPaths()));
