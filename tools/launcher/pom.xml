@@ -170,6 +170,7 @@
       <properties>
         <restante.data.dir>.restante</restante.data.dir>
         <restante.http.port/>
+        <restante.port.offset/>
       </properties>
       <build>
         <plugins>
@@ -205,6 +206,10 @@
                     <systemProperty>
                       <key>restante.http.port</key>
                       <value>${restante.http.port}</value>
+                    </systemProperty>
+                    <systemProperty>
+                      <key>restante.port.offset</key>
+                      <value>${restante.port.offset}</value>
                     </systemProperty>
                   </systemProperties>
                 </configuration>

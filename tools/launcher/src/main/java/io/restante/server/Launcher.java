@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -22,7 +23,7 @@ public final class Launcher {
 
   private static final String HELP =
       """
-      Usage: restante dev [--port PORT] [--data-dir DIRECTORY] [--demo] [-DNAME=VALUE]...
+      Usage: restante dev [--port PORT | --port-offset N] [--data-dir DIRECTORY] [--demo] [-DNAME=VALUE]...
              restante run [--environment FILE] [-DNAME=VALUE]...
              restante downgrade --to RELEASE [--environment FILE]
              restante keys FILE create|list|add|primary|remove
@@ -30,6 +31,7 @@ public final class Launcher {
 
       dev  Starts Restante with an embedded MariaDB, for development. Ctrl-C stops both.
         --port PORT           the HTTP port. Default: 8080, or a free port if 8080 is in use
+        --port-offset N       moves all ports of WildFly by N: HTTP 8080, HTTPS 8443 and management 9990
         --data-dir DIRECTORY  keeps data, logs and run.json. Default: RESTANTE_DATA_DIR, or ./.restante
         --demo                lets a small shop send messages, which the console shows
         Except on Linux x86-64, it needs an installed MariaDB. RESTANTE_MARIADB chooses one on any
@@ -76,7 +78,10 @@ public final class Launcher {
     boolean help = options.contains("--help") || options.contains("-h");
     switch (help ? "help" : arguments.get(0)) {
       case "dev" ->
-          dev(Options.parse(options, Set.of("--port", "--data-dir"), Set.of("--demo")), properties);
+          dev(
+              Options.parse(
+                  options, Set.of("--port", "--port-offset", "--data-dir"), Set.of("--demo")),
+              properties);
       case "run" -> run(Options.parse(options, Set.of("--environment"), Set.of()), properties);
       case "downgrade" -> downgrade(Options.parse(rest, Set.of("--environment", "--to"), Set.of()));
       case "keys" -> System.exit(KeysCommand.run(ear(Distribution.current()), rest));
@@ -92,6 +97,7 @@ public final class Launcher {
   private static void dev(Map<String, String> options, List<String> properties) {
     String port = options.get("--port");
     int httpPort = port == null ? 0 : ServerPorts.parse("--port", port);
+    String offset = options.get("--port-offset");
     String named = options.getOrDefault("--data-dir", System.getenv(DATA_DIRECTORY));
     Path data = Path.of(named == null || named.isBlank() ? ".restante" : named);
     Distribution distribution = Distribution.current();
@@ -101,6 +107,9 @@ public final class Launcher {
             ear(distribution),
             data.toAbsolutePath().normalize(),
             httpPort,
+            offset == null
+                ? OptionalInt.empty()
+                : OptionalInt.of(ServerPorts.parseOffset("--port-offset", offset)),
             options.containsKey("--demo"),
             properties));
   }

@@ -3,6 +3,7 @@ package io.restante.server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param ear the EAR to deploy
  * @param data the directory with the data, which is kept between runs
  * @param httpPort the port that the user chose, or 0
+ * @param portOffset the number that the user adds to all ports
  * @param demo whether the shop of the demo runs
  * @param properties system properties for the server, each as {@code -Dname=value}
  */
@@ -20,6 +22,7 @@ record RunOptions(
     Path ear,
     Path data,
     int httpPort,
+    OptionalInt portOffset,
     boolean demo,
     List<String> properties) {
 
@@ -28,14 +31,22 @@ record RunOptions(
   private static final String ROOT_DIR = "restante.root.dir";
   private static final String DATA_DIR = "restante.data.dir";
   private static final String HTTP_PORT = "restante.http.port";
+  private static final String PORT_OFFSET = "restante.port.offset";
   private static final String DEMO = "restante.demo";
   private static final Set<String> PROPERTIES =
-      Set.of(Distribution.PROPERTY, EAR, ROOT_DIR, DATA_DIR, HTTP_PORT, DEMO);
+      Set.of(Distribution.PROPERTY, EAR, ROOT_DIR, DATA_DIR, HTTP_PORT, PORT_OFFSET, DEMO);
+
+  RunOptions {
+    if (httpPort != 0 && portOffset.isPresent()) {
+      throw new IllegalArgumentException(
+          "The port offset also moves the HTTP port. Give only one of the two");
+    }
+  }
 
   /**
    * Reads the system properties {@code restante.distribution}, {@code restante.ear}, {@code
-   * restante.data.dir} (relative to {@code restante.root.dir}), {@code restante.http.port} and
-   * {@code restante.demo}.
+   * restante.data.dir} (relative to {@code restante.root.dir}), {@code restante.http.port}, {@code
+   * restante.port.offset} and {@code restante.demo}.
    */
   static RunOptions fromSystemProperties() {
     Path ear = Path.of(System.getProperty(EAR, ""));
@@ -45,7 +56,8 @@ record RunOptions(
     }
     Path root = Path.of(System.getProperty(ROOT_DIR, "")).toAbsolutePath();
     Path data = root.resolve(System.getProperty(DATA_DIR, ".restante")).normalize();
-    return new RunOptions(Distribution.current(), ear, data, wantedPort(), isDemo(), List.of());
+    return new RunOptions(
+        Distribution.current(), ear, data, wantedPort(), wantedOffset(), isDemo(), List.of());
   }
 
   /**
@@ -75,12 +87,35 @@ record RunOptions(
     return port.isEmpty() || port.equals("0") ? 0 : ServerPorts.parse(HTTP_PORT, port);
   }
 
+  private static OptionalInt wantedOffset() {
+    String offset = System.getProperty(PORT_OFFSET, "");
+    return offset.isBlank()
+        ? OptionalInt.empty()
+        : OptionalInt.of(ServerPorts.parseOffset(PORT_OFFSET, offset));
+  }
+
+  /**
+   * Call this after servers of an earlier run have been stopped, because they may use the ports.
+   */
+  ServerPorts freePorts() {
+    if (portOffset.isEmpty()) {
+      return ServerPorts.withHttp(freeHttpPort());
+    }
+    ServerPorts ports = ServerPorts.withOffset(portOffset.getAsInt());
+    OptionalInt used = ports.firstInUse();
+    if (used.isPresent()) {
+      String option = distribution.isPacked() ? "--port-offset" : "-Drestante.port.offset=…";
+      throw new IllegalStateException(
+          "Port " + used.getAsInt() + " is in use. Choose another offset with " + option);
+    }
+    return ports;
+  }
+
   /**
    * Returns the port that the user chose. Without a choice, returns 8080 if it is free, and
-   * otherwise any free port. Call this after servers of an earlier run have been stopped, because
-   * they may use the port.
+   * otherwise any free port.
    */
-  int freeHttpPort() {
+  private int freeHttpPort() {
     if (httpPort == 0) {
       return Ports.take(USUAL_PORT) ? USUAL_PORT : Ports.free();
     }

@@ -132,7 +132,7 @@ public final class RunRestante {
             .jvmOptions(JavaOptions.words(System.getenv().getOrDefault("RESTANTE_JAVA_OPTS", "")))
             .jvmOptions(options.properties())
             .database(database)
-            .httpPort(options.freeHttpPort())
+            .ports(options.freePorts())
             .environment(switchesOfScripts())
             .environment("RESTANTE_ADMIN_TOKEN", adminToken())
             .environment("RESTANTE_KEYS_FILE", file("keys.json").toString())

@@ -1,5 +1,6 @@
 package io.restante.server;
 
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
@@ -26,10 +27,32 @@ record ServerPorts(int offset, int http, int management) {
     return port;
   }
 
+  /** Returns the offset that an option with the name has as its value. */
+  static int parseOffset(String name, String value) {
+    int max = 65_535 - MANAGEMENT;
+    int offset = value.strip().matches("[0-9]{1,5}") ? Integer.parseInt(value.strip()) : -1;
+    if (offset < 0 || offset > max) {
+      throw new IllegalArgumentException(name + " is '" + value + "', but must be 0 to " + max);
+    }
+    return offset;
+  }
+
+  /** Returns WildFly's usual ports, all moved by an offset. */
+  static ServerPorts withOffset(int offset) {
+    return new ServerPorts(offset, HTTP + offset, MANAGEMENT + offset);
+  }
+
+  /** Returns a port for HTTP, HTTPS or management that is in use. */
+  OptionalInt firstInUse() {
+    return IntStream.of(http, HTTPS + offset, management)
+        .filter(port -> !Ports.isFree(port))
+        .findFirst();
+  }
+
   /** Returns ports that are all free. */
   static ServerPorts free() {
-    int offset = Ports.offset(IntStream.concat(IntStream.of(OTHERS), IntStream.of(HTTP)).toArray());
-    return new ServerPorts(offset, HTTP + offset, MANAGEMENT + offset);
+    return withOffset(
+        Ports.offset(IntStream.concat(IntStream.of(OTHERS), IntStream.of(HTTP)).toArray()));
   }
 
   /**

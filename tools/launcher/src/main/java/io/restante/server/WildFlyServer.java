@@ -62,8 +62,7 @@ public final class WildFlyServer implements AutoCloseable {
     if (builder.fresh) {
       Directories.delete(base);
     }
-    this.ports =
-        builder.httpPort == 0 ? ServerPorts.free() : ServerPorts.withHttp(builder.httpPort);
+    this.ports = builder.ports == null ? ServerPorts.free() : builder.ports;
   }
 
   /**
@@ -331,7 +330,7 @@ public final class WildFlyServer implements AutoCloseable {
     private String heap = "768m";
     private Path ear;
     private Path modules;
-    private int httpPort;
+    private ServerPorts ports;
     private boolean fresh;
 
     private Builder(WildFlyHome home, Path base) {
@@ -426,9 +425,9 @@ public final class WildFlyServer implements AutoCloseable {
       return this;
     }
 
-    /** Sets the HTTP port. By default, any free port is used. */
-    public Builder httpPort(int port) {
-      this.httpPort = port;
+    /** Sets the ports. By default, any free ports are used. */
+    Builder ports(ServerPorts chosen) {
+      this.ports = chosen;
       return this;
     }
 
