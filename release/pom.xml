@@ -19,6 +19,7 @@
     <restante.with.javadoc>false</restante.with.javadoc>
     <test.server.artifact>${project.build.directory}/restante-${project.version}/maven/io/restante/restante-test-server/${project.version}/restante-test-server-${project.version}</test.server.artifact>
     <phase.test.server>none</phase.test.server>
+    <phase.central>none</phase.central>
     <!-- The tests need the zip, which only some profiles build. -->
     <phase.tests>none</phase.tests>
   </properties>
@@ -238,6 +239,19 @@
         </configuration>
         <executions>
           <execution>
+            <id>npm-package</id>
+            <phase>${phase.release}</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <finalName>restante-device-${project.version}</finalName>
+              <descriptors>
+                <descriptor>src/main/assembly/npm-package.xml</descriptor>
+              </descriptors>
+            </configuration>
+          </execution>
+          <execution>
             <id>server-zip</id>
             <phase>${phase.release}</phase>
             <goals>
@@ -303,6 +317,20 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>central-bundle</id>
+            <phase>${phase.central}</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.restante.release.CentralBundle</mainClass>
+              <arguments>
+                <argument>${project.build.directory}/restante-${project.version}/maven</argument>
+                <argument>${project.build.directory}/restante-${project.version}-central.zip</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- With this name and type, the server zip is on the class path of an application's tests. -->
@@ -331,6 +359,9 @@
           <systemPropertyVariables>
             <restante.project>${restante.project}</restante.project>
             <restante.version>${project.version}</restante.version>
+            <restante.with.javadoc>${restante.with.javadoc}</restante.with.javadoc>
+            <restante.maven.home>${maven.home}</restante.maven.home>
+            <restante.maven.repository>${settings.localRepository}</restante.maven.repository>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -345,6 +376,13 @@
         <phase.release>package</phase.release>
         <restante.with.javadoc>true</restante.with.javadoc>
         <phase.test.server>install</phase.test.server>
+      </properties>
+    </profile>
+    <profile>
+      <!-- With the profile "release", also signs the libraries. CONTRIBUTING.md has the properties. -->
+      <id>central</id>
+      <properties>
+        <phase.central>package</phase.central>
       </properties>
     </profile>
     <profile>

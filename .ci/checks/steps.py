@@ -53,7 +53,7 @@ class Steps:
         self._run([".ci/lint/test"])
         self._run([".ci/lint/run"])
         self._run(["python3", "-B", "-m", "unittest", "discover", "--start-directory", ".ci/checks"])
-        self._run(["sh", "-c", "node --test example/messenger/test/*.test.mjs"])
+        self._run(["sh", "-c", "node --test client/js/test/*.test.mjs example/messenger/test/*.test.mjs"])
 
     def suite(self, suite: Suite) -> None:
         for command in suite.before:

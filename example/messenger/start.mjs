@@ -1,5 +1,5 @@
-// Starts the messenger beside ./mvnw -Prun. The first start does the work of an administrator: it creates the domain
-// and the principal of the sign-up service. The service gets only the token of this principal.
+// Starts the messenger beside ./mvnw -Prun or bin/restante dev. The first start does the work of an administrator: it
+// creates the domain and the principal of the sign-up service. The service gets only the token of this principal.
 import { randomUUID } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -28,7 +28,9 @@ try {
  */
 async function start(data, port) {
   const runFile = join(data, "run.json");
-  if (!existsSync(runFile)) throw new Error(`Restante does not run on ${data}. Start it with ./mvnw -Prun first.`);
+  if (!existsSync(runFile)) {
+    throw new Error(`Restante does not run on ${data}. Start it first, with ./mvnw -Prun or bin/restante dev.`);
+  }
   const { baseUrl, adminToken } = JSON.parse(readFileSync(runFile, "utf8"));
   const tokenFile = join(data, "messenger-token");
   let token = existsSync(tokenFile) ? readFileSync(tokenFile, "utf8") : "";

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { get } from "node:http";
 import { describe, test } from "node:test";
+import { startMock } from "../../../client/js/test/mock.mjs";
 import { serve } from "../server.mjs";
-import { startMock } from "./mock.mjs";
 
 async function setUp(t) {
   const { baseUrl, next } = await startMock(t);

@@ -36,12 +36,24 @@
     <fileSet>
       <directory>${restante.project}</directory>
       <outputDirectory>.</outputDirectory>
-      <!-- The operations manual, and the pages to which it leads. -->
+      <!-- The operations manual, the pages to which it leads, and the messenger. -->
       <includes>
         <include>docs/**</include>
         <include>CHANGELOG.md</include>
         <include>UPGRADING.md</include>
         <include>jms-config/README.md</include>
+        <include>client/js/README.md</include>
+        <include>example/messenger/*.*</include>
+        <include>example/messenger/public/*</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>target</directory>
+      <outputDirectory>client/js</outputDirectory>
+      <includes>
+        <include>restante-device-${project.version}.tgz</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

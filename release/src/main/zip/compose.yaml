@@ -1,4 +1,4 @@
-# Restante with MariaDB. This file has not been run, because the build of Restante has no container engine.
+# Restante with MariaDB. This file is validated, but no engine has run it.
 # The first start needs three variables, for example in the file .env beside this one:
 #   RESTANTE_DB_PASSWORD=<random>
 #   RESTANTE_ADMIN_TOKEN=rst_<at least 20 random characters>

@@ -9,6 +9,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The file {@code SHA256SUMS}, in the format of {@code sha256sum --check}. */
@@ -36,9 +37,15 @@ final class Checksums {
   private static void writeForMaven(Path repository) throws IOException {
     try (Stream<Path> paths = Files.walk(repository)) {
       for (Path file : paths.filter(Files::isRegularFile).toList()) {
-        Files.writeString(Path.of(file + ".sha1"), hash("SHA-1", file));
+        writeBeside(file, "SHA-1");
       }
     }
+  }
+
+  /** Writes a file such as {@code name.jar.sha1}. */
+  static void writeBeside(Path file, String algorithm) throws IOException {
+    String ending = algorithm.replace("-", "").toLowerCase(Locale.ROOT);
+    Files.writeString(Path.of(file + "." + ending), hash(algorithm, file));
   }
 
   private static String hash(String algorithm, Path file) throws IOException {

@@ -57,6 +57,7 @@ public final class ReleaseFolder {
             "jms-config/target/restante-jms-config-" + version + "-cli.zip",
             "release/target/restante-server-" + version + ".zip",
             "release/target/restante-licenses-" + version + ".zip",
+            "release/target/restante-device-" + version + ".tgz",
             "release/target/generated/sbom.cdx.json")) {
       copy(file, folder.resolve(Path.of(file).getFileName()));
     }
@@ -89,7 +90,18 @@ public final class ReleaseFolder {
           <groupId>io.restante</groupId>
           <artifactId>%s</artifactId>
           <version>%s</version>
+          <name>Restante: test server</name>
           <description>The server zip, for restante-junit. It has the licences of its parts.</description>
+          <licenses>
+            <license>
+              <name>Apache-2.0</name>
+              <comments>Restante and WildFly. Their libraries have the licences in the folder "licenses".</comments>
+            </license>
+            <license>
+              <name>GPL-2.0-only</name>
+              <comments>The embedded MariaDB.</comments>
+            </license>
+          </licenses>
         </project>
         """
             .formatted(name, version));

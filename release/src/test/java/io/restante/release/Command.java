@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A process whose output goes to a file. */
@@ -20,6 +22,15 @@ record Command(Process process, Path log) {
     Path log = Files.createTempFile(directory, "command", ".log");
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     return new Command(builder.redirectErrorStream(true).redirectOutput(log.toFile()).start(), log);
+  }
+
+  /** Starts a script of Bash with more variables. */
+  static Command script(String script, Map<String, String> variables, Path directory)
+      throws IOException {
+    List<String> command = new ArrayList<>(List.of("env"));
+    variables.forEach((name, value) -> command.add(name + "=" + value));
+    command.addAll(List.of("bash", "-ec", script));
+    return start(command, directory);
   }
 
   String output() throws IOException {

@@ -20,7 +20,7 @@ final class DebianMachine {
   static final String UNIT =
       "unit() { sed -n \"s/^$1=//p\" /etc/systemd/system/restante.service; }\n";
 
-  private static final Path FOLDER = Release.PROJECT.resolve(".ci/target/debian");
+  static final Path FOLDER = Release.PROJECT.resolve(".ci/target/debian");
 
   /** The first process. It collects orphans, and ends with its input, also if this JVM dies. */
   private static final String BOOT =
@@ -109,6 +109,27 @@ final class DebianMachine {
             "bash",
             "-c",
             SESSION.formatted(script)),
+        directory);
+  }
+
+  /**
+   * Starts a script that has the network and the processes of the machine, but this JVM's files.
+   */
+  Command startBeside(String script) throws IOException {
+    long first = init.process().children().findFirst().orElseThrow().pid();
+    return Command.start(
+        List.of(
+            "nsenter",
+            "--target=" + first,
+            "--net",
+            "--uts",
+            "--pid",
+            "unshare",
+            "--mount-proc",
+            "bash",
+            "-ec",
+            "cd \"$0\"; " + script,
+            directory.toString()),
         directory);
   }
 

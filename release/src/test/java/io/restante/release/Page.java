@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A page of the operations guide, whose commands a test runs. */
@@ -14,6 +15,13 @@ record Page(String text) {
 
   static Page read(String name) throws IOException {
     return new Page(Files.readString(Release.PROJECT.resolve("docs/operations").resolve(name)));
+  }
+
+  /** Returns the first group of a pattern that a text must have. */
+  static String find(String pattern, String text) {
+    Matcher match = Pattern.compile(pattern).matcher(text);
+    assertThat(match.find()).as("%s in %s", pattern, text).isTrue();
+    return match.group(1);
   }
 
   /** Returns the blocks of commands between the heading and the next one. */

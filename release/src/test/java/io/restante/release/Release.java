@@ -14,5 +14,8 @@ final class Release {
 
   static final Path ZIP = FOLDER.resolve(SERVER + ".zip");
 
+  /** The programs that {@code .ci/release-tools} installs. */
+  static final Path TOOLS = PROJECT.resolve(".ci/target/release-tools/bin");
+
   private Release() {}
 }

@@ -19,10 +19,11 @@ class VersionTest {
   @Test
   void versionFollowsThatOfTheLastBaseline() throws IOException {
     assertThat(versionsIn("pom.xml")).startsWith(next());
+    assertThat(versionsIn("client/js/package.json")).startsWith(next());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"core", "messaging", "sessions", "spring", "testkit"})
+  @ValueSource(strings = {"core", "js", "messaging", "sessions", "spring", "testkit"})
   void pageOfAClientNamesThisVersion(String client) throws IOException {
     assertThat(versionsIn("client/" + client + "/README.md")).containsOnly(next());
   }

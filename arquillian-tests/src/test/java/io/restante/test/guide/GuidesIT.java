@@ -92,9 +92,11 @@ record GuidesIT(TestDomain domain) {
             .map(line -> line.substring(line.indexOf(" # ") + 3))
             .toList();
 
+    // -Prun creates this mailbox.
+    domain.admin().put("/" + path() + "/mailboxes/hello", Map.of()).expect(201);
     run(directory, requests);
 
-    assertThat(shown).hasSize(4);
+    assertThat(shown).hasSize(3);
     assertThat(Files.readString(output(directory, 0))).containsSubsequence(shown);
   }
 

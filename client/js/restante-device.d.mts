@@ -1,0 +1,191 @@
+/**
+ * @typedef {object} DeviceOptions
+ * @property {string} baseUrl such as `https://mail.example.com/restante/v1`. In a page, it may be relative
+ * @property {string} domain
+ * @property {string} name the name of the device, which is also that of its mailbox
+ * @property {string | ((refused?: string) => string | Promise<string>)} token a token, or a function that gets one.
+ *   The function is called before the first request, and again with each token that Restante has refused
+ * @property {(error: RestanteError) => void} [onRetry] gets each failure that is retried, with the `messageId` if it
+ *   is that of a submit. The default logs a warning
+ * @property {Partial<typeof DEFAULT_TIMES>} [times]
+ *
+ * @typedef {object} SubmitFields
+ * @property {string} [messageId] random by default. To repeat a submit after a restart, store your own id first
+ * @property {string} [contentType]
+ * @property {number} [protocolVersion]
+ * @property {number} [ttlSeconds]
+ * @property {string} [acknowledgeTo]
+ * @property {boolean} [wake]
+ *
+ * @typedef {object} Accepted
+ * @property {string} messageId
+ * @property {boolean} duplicate
+ * @property {string} acceptedAt
+ * @property {string} [expiresAt]
+ * @property {"PENDING" | "FINALIZED"} [state]
+ * @property {string} [acknowledger]
+ *
+ * @typedef {object} Envelope
+ * @property {string} sender the id of the sender's principal. Restante sets it, so a sender cannot forge it
+ * @property {string} messageId
+ * @property {"MESSAGE" | "ACK"} kind
+ * @property {string} acceptedAt
+ * @property {string} [contentType]
+ * @property {number} protocolVersion
+ * @property {Uint8Array} body
+ * @property {() => string} text decodes the body as UTF-8
+ *
+ * @typedef {(envelope: Envelope) => unknown} Handler
+ * @typedef {{name: string, data: string}} StreamEvent
+ * @typedef {{code: string, detail: string, retryable?: boolean, retryAfterSeconds?: number, requestId?: string}}
+ *   Problem
+ */
+/**
+ * A failure. Its `code` is one of Restante, or one of this client: `NETWORK`, `TIMEOUT`, `HTTP_<status>`,
+ * `BAD_RESPONSE`, `TOKEN_FAILED`, `HANDLER_FAILED`, `NOT_SENT` or `CLOSED`.
+ */
+export class RestanteError extends Error {
+    /**
+     * @param {Problem & {messageId?: string}} problem
+     * @param {unknown} [cause]
+     */
+    constructor(problem: Problem & {
+        messageId?: string;
+    }, cause?: unknown);
+    code: string;
+    detail: string;
+    retryable: boolean;
+    retryAfterSeconds: number | undefined;
+    requestId: string | undefined;
+    /** The id of a failed submit. The envelope may have been stored, so use this id if you submit it again. */
+    messageId: string | undefined;
+}
+export class Device {
+    /** @param {DeviceOptions} options */
+    constructor(options: DeviceOptions);
+    /**
+     * Submits an envelope, and resolves when it is durable. All attempts have one message id, so it is stored once.
+     *
+     * Envelopes for one mailbox are stored in the order of the calls. If a submit fails for good, the submits that wait
+     * behind it fail with `NOT_SENT`. Other mailboxes are not affected.
+     *
+     * @param {string} mailbox
+     * @param {string | Uint8Array | ArrayBuffer} body a string is sent as UTF-8
+     * @param {SubmitFields} [fields]
+     * @returns {Promise<Accepted>}
+     */
+    submit(mailbox: string, body: string | Uint8Array | ArrayBuffer, fields?: SubmitFields): Promise<Accepted>;
+    /**
+     * Calls the handler for each envelope, one at a time and in order, and acknowledges the envelope afterwards.
+     * Reconnects after each failure that may pass, and rejects after any other.
+     *
+     * If the handler throws, it gets the same envelope again after a pause, and later envelopes wait. So return, and do
+     * not throw, for an envelope that you can never process.
+     *
+     * This object skips redelivered envelopes, but it remembers them only in memory. To recognize them after a restart,
+     * store `sender` and `messageId` with the handler's result.
+     *
+     * @param {Handler} handler may return a promise
+     * @param {{replace?: boolean, onConnection?: (connected: boolean) => void}} [options] unless `replace` is false,
+     *   each connection ends the device's older streams on its node
+     * @returns {Promise<"CLOSED" | "REPLACED">} why the device has stopped receiving
+     */
+    receive(handler: Handler, { replace, onConnection }?: {
+        replace?: boolean;
+        onConnection?: (connected: boolean) => void;
+    }): Promise<"CLOSED" | "REPLACED">;
+    /**
+     * Ends the stream, and fails all unfinished submits with `CLOSED`. A running handler finishes, and the client tries
+     * once to acknowledge its envelope before `receive` resolves.
+     */
+    close(): void;
+    #private;
+}
+/** Parses server-sent events. A chunk can end anywhere, also inside a character. A comment is a "heartbeat". */
+export class EventParser {
+    /**
+     * @param {Uint8Array} chunk
+     * @returns {StreamEvent[]} the events that this chunk completes
+     */
+    parse(chunk: Uint8Array): StreamEvent[];
+    #private;
+}
+export type DeviceOptions = {
+    /**
+     * such as `https://mail.example.com/restante/v1`. In a page, it may be relative
+     */
+    baseUrl: string;
+    domain: string;
+    /**
+     * the name of the device, which is also that of its mailbox
+     */
+    name: string;
+    /**
+     * a token, or a function that gets one.
+     * The function is called before the first request, and again with each token that Restante has refused
+     */
+    token: string | ((refused?: string) => string | Promise<string>);
+    /**
+     * gets each failure that is retried, with the `messageId` if it
+     * is that of a submit. The default logs a warning
+     */
+    onRetry?: ((error: RestanteError) => void) | undefined;
+    times?: Partial<{
+        /** The time limit of one request, and of one call of the token function. */
+        requestMillis: number;
+        /** A stream that is silent for this time is broken. The default is three heartbeats of the server. */
+        silenceMillis: number;
+        /** A submit is retried for this time after its first attempt. `Infinity` is allowed. */
+        submitMillis: number;
+        /** The longest pause after the first failure. It doubles with each further failure. */
+        firstBackoffMillis: number;
+        maxBackoffMillis: number;
+    }> | undefined;
+};
+export type SubmitFields = {
+    /**
+     * random by default. To repeat a submit after a restart, store your own id first
+     */
+    messageId?: string | undefined;
+    contentType?: string | undefined;
+    protocolVersion?: number | undefined;
+    ttlSeconds?: number | undefined;
+    acknowledgeTo?: string | undefined;
+    wake?: boolean | undefined;
+};
+export type Accepted = {
+    messageId: string;
+    duplicate: boolean;
+    acceptedAt: string;
+    expiresAt?: string | undefined;
+    state?: "PENDING" | "FINALIZED" | undefined;
+    acknowledger?: string | undefined;
+};
+export type Envelope = {
+    /**
+     * the id of the sender's principal. Restante sets it, so a sender cannot forge it
+     */
+    sender: string;
+    messageId: string;
+    kind: "MESSAGE" | "ACK";
+    acceptedAt: string;
+    contentType?: string | undefined;
+    protocolVersion: number;
+    body: Uint8Array;
+    /**
+     * decodes the body as UTF-8
+     */
+    text: () => string;
+};
+export type Handler = (envelope: Envelope) => unknown;
+export type StreamEvent = {
+    name: string;
+    data: string;
+};
+export type Problem = {
+    code: string;
+    detail: string;
+    retryable?: boolean;
+    retryAfterSeconds?: number;
+    requestId?: string;
+};
