@@ -1,6 +1,7 @@
 package io.restante.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,8 @@ class SiteIT {
 
   @Test
   void siteBuildsAndPassesItsTests(@TempDir Path logs) throws Exception {
+    assumeTrue(Boolean.getBoolean("restante.with.javadoc"), "Only -Prelease builds Javadoc.");
+
     String build = TOOL.resolve("build").toString();
     Command.start(List.of(build, "--release", Release.FOLDER.toString()), logs).awaitExit(0);
 
