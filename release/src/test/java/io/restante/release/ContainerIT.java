@@ -82,7 +82,7 @@ class ContainerIT {
 
     buildah("run node rm keys.json");
     assertThat(start(variables, "node", command).awaitExit(2))
-        .contains("/var/lib/restante/keys.json", "does not exist");
+        .contains("The node does not start", "/var/lib/restante/keys.json", "an existing key file");
   }
 
   @Test
