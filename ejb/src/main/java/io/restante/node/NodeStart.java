@@ -10,6 +10,7 @@ import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.migration.SchemaMigration;
 import io.restante.platform.job.MaintenanceTimers;
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.server.InternalsCheck;
 import io.restante.scheduling.due.DueTimer;
 import jakarta.annotation.PostConstruct;
@@ -100,7 +101,7 @@ public class NodeStart {
       }
       LOG.warnf("%s The node starts when the database is available.", problems.describe(failure));
     }
-    background = threads.newThread(this::keepTrying);
+    background = NamedThreads.of(threads, "start").newThread(this::keepTrying);
     background.start();
   }
 
@@ -151,7 +152,9 @@ public class NodeStart {
   private void attempt(Duration limit) throws TimeoutException {
     if (migration == null) {
       migration =
-          CompletableFuture.runAsync(schema::migrate, task -> threads.newThread(task).start());
+          CompletableFuture.runAsync(
+              schema::migrate,
+              task -> NamedThreads.of(threads, "migration").newThread(task).start());
     }
     try {
       migration.get(limit.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,6 +1,7 @@
 package io.restante.node;
 
 import io.restante.platform.database.pool.ConnectionPools;
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.time.ShutdownTimeout;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -34,7 +35,7 @@ class StopReport {
   void send() {
     FutureTask<Integer> update = new FutureTask<>(this::update);
     try {
-      threads.newThread(update).start();
+      NamedThreads.of(threads, "stop").newThread(update).start();
       update.get(ShutdownTimeout.REPORT.fromNow().millis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException | RuntimeException e) {
       Throwable cause = e instanceof ExecutionException ? e.getCause() : e;

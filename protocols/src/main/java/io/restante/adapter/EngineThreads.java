@@ -1,5 +1,6 @@
 package io.restante.adapter;
 
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.time.ShutdownTimeout;
 import io.restante.protocol.SerialExecutor;
 import java.time.Duration;
@@ -35,8 +36,14 @@ final class EngineThreads {
     ThreadPoolExecutor.DiscardPolicy afterStop = new ThreadPoolExecutor.DiscardPolicy();
     threads =
         new ThreadPoolExecutor(
-            THREADS, THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory, afterStop);
-    timers = new ScheduledThreadPoolExecutor(1, factory, afterStop);
+            THREADS,
+            THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            NamedThreads.of(factory, "jms"),
+            afterStop);
+    timers = new ScheduledThreadPoolExecutor(1, NamedThreads.of(factory, "jms-timer"), afterStop);
     threads.prestartAllCoreThreads();
     timers.prestartAllCoreThreads();
   }

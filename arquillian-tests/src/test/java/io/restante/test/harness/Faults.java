@@ -39,7 +39,7 @@ public final class Faults {
       METHOD %4$s
       AT %5$s
       IF %6$s AND flagged("batch %1$d")
-          AND Thread.currentThread().getName().startsWith("restante-")
+          AND Thread.currentThread().getName().startsWith("restante-pipeline-")
           AND incrementCounter("faults %1$d") <= %7$d
       DO System.setProperty("restante.faults", "%1$d"); %8$s; throw new java.sql.SQLException("injected", "%9$s", %10$d)
       ENDRULE

@@ -9,6 +9,7 @@ import io.restante.delivery.webhook.WebhookUrl;
 import io.restante.platform.config.LiveConfig;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.http.CheckedAddressClient;
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.metrics.MetricDefinition;
 import io.restante.platform.time.Deadline;
@@ -70,7 +71,10 @@ class PushClient {
     countsGatewayErrors = settings.flag("restante.push.gateway-errors-count", false);
     guard = new WebhookGuard(() -> allowed.get().hosts(), InetAddress::getAllByName);
     alarms =
-        new ScheduledThreadPoolExecutor(1, threadFactory, new ThreadPoolExecutor.DiscardPolicy());
+        new ScheduledThreadPoolExecutor(
+            1,
+            NamedThreads.of(threadFactory, "push-timer"),
+            new ThreadPoolExecutor.DiscardPolicy());
     alarms.setRemoveOnCancelPolicy(true);
     http =
         new CheckedAddressClient(

@@ -4,6 +4,7 @@ import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.platform.backoff.SendThreads;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.keys.KeyRing;
 import io.restante.platform.list.ListChunks;
 import io.restante.platform.metrics.MeterFactory;
@@ -65,8 +66,8 @@ public class PushSupervisor {
             ids,
             client::setAlarm,
             new CallSlots(threads),
-            SendThreads.upTo(STEP_THREADS, threadFactory),
-            SendThreads.upTo(threads, threadFactory),
+            SendThreads.upTo(STEP_THREADS, NamedThreads.of(threadFactory, "push-steps")),
+            SendThreads.upTo(threads, NamedThreads.of(threadFactory, "push-calls")),
             arrivals::idleWait,
             keys,
             clock,

@@ -3,6 +3,7 @@ package io.restante.delivery.transfer;
 import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.platform.backoff.SendThreads;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.list.ListChunks;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.metrics.MetricDefinition;
@@ -59,7 +60,8 @@ public class Forwarders {
   @PostConstruct
   void start() {
     peers.config();
-    threads = SendThreads.upTo(BatchScheduler.MAX_THREADS, threadFactory);
+    threads =
+        SendThreads.upTo(BatchScheduler.MAX_THREADS, NamedThreads.of(threadFactory, "forwards"));
     scheduler = new BatchScheduler(threads);
     meters.gauge(
         new MetricDefinition("restante_transfer_failing", "Forwards that back off"), failing::get);

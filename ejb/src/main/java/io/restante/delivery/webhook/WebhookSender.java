@@ -13,6 +13,7 @@ import io.restante.platform.config.RateLimitedLog;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.keys.MissingKeyException;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.metrics.MetricDefinition;
@@ -92,10 +93,12 @@ class WebhookSender implements WebhookLanes.Sender {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            threadFactory);
+            NamedThreads.of(threadFactory, "webhook-calls"));
     threads.allowCoreThreadTimeOut(true);
     lanes = new WebhookLanes(threads, this, ticker::nanos);
-    databaseThreads = Executors.newFixedThreadPool(DATABASE_THREADS, threadFactory);
+    databaseThreads =
+        Executors.newFixedThreadPool(
+            DATABASE_THREADS, NamedThreads.of(threadFactory, "webhook-database"));
     checks = new ReadBatcher<>(deliveries::find, databaseThreads, CHECK_LIMITS);
     results =
         new CallRecordBuffer(batch -> retry.run(() -> deliveries.store(batch)), databaseThreads);

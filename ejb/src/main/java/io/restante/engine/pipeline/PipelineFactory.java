@@ -2,6 +2,7 @@ package io.restante.engine.pipeline;
 
 import io.restante.engine.resource.ResourceId;
 import io.restante.platform.config.SettingsReader;
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.metrics.MeterFactory;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -34,8 +35,9 @@ public class PipelineFactory {
 
   @PostConstruct
   void start() {
-    answers = Executors.newFixedThreadPool(answerThreads(), threads);
-    lockWaits = Executors.newFixedThreadPool(LOCK_WAIT_THREADS, threads);
+    answers = Executors.newFixedThreadPool(answerThreads(), NamedThreads.of(threads, "answers"));
+    lockWaits =
+        Executors.newFixedThreadPool(LOCK_WAIT_THREADS, NamedThreads.of(threads, "lock-waits"));
   }
 
   /**
@@ -78,7 +80,8 @@ public class PipelineFactory {
         lanes,
         size,
         running.observe(transaction),
-        new PipelineResources(threads, answers, lockWaits, meters, this.lanes));
+        new PipelineResources(
+            NamedThreads.of(threads, "pipeline-" + name), answers, lockWaits, meters, this.lanes));
   }
 
   /** Runs submissions so that no worker begins a batch between them. They must not wait. */

@@ -66,11 +66,7 @@ public final class WritePipeline<Q, R> {
         IntStream.range(0, config.workers())
             .mapToObj(i -> new PipelineWorker<>(backlog, admission, runner, resources))
             .toList();
-    for (int i = 0; i < workers.size(); i++) {
-      Thread thread = resources.threads().newThread(workers.get(i));
-      thread.setName("restante-" + name + "-" + i);
-      workers.get(i).startOn(thread);
-    }
+    workers.forEach(worker -> worker.startOn(resources.threads().newThread(worker)));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.restante.error.RestanteException;
 import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.store.StoredEnvelope;
+import io.restante.platform.job.NamedThreads;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -61,8 +62,8 @@ public class SharedPulls {
   @PostConstruct
   void start() {
     int cores = Runtime.getRuntime().availableProcessors();
-    batchThreads = pool(BATCH_THREADS);
-    pageThreads = pool(Math.min(PAGE_THREADS_PER_CORE * cores, MAX_PAGE_THREADS));
+    batchThreads = pool("pull-batches", BATCH_THREADS);
+    pageThreads = pool("pull-pages", Math.min(PAGE_THREADS_PER_CORE * cores, MAX_PAGE_THREADS));
     batcher = new ReadBatcher<>(batchReader::read, batchThreads, LIMITS);
   }
 
@@ -133,13 +134,13 @@ public class SharedPulls {
         new RestanteException(code, reason + " Repeat the request.", Duration.ofSeconds(1)));
   }
 
-  private ExecutorService pool(int threads) {
+  private ExecutorService pool(String job, int threads) {
     return new ThreadPoolExecutor(
         threads,
         threads,
         0,
         TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(LIMITS.waitingRequests()),
-        threadFactory);
+        NamedThreads.of(threadFactory, job));
   }
 }

@@ -31,16 +31,15 @@ public class PollingThreads {
    *
    * @param subject names the task in the log, see {@link FailureLog#failed}
    */
-  public void start(String threadName, String subject, Duration interval, Runnable task) {
-    Thread thread =
-        threads.newThread(
+  public void start(String job, String subject, Duration interval, Runnable task) {
+    NamedThreads.of(threads, job)
+        .newThread(
             () -> {
               while (!stopped && !Thread.currentThread().isInterrupted()) {
                 LockSupport.parkNanos(run(subject, interval, task).toNanos());
               }
-            });
-    thread.setName("restante-" + threadName);
-    thread.start();
+            })
+        .start();
   }
 
   @PreDestroy

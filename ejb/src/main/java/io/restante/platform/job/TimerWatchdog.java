@@ -41,7 +41,9 @@ public class TimerWatchdog {
 
   @PostConstruct
   void createThreads() {
-    ticks = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+    ticks =
+        new ScheduledThreadPoolExecutor(
+            1, NamedThreads.of(threads, "timer-watch"), new ThreadPoolExecutor.DiscardPolicy());
     fallback =
         new ThreadPoolExecutor(
             THREADS,
@@ -49,7 +51,7 @@ public class TimerWatchdog {
             30,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            threads,
+            NamedThreads.of(threads, "late-timers"),
             new ThreadPoolExecutor.DiscardPolicy());
     fallback.allowCoreThreadTimeOut(true);
   }

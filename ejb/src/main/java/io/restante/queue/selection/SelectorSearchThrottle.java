@@ -3,6 +3,7 @@ package io.restante.queue.selection;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.restante.platform.config.HeapShare;
+import io.restante.platform.job.NamedThreads;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -57,7 +58,8 @@ class SelectorSearchThrottle {
   void start() {
     threads =
         Executors.newFixedThreadPool(
-            Math.max(1, Runtime.getRuntime().availableProcessors() / 4), factory);
+            Math.max(1, Runtime.getRuntime().availableProcessors() / 4),
+            NamedThreads.of(factory, "selectors"));
   }
 
   @PreDestroy

@@ -1,5 +1,6 @@
 package io.restante.scheduling.due;
 
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.job.RetrySignals;
 import io.restante.platform.time.Deadline;
 import io.restante.platform.time.ShutdownTimeout;
@@ -36,8 +37,7 @@ public class DueTimer {
   public void start() {
     for (DueWork work : kinds) {
       DueLoop loop = new DueLoop(work, node);
-      Thread thread = threads.newThread(loop);
-      thread.setName("restante-due-" + work.kind().label());
+      Thread thread = NamedThreads.of(threads, "due-" + work.kind().label()).newThread(loop);
       retries.listen(loop::retry);
       loops.put(loop, thread);
       thread.start();

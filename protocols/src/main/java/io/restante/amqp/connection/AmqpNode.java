@@ -22,6 +22,7 @@ import io.restante.platform.config.MemoryBudget;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.time.ShutdownTimeout;
 import io.restante.platform.time.Ticker;
@@ -110,9 +111,10 @@ public class AmqpNode {
             0,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            threadFactory,
+            NamedThreads.of(threadFactory, "amqp"),
             afterStop);
-    timers = new ScheduledThreadPoolExecutor(1, threadFactory, afterStop);
+    timers =
+        new ScheduledThreadPoolExecutor(1, NamedThreads.of(threadFactory, "amqp-timer"), afterStop);
     nodeServices =
         new ConnectionServices(
             new LinkServices(

@@ -6,6 +6,7 @@ import io.restante.engine.notification.StreamLimits;
 import io.restante.engine.notification.WaitingClient;
 import io.restante.error.RestanteException;
 import io.restante.platform.config.DedicatedExecutor;
+import io.restante.platform.job.NamedThreads;
 import io.restante.web.request.Authentication;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -123,7 +124,8 @@ public class EventStreams {
   void start() {
     services = new EventStream.Services(authentication, limits, limits.metrics(), executor, open);
     arrivals.whileSuspended(this::endAll);
-    heartbeats = Executors.newSingleThreadScheduledExecutor(threadFactory);
+    heartbeats =
+        Executors.newSingleThreadScheduledExecutor(NamedThreads.of(threadFactory, "heartbeats"));
     long millis = HEARTBEAT_RESOLUTION.toMillis();
     var unused =
         heartbeats.scheduleWithFixedDelay(

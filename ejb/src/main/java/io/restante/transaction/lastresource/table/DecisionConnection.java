@@ -1,5 +1,6 @@
 package io.restante.transaction.lastresource.table;
 
+import io.restante.platform.job.NamedThreads;
 import io.restante.platform.time.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -70,7 +71,7 @@ final class DecisionConnection {
             IDLE_TIMEOUT.toSeconds(),
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(MAX_WAITING_TASKS),
-            threads) {
+            NamedThreads.of(threads, "decisions")) {
           @Override
           protected void terminated() {
             disconnect();
@@ -78,7 +79,12 @@ final class DecisionConnection {
         };
     logins =
         new ThreadPoolExecutor(
-            0, MAX_LOGIN_THREADS, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
+            0,
+            MAX_LOGIN_THREADS,
+            1,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            NamedThreads.of(threads, "decision-logins"));
   }
 
   /** Runs a task after the earlier ones. It fails with a {@link DecisionFailure}. */

@@ -1,5 +1,6 @@
 package io.restante.transaction.lastresource.table;
 
+import io.restante.platform.job.NamedThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,7 +33,12 @@ final class PoolFlush {
     this.datasource = datasource;
     executor =
         new ThreadPoolExecutor(
-            0, MAX_THREADS, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
+            0,
+            MAX_THREADS,
+            1,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            NamedThreads.of(threads, "pool-flush"));
   }
 
   /** Retires the connections that the pool had at a time, unless a flush has done that. */
