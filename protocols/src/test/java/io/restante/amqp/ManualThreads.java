@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** The threads, timers and clocks of a node. All tasks run on the thread of the test. */
 public final class ManualThreads implements Executor {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-  private static final int MOST_TASKS = 100_000;
+  private static final int MAX_TASKS = 100_000;
 
   private final Thread ofTest = Thread.currentThread();
   private final Deque<Runnable> ready = new ArrayDeque<>();
@@ -56,7 +56,7 @@ public final class ManualThreads implements Executor {
     running = true;
     try {
       int tasks = 0;
-      while (!ready.isEmpty() && tasks++ < MOST_TASKS) {
+      while (!ready.isEmpty() && tasks++ < MAX_TASKS) {
         executed++;
         ready.remove().run();
       }

@@ -3,9 +3,9 @@ package io.restante.test.atomic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.restante.test.durability.BackgroundProducer;
 import io.restante.test.durability.Clients;
 import io.restante.test.durability.Retries;
-import io.restante.test.durability.Supply;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
@@ -33,7 +33,7 @@ public final class AtomicWorkload implements Workload {
   private final TestDomain domain;
   private final Workspace work;
   private final RestQueue input;
-  private final Supply supply;
+  private final BackgroundProducer supply;
   private final Clients workers = new Clients();
   private final List<String> completed = new CopyOnWriteArrayList<>();
 
@@ -48,7 +48,7 @@ public final class AtomicWorkload implements Workload {
     work.mailbox().put(Map.of("maxPendingCount", 1_000_000)).expect(200);
     input = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
     // The completions happen one after another, so few inputs take long on a busy machine.
-    supply = new Supply(input, 2 * workerCount);
+    supply = new BackgroundProducer(input, 2 * workerCount);
   }
 
   @Override

@@ -39,7 +39,7 @@ interface RepetitionContract {
     TestPrincipal sender = domain.sender();
     RestMailbox mailbox = domain.mailbox();
     mailbox.as(sender).submitAll(List.of("one", "two", "three"));
-    try (Trouble trouble = Trouble.in(cluster())) {
+    try (FailingInserts trouble = FailingInserts.in(cluster())) {
       meet(trouble, "envelope", error, 201, () -> mailbox.as(sender).submit("four"));
       meet(trouble, "tombstone", error, 200, () -> acknowledge(mailbox, sender, "one"));
       meet(trouble, "tombstone", error, 200, () -> mailbox.discard(sender.id(), "two", "OTHER"));
@@ -65,7 +65,7 @@ interface RepetitionContract {
   @Test
   default void requestWithALockedKeyIsInProgress() throws SQLException {
     RestMailbox mailbox = cluster().newDomain().mailbox();
-    try (Trouble trouble = Trouble.in(cluster())) {
+    try (FailingInserts trouble = FailingInserts.in(cluster())) {
       trouble.expect("idempotency_record", LOCK_WAIT_TIMEOUT, 1);
       Reply reply = withKey(mailbox, "one");
       assertThat(reply.code()).as("%s", reply).isEqualTo("IDEMPOTENCY_IN_PROGRESS");
@@ -76,7 +76,7 @@ interface RepetitionContract {
   @Test
   default void transactionThatAlwaysFailsIsRefusedAndChangesNothing() throws SQLException {
     RestMailbox mailbox = cluster().newDomain().mailbox();
-    try (Trouble trouble = Trouble.in(cluster())) {
+    try (FailingInserts trouble = FailingInserts.in(cluster())) {
       trouble.expect("envelope", RECORD_CHANGED, 1_000);
       Reply refusal = withKey(mailbox, "one").expect(503);
       assertThat(refusal.code()).isEqualTo("UNAVAILABLE");
@@ -91,7 +91,7 @@ interface RepetitionContract {
   }
 
   private static void meet(
-      Trouble trouble, String table, int error, int status, Supplier<Reply> request)
+      FailingInserts trouble, String table, int error, int status, Supplier<Reply> request)
       throws SQLException {
     trouble.expect(table, error, TIMES);
     request.get().expect(status);

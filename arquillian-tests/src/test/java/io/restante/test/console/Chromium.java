@@ -16,8 +16,7 @@ import java.util.stream.Stream;
  * is not on {@code PATH}.
  */
 public final class Chromium implements AutoCloseable {
-  private static final int PATIENCE_MILLIS =
-      Integer.getInteger("restante.browser.patience", 60_000);
+  private static final int TIMEOUT_MILLIS = Integer.getInteger("restante.browser.patience", 60_000);
 
   private final Playwright playwright =
       Playwright.create(
@@ -34,9 +33,9 @@ public final class Chromium implements AutoCloseable {
 
   /** Opens a page that shares nothing with other pages. */
   public Page newPage(Browser.NewContextOptions options) {
-    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
+    PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
     Page page = browser.newContext(options).newPage();
-    page.setDefaultTimeout(PATIENCE_MILLIS);
+    page.setDefaultTimeout(TIMEOUT_MILLIS);
     return page;
   }
 

@@ -11,7 +11,7 @@ import org.awaitility.Awaitility;
 
 /** The threads of a {@link Workload}. If one of them fails, each later wait fails too. */
 public final class Clients implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(Soak.size(8, 15));
+  private static final Duration TIMEOUT = Duration.ofMinutes(Soak.size(8, 15));
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -47,7 +47,7 @@ public final class Clients implements AutoCloseable {
     // Otherwise an uncaught exception of any other test would end this wait.
     Awaitility.await()
         .dontCatchUncaughtExceptions()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> haveFailed() || condition.call());
     requireNoFailure();
   }

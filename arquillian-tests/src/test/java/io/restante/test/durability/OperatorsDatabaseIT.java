@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node with a failover URL, on a database whose settings are not MariaDB's defaults. */
 @OnOwnServer
 class OperatorsDatabaseIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private static OwnServer own;
 
@@ -101,7 +101,7 @@ class OperatorsDatabaseIT {
       endSessions();
 
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() -> assertThat(ready().text()).contains("binlog_format=STATEMENT"));
       ready().expect(503);
       TroubledDatabaseIT.assertUnavailable(createDomain());
@@ -110,7 +110,7 @@ class OperatorsDatabaseIT {
     }
 
     awaitThatAllWritesSucceed();
-    await().atMost(PATIENCE).until(() -> ready().status() == 200);
+    await().atMost(TIMEOUT).until(() -> ready().status() == 200);
   }
 
   /** A silent connection would be ended after 8 s. This statement waits for a lock of the test. */
@@ -125,14 +125,14 @@ class OperatorsDatabaseIT {
           "CREATE DEFINER = restante@127.0.0.1 TRIGGER slow BEFORE INSERT ON envelope"
               + " FOR EACH ROW DO GET_LOCK('slow', 50), RELEASE_LOCK('slow')");
       submit = CompletableFuture.supplyAsync(() -> mailbox.submit("slow"));
-      await().atMost(PATIENCE).until(() -> hasWaitedElevenSeconds(statement));
+      await().atMost(TIMEOUT).until(() -> hasWaitedElevenSeconds(statement));
       assertThat(ready().expect(503).text()).contains("a batch is stuck");
     } finally {
       own.administerDatabase("DROP TRIGGER IF EXISTS slow");
     }
 
     submit.join().expect(201);
-    await().atMost(PATIENCE).until(() -> ready().status() == 200);
+    await().atMost(TIMEOUT).until(() -> ready().status() == 200);
   }
 
   private static boolean hasWaitedElevenSeconds(Statement statement) throws SQLException {
@@ -202,7 +202,7 @@ class OperatorsDatabaseIT {
 
   private static void awaitThatAllWritesSucceed() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> assertThat(Together.call(8, i -> createDomain().status())).containsOnly(201));
   }

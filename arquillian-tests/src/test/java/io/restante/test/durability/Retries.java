@@ -12,7 +12,7 @@ import org.awaitility.core.ConditionFactory;
 /** Repeats requests while a test kills the server or its database. */
 public final class Retries {
   /** Longer than any restart takes on a busy machine. */
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   /** More than 100 clients retry at a time, and must leave the processor to the restart. */
   private static final Duration PAUSE = Duration.ofMillis(250);
@@ -24,7 +24,7 @@ public final class Retries {
 
   /** Repeats a request until it has an answer that meets the condition. */
   public static Reply until(Callable<Reply> request, Predicate<Reply> condition) {
-    return retries().atMost(PATIENCE).until(request, condition);
+    return retries().atMost(TIMEOUT).until(request, condition);
   }
 
   /**

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 final class RetryingCaller {
 
   /** Longer than any restart takes on a busy machine. */
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -44,7 +44,7 @@ final class RetryingCaller {
             .pollInSameThread()
             .pollDelay(Duration.ZERO)
             .pollInterval(PAUSE)
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() -> attempt(request, attempts), Optional::isPresent);
     return new Decision(reply.orElseThrow(), attempts.get());
   }

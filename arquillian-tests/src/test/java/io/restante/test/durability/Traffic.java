@@ -27,7 +27,7 @@ final class Traffic implements AutoCloseable {
 
   private static final int MAILBOXES = 3;
   private static final int SENDERS = 8;
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final Observations observations = new Observations();
   private final RetryingCaller caller = new RetryingCaller(observations);
@@ -135,7 +135,7 @@ final class Traffic implements AutoCloseable {
                 .keySet()
                 .forEach(identity -> expected.add(acknowledgementOf(identity, senders))));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () ->

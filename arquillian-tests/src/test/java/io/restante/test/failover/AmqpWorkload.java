@@ -48,7 +48,7 @@ public final class AmqpWorkload implements Workload {
   private static final Duration HURRY = Duration.ofSeconds(1);
 
   /** How long a node repeats a send while the database is unavailable. */
-  private static final Duration PATIENCE_OF_A_NODE = Duration.ofSeconds(30);
+  private static final Duration NODE_TIMEOUT = Duration.ofSeconds(30);
 
   private static final int ACKED = 3;
   private static final long RECEIVE_MILLIS = 250;
@@ -202,7 +202,7 @@ public final class AmqpWorkload implements Workload {
           sent.add(order);
         } catch (JMSException failure) {
           Duration waited = Duration.ofNanos(System.nanoTime() - begin);
-          if (waited.compareTo(PATIENCE_OF_A_NODE) < 0) {
+          if (waited.compareTo(NODE_TIMEOUT) < 0) {
             throw failure;
           }
           System.out.printf(

@@ -29,7 +29,7 @@ enum DatabaseFault {
     void inject(ReplicatedSetup setup) {
       List<Relay> relays = setup.relaysToThePrimary();
       relays.forEach(relay -> relay.cutCommits(5));
-      await().atMost(PATIENCE).until(() -> relays.stream().allMatch(Relay::hasCutTheCommits));
+      await().atMost(TIMEOUT).until(() -> relays.stream().allMatch(Relay::hasCutTheCommits));
     }
   },
 
@@ -85,7 +85,7 @@ enum DatabaseFault {
     }
   };
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** How often the fault occurs among 20 of the long form. */
   private final int share;
@@ -111,7 +111,7 @@ enum DatabaseFault {
   static void awaitReadiness(OwnServer own, int status) {
     for (int node = 0; node < own.size(); node++) {
       RestClient health = RestClient.at(own.rootUri(node).resolve("health"));
-      await().atMost(PATIENCE).until(() -> health.get("/ready"), reply -> reply.status() == status);
+      await().atMost(TIMEOUT).until(() -> health.get("/ready"), reply -> reply.status() == status);
     }
   }
 }

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class PushBook implements Book, AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** The short leases let a message return soon if the answer to its lease was lost. */
   private static final Map<String, ?> POLICY =
@@ -56,15 +56,12 @@ final class PushBook implements Book, AutoCloseable {
     Reply reply = decided(() -> queue.as(node).enqueue(id));
     assertThat(reply.status()).as("%s", reply).isIn(200, 201);
     sent.add(id);
-    await("the push of " + id)
-        .pollInSameThread()
-        .atMost(PATIENCE)
-        .until(() -> arrived.contains(id));
+    await("the push of " + id).pollInSameThread().atMost(TIMEOUT).until(() -> arrived.contains(id));
   }
 
   @Override
   public void verify() {
-    await().atMost(PATIENCE).until(() -> queue.counter("storedMessages") == 0);
+    await().atMost(TIMEOUT).until(() -> queue.counter("storedMessages") == 0);
     assertThat(arrived).isEqualTo(sent);
     assertThat(attempts).doesNotHaveDuplicates();
   }

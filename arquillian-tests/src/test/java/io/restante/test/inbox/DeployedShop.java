@@ -5,8 +5,8 @@ import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
+import io.restante.test.shop.OrderFailures;
 import io.restante.test.shop.ShopArchive;
-import io.restante.test.shop.Trouble;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -49,7 +49,7 @@ public record DeployedShop(OwnServer own) {
   public void awaitEmpty() {
     try (Management management = own.management(0)) {
       Awaitility.await()
-          .during(Trouble.REDELIVERY)
+          .during(OrderFailures.REDELIVERY)
           .atMost(Duration.ofMinutes(2))
           .until(() -> ShopArchive.waiting(management) == 0);
     }

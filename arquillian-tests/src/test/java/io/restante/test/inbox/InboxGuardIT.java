@@ -8,8 +8,8 @@ import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
 import io.restante.test.harness.TestServer;
 import io.restante.test.shop.Bookings;
+import io.restante.test.shop.OrderFailures;
 import io.restante.test.shop.ShopArchive;
-import io.restante.test.shop.Trouble;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
 import jakarta.jms.ConnectionFactory;
@@ -42,7 +42,7 @@ class InboxGuardIT {
   private Inbox inbox;
 
   @EJB private Bookings bookings;
-  @EJB private Trouble trouble;
+  @EJB private OrderFailures trouble;
 
   @Resource(lookup = "java:/ConnectionFactory")
   private ConnectionFactory factory;
@@ -210,7 +210,7 @@ class InboxGuardIT {
   /** Waits until the queue is empty. Messages that wait for their next delivery count, too. */
   private static void awaitEmpty() {
     Awaitility.await()
-        .during(Trouble.REDELIVERY)
+        .during(OrderFailures.REDELIVERY)
         .atMost(LIMIT)
         .until(() -> ServerFigures.count(ServerFigures.ORDERS, "messageCount") == 0);
   }

@@ -6,7 +6,7 @@ import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.HeldMoment;
 import io.restante.test.harness.Hold;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.shop.Trouble;
+import io.restante.test.shop.OrderFailures;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +30,8 @@ public final class InboxMoments implements HeldMoment, AutoCloseable {
 
   private static final String COMMITS = "org.mariadb.jdbc.Connection";
   private static final List<String> LOST =
-      List.of(Trouble.CRASH_BEFORE_COMMIT, Trouble.CRASH_BEFORE_FAIL);
-  private static final String COMMITTED = Trouble.CRASH_AFTER_COMMIT;
+      List.of(OrderFailures.CRASH_BEFORE_COMMIT, OrderFailures.CRASH_BEFORE_FAIL);
+  private static final String COMMITTED = OrderFailures.CRASH_AFTER_COMMIT;
 
   private final DeployedShop shop;
   private final Hold hold;
@@ -46,10 +46,11 @@ public final class InboxMoments implements HeldMoment, AutoCloseable {
     shop.awaitReady();
     FaultServer.rules()
         .add(
-            RULE.formatted(Trouble.CRASH_BEFORE_COMMIT, COMMITS, "commit()", "ENTRY", hold.action())
+            RULE.formatted(
+                    OrderFailures.CRASH_BEFORE_COMMIT, COMMITS, "commit()", "ENTRY", hold.action())
                 + RULE.formatted(COMMITTED, COMMITS, "commit()", "EXIT", hold.action())
                 + RULE.formatted(
-                    Trouble.CRASH_BEFORE_FAIL,
+                    OrderFailures.CRASH_BEFORE_FAIL,
                     "io.restante.inbox.service.InboxBean",
                     "fail(InboxScope, InboxMessage, Throwable, int)",
                     "ENTRY",

@@ -8,8 +8,8 @@ import io.restante.inbox.InboxRecord;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
 import io.restante.test.shop.Bookings;
+import io.restante.test.shop.OrderFailures;
 import io.restante.test.shop.ShopArchive;
-import io.restante.test.shop.Trouble;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
 import jakarta.jms.ConnectionFactory;
@@ -53,7 +53,7 @@ class InboxRedeliveryIT {
   private Inbox inbox;
 
   @EJB private Bookings bookings;
-  @EJB private Trouble trouble;
+  @EJB private OrderFailures trouble;
 
   @Resource(lookup = "java:/ConnectionFactory")
   private ConnectionFactory factory;

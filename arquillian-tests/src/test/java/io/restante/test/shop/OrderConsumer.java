@@ -25,7 +25,7 @@ import jakarta.jms.MessageListener;
 @InboxGuarded(scope = "orders", id = "orderId", maxAttempts = 5)
 public class OrderConsumer implements MessageListener {
   @EJB private Bookings bookings;
-  @EJB private Trouble trouble;
+  @EJB private OrderFailures trouble;
 
   @Override
   public void onMessage(Message message) {

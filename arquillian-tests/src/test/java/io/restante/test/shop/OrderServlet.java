@@ -24,7 +24,7 @@ import java.io.IOException;
 public class OrderServlet extends HttpServlet {
   private static final long serialVersionUID = 1L;
 
-  @EJB private transient Trouble trouble;
+  @EJB private transient OrderFailures trouble;
 
   @Resource(lookup = "java:/ConnectionFactory")
   private transient ConnectionFactory factory;

@@ -21,8 +21,8 @@ public final class ShopArchive {
     InvoiceConsumer.class,
     UnguardedOrderConsumer.class,
     OrderServlet.class,
-    Trouble.class,
-    Trouble.OrderRefusedException.class
+    OrderFailures.class,
+    OrderFailures.OrderRefusedException.class
   };
 
   /**
@@ -61,7 +61,7 @@ public final class ShopArchive {
       if (!management.exists(setting)) {
         ModelNode add = operation("add", setting);
         add.get("max-delivery-attempts").set(100);
-        add.get("redelivery-delay").set(Trouble.REDELIVERY.toMillis());
+        add.get("redelivery-delay").set(OrderFailures.REDELIVERY.toMillis());
         add.get("redelivery-multiplier").set(1.0);
         add.get("dead-letter-address").set("jms.queue.DLQ");
         management.execute(add);

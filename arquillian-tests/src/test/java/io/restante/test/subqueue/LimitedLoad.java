@@ -33,7 +33,7 @@ public final class LimitedLoad implements AutoCloseable {
   private static final int CONSUMERS = 32;
   private static final int PER_KEY = 2;
   private static final int RATE = 5;
-  private static final String MOST_OF_A_KEY =
+  private static final String MAX_OF_A_KEY =
       """
       SELECT COALESCE(MAX(n), 0) FROM (SELECT COUNT(*) AS n FROM queue_message m
         JOIN queue q ON q.id = m.queue_id WHERE q.name = ? AND m.state = 2 GROUP BY m.fairness_key) k
@@ -114,7 +114,7 @@ public final class LimitedLoad implements AutoCloseable {
 
   private long mostOfAKey() {
     try (Connection database = own.openDatabase();
-        PreparedStatement query = database.prepareStatement(MOST_OF_A_KEY)) {
+        PreparedStatement query = database.prepareStatement(MAX_OF_A_KEY)) {
       query.setString(1, queue.name());
       try (ResultSet row = query.executeQuery()) {
         row.next();

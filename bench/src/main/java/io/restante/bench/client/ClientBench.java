@@ -42,7 +42,7 @@ public final class ClientBench {
   private static final String DRIVER_QUEUE = "driver";
   private static final String PAYLOAD = '"' + Texts.random(1_024) + '"';
   private static final int WRITERS = 16;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final BenchForm form;
   private final Servers servers;
@@ -142,7 +142,7 @@ public final class ClientBench {
                   }
                 })
             .start();
-    done.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    done.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     worker.close();
     return messages * 1e9 / (System.nanoTime() - began);
   }
@@ -213,7 +213,7 @@ public final class ClientBench {
   private static void awaitEmpty(Outbox outbox) {
     long began = System.nanoTime();
     while (!outbox.list(OutboxState.PENDING, 0, 1).isEmpty()) {
-      if (System.nanoTime() - began > PATIENCE.toNanos()) {
+      if (System.nanoTime() - began > TIMEOUT.toNanos()) {
         throw new IllegalStateException("The outbox has not transferred its messages.");
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));

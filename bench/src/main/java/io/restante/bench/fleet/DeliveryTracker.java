@@ -18,7 +18,7 @@ final class DeliveryTracker {
   /** The most messages in flight. Without a limit, senders would outrun the devices. */
   private static final int WINDOW = 512;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Semaphore window = new Semaphore(WINDOW);
   private final Map<String, Long> sentAt = new ConcurrentHashMap<>();
@@ -81,7 +81,7 @@ final class DeliveryTracker {
 
   private void acquire(int messages) {
     try {
-      if (!window.tryAcquire(messages, PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+      if (!window.tryAcquire(messages, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         throw new IllegalStateException(
             "Acknowledgements are missing. " + sentAt.size() + " messages have not arrived.");
       }

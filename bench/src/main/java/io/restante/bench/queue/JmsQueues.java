@@ -45,7 +45,7 @@ final class JmsQueues implements QueueSystem {
 
   /** Returns a factory of Qpid JMS connections, which use AMQP 1.0. */
   static JmsConnectionFactory amqp(int port, int prefetch) {
-    long timeout = QueueClient.PATIENCE.toMillis();
+    long timeout = QueueClient.TIMEOUT.toMillis();
     return new JmsConnectionFactory(AMQP_URL.formatted(port, prefetch, timeout, timeout));
   }
 

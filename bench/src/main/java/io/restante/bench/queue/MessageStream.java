@@ -94,7 +94,7 @@ public final class MessageStream {
 
   private void acquire(Semaphore permits, int count, String problem) {
     try {
-      if (!permits.tryAcquire(count, QueueClient.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+      if (!permits.tryAcquire(count, QueueClient.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         throw new IllegalStateException(problem);
       }
     } catch (InterruptedException e) {
@@ -140,7 +140,7 @@ public final class MessageStream {
   private void receiveRest(StreamSession session) {
     long start = System.nanoTime();
     while (sending || received.cardinality() < sent.get()) {
-      if (!receive(session) && System.nanoTime() - start > QueueClient.PATIENCE.toNanos()) {
+      if (!receive(session) && System.nanoTime() - start > QueueClient.TIMEOUT.toNanos()) {
         throw new IllegalStateException(
             "Only %d of %d messages arrived.".formatted(received.cardinality(), sent.get()),
             sendFailure);

@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
 /** A client that repeats the same operations on a queue. */
 public final class QueueClient implements Client {
   /** How long a client waits for a message before it reports a loss. */
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final QueueSession session;
   private final ToIntFunction<QueueSession> work;
@@ -59,7 +59,7 @@ public final class QueueClient implements Client {
   static int receiveAll(int messages, IntUnaryOperator receive) {
     long start = System.nanoTime();
     for (int left = messages; left > 0; left -= receive.applyAsInt(left)) {
-      if (System.nanoTime() - start > PATIENCE.toNanos()) {
+      if (System.nanoTime() - start > TIMEOUT.toNanos()) {
         throw new IllegalStateException("A message was stored, but no message can be received.");
       }
     }

@@ -145,7 +145,7 @@ public final class RestQueues implements QueueSystem {
     try (Session session = open(connect(), queue)) {
       long start = System.nanoTime();
       while (session.stored() > 0) {
-        if (System.nanoTime() - start > QueueClient.PATIENCE.toNanos()) {
+        if (System.nanoTime() - start > QueueClient.TIMEOUT.toNanos()) {
           throw new IllegalStateException(
               "Restante still has " + session.stored() + " messages that were acknowledged.");
         }

@@ -19,7 +19,7 @@ final class StepSystem {
   static final String ARTEMIS = "artemis";
 
   private static final int BODY_BYTES = 1_024;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** How long the client waits for a reply that must not come. */
   private static final long LAST_LOOK_MILLIS = 20;
@@ -99,8 +99,7 @@ final class StepSystem {
     int replies = 0;
     try (JMSContext jms = clients.createContext(JMSContext.DUPS_OK_ACKNOWLEDGE);
         JMSConsumer consumer = replies(jms, load.usesTopics())) {
-      while (consumer.receive(replies < messages ? PATIENCE.toMillis() : LAST_LOOK_MILLIS)
-          != null) {
+      while (consumer.receive(replies < messages ? TIMEOUT.toMillis() : LAST_LOOK_MILLIS) != null) {
         replies++;
       }
     }
@@ -122,7 +121,7 @@ final class StepSystem {
     try {
       HttpResponse<String> answer =
           http.send(
-              HttpRequest.newBuilder(application.resolve(path)).timeout(PATIENCE).build(),
+              HttpRequest.newBuilder(application.resolve(path)).timeout(TIMEOUT).build(),
               HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() != 200) {
         throw new IllegalStateException(path + " has failed: " + answer.body());

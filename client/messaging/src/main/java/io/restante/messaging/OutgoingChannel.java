@@ -33,9 +33,9 @@ final class OutgoingChannel {
   private static final System.Logger LOG = System.getLogger(OutgoingChannel.class.getName());
 
   /** The limits of a request, and of the messages that wait for the next one. */
-  private static final int MOST_ITEMS = 100;
+  private static final int MAX_ITEMS = 100;
 
-  private static final int MOST_SIZE = 512 << 10;
+  private static final int MAX_SIZE = 512 << 10;
 
   private final String name;
   private final ItemSender sender;
@@ -101,7 +101,7 @@ final class OutgoingChannel {
       if (!closed) {
         waiting.add(next);
         waitingSize += next.item().size();
-        if (room.isDone() && (waiting.size() >= MOST_ITEMS || waitingSize >= MOST_SIZE)) {
+        if (room.isDone() && (waiting.size() >= MAX_ITEMS || waitingSize >= MAX_SIZE)) {
           room = new CompletableFuture<>();
         }
         if (!sending) {
@@ -124,14 +124,14 @@ final class OutgoingChannel {
     synchronized (this) {
       Set<String> ids = new HashSet<>();
       while (!waiting.isEmpty()
-          && batch.size() < MOST_ITEMS
+          && batch.size() < MAX_ITEMS
           && (batch.isEmpty() || fits(waiting.peek().item(), batch.get(0).item()))
           && ids.add(waiting.peek().item().id())) {
         batch.add(waiting.remove());
         waitingSize -= batch.get(batch.size() - 1).item().size();
       }
       sending = !batch.isEmpty();
-      freed = waitingSize < MOST_SIZE ? room : new CompletableFuture<>();
+      freed = waitingSize < MAX_SIZE ? room : new CompletableFuture<>();
     }
     // The stream may pass the next messages on this thread.
     freed.complete(null);
@@ -139,7 +139,7 @@ final class OutgoingChannel {
   }
 
   private static boolean fits(Item next, Item first) {
-    return next.resource().equals(first.resource()) && next.size() < MOST_SIZE;
+    return next.resource().equals(first.resource()) && next.size() < MAX_SIZE;
   }
 
   private void sendAll() {

@@ -24,8 +24,8 @@ import java.util.zip.ZipInputStream;
  */
 final class Archive {
   private static final int DEEPEST = 4;
-  private static final int MOST_ENTRIES = 500_000;
-  private static final long MOST_BYTES = 2L << 30;
+  private static final int MAX_ENTRIES = 500_000;
+  private static final long MAX_BYTES = 2L << 30;
   private static final Pattern NESTED = Pattern.compile("(?is).*[.][ejwrs]ar");
   private static final Pattern WANTED =
       Pattern.compile(
@@ -70,7 +70,7 @@ final class Archive {
     }
     // Each name of an entry is valid in this encoding. Those that are marked as UTF-8 are read so.
     try (ZipFile zip = new ZipFile(path.toFile(), StandardCharsets.ISO_8859_1)) {
-      for (ZipEntry entry : zip.stream().limit(MOST_ENTRIES + 1L).toList()) {
+      for (ZipEntry entry : zip.stream().limit(MAX_ENTRIES + 1L).toList()) {
         try (InputStream content = zip.getInputStream(entry)) {
           readEntry(name + "!/" + entry.getName(), content, 1);
         }
@@ -80,8 +80,7 @@ final class Archive {
 
   private void readFiles(Path root) throws IOException {
     try (Stream<Path> all = Files.walk(root)) {
-      for (Path file :
-          all.filter(Files::isRegularFile).limit(MOST_ENTRIES + 1L).sorted().toList()) {
+      for (Path file : all.filter(Files::isRegularFile).limit(MAX_ENTRIES + 1L).sorted().toList()) {
         try (InputStream content = Files.newInputStream(file)) {
           readEntry(Path.of(name).resolve(root.relativize(file)).toString(), content, 1);
         }
@@ -90,7 +89,7 @@ final class Archive {
   }
 
   private void readEntry(String entry, InputStream content, int depth) throws IOException {
-    if (++entries > MOST_ENTRIES || depth > DEEPEST) {
+    if (++entries > MAX_ENTRIES || depth > DEEPEST) {
       throw Failure.invalid(name + " has more than 500,000 entries, or 4 levels of archives.");
     }
     Counted counted = new Counted(content);
@@ -135,7 +134,7 @@ final class Archive {
         last = (last << Byte.SIZE) | Byte.toUnsignedInt(buffer[offset + i]);
         hasEnd |= last == END;
       }
-      if (bytes > MOST_BYTES) {
+      if (bytes > MAX_BYTES) {
         throw Failure.invalid(name + " unpacks to more than the limit of 2 GiB.");
       }
       return read;

@@ -36,7 +36,7 @@ record Element(
   static final int LARGEST_FILE = 16 << 20;
 
   private static final int DEEPEST = 100;
-  private static final int MOST_ELEMENTS = 200_000;
+  private static final int MAX_ELEMENTS = 200_000;
   private static final Pattern DECLARATION = Pattern.compile("\\A(\\s*+)<\\?xml\\s[^>]*>");
   private static final Pattern ENCODING =
       Pattern.compile("encoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)");
@@ -85,7 +85,7 @@ record Element(
   private static Element read(XMLStreamReader xml, String file, int depth, AtomicInteger count)
       throws XMLStreamException {
     String where = file + ":" + xml.getLocation().getLineNumber();
-    if (depth > DEEPEST || count.incrementAndGet() > MOST_ELEMENTS) {
+    if (depth > DEEPEST || count.incrementAndGet() > MAX_ELEMENTS) {
       throw Failure.invalid(where + ": The file has more than 100 levels or 200,000 elements.");
     }
     Map<String, String> attributes = new LinkedHashMap<>();

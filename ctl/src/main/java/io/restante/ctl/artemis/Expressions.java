@@ -17,7 +17,7 @@ final class Expressions {
   private static final int LONGEST = 10_000;
 
   /** It ends properties that refer to each other. */
-  private static final int MOST_STEPS = 100;
+  private static final int MAX_STEPS = 100;
 
   private final Map<String, String> properties = new HashMap<>();
   private final Map<String, String> environment;
@@ -67,7 +67,7 @@ final class Expressions {
   /** Returns a value, or nothing without a report. */
   Optional<String> resolved(String text) {
     String value = text;
-    for (int step = 0; step < MOST_STEPS && value.length() <= LONGEST; step++) {
+    for (int step = 0; step < MAX_STEPS && value.length() <= LONGEST; step++) {
       int start = value.indexOf("${");
       if (start < 0) {
         return Optional.of(value.strip());

@@ -26,10 +26,10 @@ record Translation(
   private static final long PAGED_MESSAGES = 10_000_000;
 
   private static final long PAGED_BYTES = 100L << 30;
-  private static final long MOST_ATTEMPTS = 1_000;
+  private static final long MAX_ATTEMPTS = 1_000;
 
   /** Artemis has no limit, so this is the greatest {@code maxMoves}. */
-  private static final long MOST_MOVES = 1_000;
+  private static final long MAX_MOVES = 1_000;
 
   /**
    * @param isTarget whether the queue gets dead or expired messages
@@ -41,7 +41,7 @@ record Translation(
     Optional<String> expiryQueue = target("expiry-address");
     expiryQueue.ifPresent(name -> fields.put("expiryQueue", name));
     if (isTarget && (expiryQueue.isPresent() || fields.containsKey("deadLetterQueue"))) {
-      fields.put("maxMoves", MOST_MOVES);
+      fields.put("maxMoves", MAX_MOVES);
     }
     expiryDelay()
         .filter(delay -> expiryQueue.isPresent() || mayDelete(delay, isTarget))
@@ -150,14 +150,14 @@ record Translation(
           value.subject(),
           "After a crash, prefetched messages count as delivered. With one attempt, they become dead letters although no MDB has seen them. Allow two attempts, or redrive them.");
     }
-    if (value.number() >= 1 && value.number() <= MOST_ATTEMPTS) {
+    if (value.number() >= 1 && value.number() <= MAX_ATTEMPTS) {
       return value.number();
     }
     report.problem(
         value.where(),
         value.subject(),
         "In Artemis, a number below 1 is no limit. Here, a message has at most 1,000 attempts, and is then a dead letter. Use a longer delay, or redrive it.");
-    return MOST_ATTEMPTS;
+    return MAX_ATTEMPTS;
   }
 
   private long usualLongest(Value delay) {

@@ -45,7 +45,7 @@ final class CheckCommand implements Action {
   private final List<JsonObject> inconsistent = new ArrayList<>();
   private long checked;
 
-  static final class Kinds extends Words {
+  static final class Kinds extends CompletionCandidates {
     Kinds() {
       super(KINDS);
     }

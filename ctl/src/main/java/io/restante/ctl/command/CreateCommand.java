@@ -60,7 +60,7 @@ final class CreateCommand implements Action {
       description = "A grant of a principal in the domain.")
   List<String> grants = new ArrayList<>();
 
-  static final class Kinds extends Words {
+  static final class Kinds extends CompletionCandidates {
     Kinds() {
       super(KINDS);
     }

@@ -65,7 +65,7 @@ final class DeleteCommand implements Action {
       description = "Also remove the name, subject, tokens and grants of a principal.")
   boolean erase;
 
-  static final class Kinds extends Words {
+  static final class Kinds extends CompletionCandidates {
     Kinds() {
       super(KINDS, "record", "latest", "connection");
     }

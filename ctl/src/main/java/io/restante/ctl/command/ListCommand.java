@@ -7,8 +7,8 @@ import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
@@ -278,7 +278,7 @@ final class ListCommand implements Action {
 
   private Supplier<Request> mailboxes(String domain) {
     // A cursor is bound to the time, so all pages need the same one.
-    Instant before = Moments.past("--seen-before", seenBefore);
+    Instant before = TimeArguments.past("--seen-before", seenBefore);
     String route = before == null ? "/domains/{}/mailboxes" : "/domains/{}/stale-mailboxes";
     return () -> Request.get(route, domain).query("seenBefore", before);
   }

@@ -44,7 +44,7 @@ class PauseCommand implements Action {
       footer = {"  restantectl resume group prices/billing", "  restantectl resume installation"})
   static final class Resume extends PauseCommand {}
 
-  static final class Kinds extends Words {
+  static final class Kinds extends CompletionCandidates {
     Kinds() {
       super(KINDS, "installation");
     }

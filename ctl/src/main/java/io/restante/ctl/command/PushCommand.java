@@ -4,8 +4,8 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Terminal;
@@ -68,7 +68,7 @@ final class PushCommand {
 
     @Option(
         names = "--call-timeout",
-        converter = Moments.Seconds.class,
+        converter = TimeArguments.Seconds.class,
         paramLabel = "SECONDS",
         description = "The limit of a call. Default: 30.")
     Integer timeoutSeconds;

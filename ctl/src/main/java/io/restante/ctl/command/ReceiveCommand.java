@@ -5,8 +5,8 @@ import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.content.Content;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
@@ -45,7 +45,7 @@ final class ReceiveCommand implements Action {
 
   @Option(
       names = "--wait",
-      converter = Moments.Seconds.class,
+      converter = TimeArguments.Seconds.class,
       paramLabel = "SECONDS",
       description = "How long to wait in total while there is no message. Default: 0.")
   int waitSeconds;

@@ -12,8 +12,8 @@ import io.restante.ctl.content.LineConverter;
 import io.restante.ctl.content.LineItems;
 import io.restante.ctl.content.LineSender;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Input;
@@ -252,8 +252,8 @@ final class SendCommand implements Action {
         .with("priority", priority)
         .with("fairnessKey", fairnessKey)
         .with("replaceKey", replaceKey)
-        .with("notBefore", Moments.future("--not-before", notBefore))
-        .with("expiresAt", Moments.future("--expires-at", expiresAt))
+        .with("notBefore", TimeArguments.future("--not-before", notBefore))
+        .with("expiresAt", TimeArguments.future("--expires-at", expiresAt))
         .with("contentType", contentType)
         .withJson("payload", payload(input));
   }

@@ -49,7 +49,7 @@ final class SetCommand implements Action {
       description = "Fields, as in a file of definitions.")
   Map<String, String> settings = new LinkedHashMap<>();
 
-  static final class Kinds extends Words {
+  static final class Kinds extends CompletionCandidates {
     Kinds() {
       super(KINDS);
     }

@@ -60,7 +60,7 @@ final class ShowCommand implements Action {
   @Option(names = "--raw", description = "Print only the bytes of a message or an event.")
   boolean raw;
 
-  static final class Kinds extends Words {
+  static final class Kinds extends CompletionCandidates {
     Kinds() {
       super(KINDS, "message", "event", "record");
     }

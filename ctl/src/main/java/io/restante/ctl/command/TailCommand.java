@@ -6,8 +6,8 @@ import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import java.time.Duration;
@@ -71,7 +71,7 @@ final class TailCommand implements Action {
     Request request =
         from == null
             ? read(topic).query("after", after == null ? start(session.api(), topic) : after)
-            : read(topic).query("from", Moments.past("--from", from));
+            : read(topic).query("from", TimeArguments.past("--from", from));
     long left = max;
     while (true) {
       JsonObject page = session.api().call(request.query("limit", Math.min(PAGE, left)));

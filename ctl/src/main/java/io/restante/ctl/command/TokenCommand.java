@@ -4,8 +4,8 @@ import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import picocli.CommandLine.Command;
@@ -42,7 +42,7 @@ final class TokenCommand {
     public ExitCode run(Session session) {
       JsonObject body =
           JsonObject.of("label", label)
-              .with("expiresAt", Moments.future("--expires-at", expiresAt));
+              .with("expiresAt", TimeArguments.future("--expires-at", expiresAt));
       String id = session.api().principalId(principal);
       JsonObject issued = session.api().call(Request.post("/principals/{}/tokens", id).body(body));
       session

@@ -13,8 +13,9 @@ import java.util.List;
  * @param present null for a creation
  * @param obstacle why the step cannot be made now, or null
  */
-record Change(Definition wanted, Present present, List<Difference> differences, String obstacle) {
-  static Change deletion(Present present, String obstacle) {
+record Change(
+    Definition wanted, ExistingResource present, List<Difference> differences, String obstacle) {
+  static Change deletion(ExistingResource present, String obstacle) {
     return new Change(null, present, List.of(), obstacle);
   }
 

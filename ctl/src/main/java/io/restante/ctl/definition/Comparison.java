@@ -19,7 +19,7 @@ final class Comparison {
    * @param present null if the thing does not exist
    * @param removes whether grants and a subject that the file lacks are removed
    */
-  static List<Difference> of(Definition wanted, Present present, boolean removes) {
+  static List<Difference> of(Definition wanted, ExistingResource present, boolean removes) {
     Map<String, Object> has = present == null ? Map.of() : present.settings();
     Map<String, Object> wants = wanted.settings();
     Set<String> replaced = replacedFields(wanted, has, removes);

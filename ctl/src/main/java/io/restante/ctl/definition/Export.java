@@ -41,12 +41,12 @@ public final class Export {
           "messageGroups",
           "false");
 
-  private final Map<Section, List<Present>> sections;
+  private final Map<Section, List<ExistingResource>> sections;
 
   private final Omitted omitted;
   private final Set<String> variables = new TreeSet<>();
 
-  private Export(Collection<Present> things, Omitted omitted) {
+  private Export(Collection<ExistingResource> things, Omitted omitted) {
     this.omitted = omitted;
     sections =
         things.stream()
@@ -65,8 +65,8 @@ public final class Export {
   public static Map<String, Object> document(
       Api api, Terminal terminal, String domain, Parts parts) {
     Installation server = new Installation(api, terminal, parts.omitted());
-    Collection<Present> things = server.whole(domain);
-    for (Present thing : List.copyOf(things)) {
+    Collection<ExistingResource> things = server.whole(domain);
+    for (ExistingResource thing : List.copyOf(things)) {
       if (parts.items()
           && !parts.omitted().kinds().contains(Kind.SCHEDULE)
           && thing.address().kind() == Kind.SCHEDULE
@@ -105,7 +105,7 @@ public final class Export {
           "To create its pushes, apply needs these variables: "
               + String.join(", ", export.variables));
     }
-    if (things.stream().anyMatch(Present::isEnrolled)) {
+    if (things.stream().anyMatch(ExistingResource::isEnrolled)) {
       terminal.note("Enrolled devices and their mailboxes are left out. A prune keeps them.");
     }
     if (parts.omitted().devices() && document.containsKey("principals")) {
@@ -114,7 +114,7 @@ public final class Export {
     return document;
   }
 
-  private static Section section(Present thing) {
+  private static Section section(ExistingResource thing) {
     Address address = thing.address();
     return address.kind() == Kind.FORWARD || address.kind() == Kind.PUSH
         ? new Section(address.kind(), address.names())
@@ -129,7 +129,7 @@ public final class Export {
     return members;
   }
 
-  private Map<String, Object> fields(Present thing) {
+  private Map<String, Object> fields(ExistingResource thing) {
     Map<String, Object> fields = new LinkedHashMap<>(thing.settings());
     List<String> names = thing.address().names();
     fields

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Collects the errors of a file, so that one run shows them all. */
 final class FileErrors {
-  private static final int MOST_SHOWN = 50;
+  private static final int MAX_SHOWN = 50;
 
   private final String source;
   private final List<YamlException> errors = new ArrayList<>();
@@ -50,7 +50,7 @@ final class FileErrors {
             .map(error -> place(source, error.line()) + error.getMessage())
             .distinct()
             .toList();
-    List<String> lines = new ArrayList<>(all.subList(0, Math.min(MOST_SHOWN, all.size())));
+    List<String> lines = new ArrayList<>(all.subList(0, Math.min(MAX_SHOWN, all.size())));
     if (source != null) {
       lines.add(source + " has " + Texts.count(all.size(), "error") + ". Nothing was changed.");
     }

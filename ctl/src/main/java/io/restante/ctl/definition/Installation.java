@@ -26,7 +26,7 @@ final class Installation {
   private final Api api;
   private final Terminal terminal;
   private final Omitted omitted;
-  private final Map<Address, Present> things = new TreeMap<>();
+  private final Map<Address, ExistingResource> things = new TreeMap<>();
   private final Set<Section> listed = new HashSet<>();
 
   /**
@@ -39,7 +39,7 @@ final class Installation {
   }
 
   /** Reads one domain, or with null all domains and the principals. */
-  Collection<Present> whole(String only) {
+  Collection<ExistingResource> whole(String only) {
     for (String domain : only == null ? domainNames() : List.of(only)) {
       add(Address.of(Kind.DOMAIN, domain), JsonObject.EMPTY);
       Section.OF_DOMAIN.stream()
@@ -133,7 +133,7 @@ final class Installation {
             ? principals()
             : api.pages(() -> owner.get('/' + kind.plural()), kind.plural());
     for (JsonObject state : states) {
-      Present thing = add(section.address(state.text(kind.nameField())), state);
+      ExistingResource thing = add(section.address(state.text(kind.nameField())), state);
       if (kind == Kind.TOPIC && thing.count("groups") > 0) {
         list(new Section(Kind.GROUP, thing.address().names()));
       }
@@ -183,7 +183,7 @@ final class Installation {
   }
 
   /** Adds the item to a schedule. Returns why it cannot, such as a missing grant. */
-  Optional<String> addItem(Present schedule) {
+  Optional<String> addItem(ExistingResource schedule) {
     try {
       JsonObject item = api.call(schedule.address().get("/item"));
       Optional<String> fault =
@@ -200,7 +200,7 @@ final class Installation {
     }
   }
 
-  private void addGrants(Present thing) {
+  private void addGrants(ExistingResource thing) {
     if (thing.address().kind() == Kind.PRINCIPAL) {
       JsonObject state = thing.state();
       JsonObject grants =
@@ -218,8 +218,8 @@ final class Installation {
     }
   }
 
-  private Present add(Address address, JsonObject state) {
-    Present thing = Present.of(address, state);
+  private ExistingResource add(Address address, JsonObject state) {
+    ExistingResource thing = ExistingResource.of(address, state);
     things.put(address, thing);
     terminal.progress("Read " + things.size() + " definitions, last " + address + ".");
     return thing;

@@ -27,12 +27,12 @@ final class Items {
   private Items() {}
 
   /** Returns the item for an export, if the caller could read it. */
-  static Optional<Map<String, Object>> of(Present schedule) {
+  static Optional<Map<String, Object>> of(ExistingResource schedule) {
     return Optional.ofNullable(schedule.state().object(FIELD)).map(Items::plain);
   }
 
   /** Returns true if the server is known to have the item of the file. */
-  static boolean isStored(Definition wanted, Present present) {
+  static boolean isStored(Definition wanted, ExistingResource present) {
     Optional<Map<String, Object>> stored = present == null ? Optional.empty() : of(present);
     if (stored.isEmpty()) {
       return false;

@@ -116,7 +116,7 @@ public final class Plan {
   }
 
   private void compare(Definition wanted, Snapshot server, Mode mode) {
-    Present present = server.get(wanted.address());
+    ExistingResource present = server.get(wanted.address());
     boolean isPush = wanted.address().kind() == Kind.PUSH;
     List<Difference> differences =
         isPush
@@ -149,7 +149,7 @@ public final class Plan {
               differences,
               Validation.lacksItem(wanted, present)
                   ? "The file lacks the content of its item. Add it to the field send."
-                  : Obstacles.ofChange(change)));
+                  : ChangePreconditions.ofChange(change)));
     }
   }
 
@@ -161,7 +161,7 @@ public final class Plan {
   }
 
   /** The caller may have signed in with its subject, so a new subject could lock it out too. */
-  private List<Difference> keepingAccess(Present caller, List<Difference> all) {
+  private List<Difference> keepingAccess(ExistingResource caller, List<Difference> all) {
     List<Difference> harmless =
         all.stream().filter(d -> d.from() == null || d.field().equals("kind")).toList();
     if (harmless.size() < all.size()) {

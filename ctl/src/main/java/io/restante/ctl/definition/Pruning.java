@@ -30,13 +30,13 @@ final class Pruning {
   }
 
   /** Returns the things that the file lacks, in the order in which they can be deleted. */
-  List<Present> extras() {
+  List<ExistingResource> extras() {
     return server.things().values().stream()
         .filter(thing -> !thing.isUnmanaged() && !server.isCaller(thing))
         .filter(thing -> !thing.address().equals(APPLICATIONS))
         .filter(thing -> !kept.has(thing.address(), thing.state()))
         .filter(thing -> file.covers(thing.address()) && !file.has(thing.address()))
-        .sorted(Comparator.comparing(Present::address).reversed())
+        .sorted(Comparator.comparing(ExistingResource::address).reversed())
         .toList();
   }
 
@@ -49,25 +49,27 @@ final class Pruning {
   }
 
   List<Change> deletions() {
-    List<Present> extras = extras();
-    extras.forEach(thing -> keep(thing.address(), Obstacles.content(thing)));
-    Set<Address> gone = extras.stream().map(Present::address).collect(Collectors.toSet());
+    List<ExistingResource> extras = extras();
+    extras.forEach(thing -> keep(thing.address(), ChangePreconditions.content(thing)));
+    Set<Address> gone = extras.stream().map(ExistingResource::address).collect(Collectors.toSet());
     Map<String, Address> principals =
         extras.stream()
             .filter(thing -> thing.address().kind() == Kind.PRINCIPAL)
-            .collect(Collectors.toMap(p -> p.state().text("principalId"), Present::address));
+            .collect(
+                Collectors.toMap(p -> p.state().text("principalId"), ExistingResource::address));
     // A thing that stays keeps others, and these may keep further ones.
     int known;
     do {
       known = obstacles.size();
-      for (Present thing : server.things().values()) {
+      for (ExistingResource thing : server.things().values()) {
         keepForThing(thing, gone, principals);
       }
     } while (obstacles.size() > known);
     return extras.stream().map(t -> Change.deletion(t, obstacles.get(t.address()))).toList();
   }
 
-  private void keepForThing(Present thing, Set<Address> gone, Map<String, Address> principals) {
+  private void keepForThing(
+      ExistingResource thing, Set<Address> gone, Map<String, Address> principals) {
     Address address = thing.address();
     boolean isPart = List.of(Kind.FORWARD, Kind.PUSH, Kind.GROUP).contains(address.kind());
     if (isPart && gone.contains(address.parent()) && obstacles.containsKey(address.parent())) {

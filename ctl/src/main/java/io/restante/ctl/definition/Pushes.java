@@ -32,7 +32,8 @@ final class Pushes {
    *
    * @param present null if the push does not exist
    */
-  static List<Difference> compare(Definition wanted, Present present, boolean writesSecrets) {
+  static List<Difference> compare(
+      Definition wanted, ExistingResource present, boolean writesSecrets) {
     JsonObject state = present == null ? JsonObject.EMPTY : present.state();
     List<Difference> differences = new ArrayList<>();
     String url = url(wanted, state);
@@ -67,7 +68,7 @@ final class Pushes {
    */
   static JsonObject body(Change change) {
     Map<String, Object> wants = change.wanted().settings();
-    Present present = change.present();
+    ExistingResource present = change.present();
     JsonObject state = present == null ? JsonObject.EMPTY : present.state();
     Map<String, Object> body = new HashMap<>();
     PLAIN.forEach(
@@ -107,7 +108,7 @@ final class Pushes {
    *
    * @param taken the variables that the export has. Two values never share one
    */
-  static Map<String, Object> exported(Present push, Set<String> taken) {
+  static Map<String, Object> exported(ExistingResource push, Set<String> taken) {
     Map<String, Object> fields = new LinkedHashMap<>(push.settings());
     String url = push.state().text(URL);
     if (url == null || !url.equals(shown(url))) {
@@ -121,7 +122,8 @@ final class Pushes {
     return fields;
   }
 
-  private static Map<String, String> variable(Present push, String what, Set<String> taken) {
+  private static Map<String, String> variable(
+      ExistingResource push, String what, Set<String> taken) {
     String usual =
         ("PUSH_" + push.address().path() + '_' + what)
             .toUpperCase(Locale.ROOT)

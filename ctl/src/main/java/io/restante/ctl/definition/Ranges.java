@@ -34,7 +34,7 @@ final class Ranges {
    * @param present null if the thing does not exist
    * @throws ValidationFailedException if the server would refuse the settings
    */
-  static void check(Definition wanted, Present present) {
+  static void check(Definition wanted, ExistingResource present) {
     Map<String, Object> merged = new HashMap<>(present == null ? Map.of() : present.settings());
     // The server drops this field itself if the retention changes.
     merged.remove("defaultTtlSeconds");

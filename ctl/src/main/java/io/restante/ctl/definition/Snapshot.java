@@ -8,13 +8,13 @@ import java.util.Map;
  *
  * @param callerId the principal of the token
  */
-record Snapshot(Map<Address, Present> things, String callerId) {
+record Snapshot(Map<Address, ExistingResource> things, String callerId) {
   /** Returns null if the thing does not exist. */
-  Present get(Address address) {
+  ExistingResource get(Address address) {
     return things.get(address);
   }
 
-  boolean isCaller(Present thing) {
+  boolean isCaller(ExistingResource thing) {
     return callerId.equals(thing.state().text("principalId"));
   }
 }

@@ -38,7 +38,7 @@ final class Validation {
   }
 
   private void check(Definition wanted) {
-    Present present = server.get(wanted.address());
+    ExistingResource present = server.get(wanted.address());
     try {
       Ranges.check(wanted, present);
       switch (wanted.address().kind()) {
@@ -74,14 +74,14 @@ final class Validation {
   }
 
   /** Returns true for a new schedule or target without an item, as an export may have it. */
-  static boolean lacksItem(Definition wanted, Present present) {
+  static boolean lacksItem(Definition wanted, ExistingResource present) {
     return wanted.address().kind() == Kind.SCHEDULE
         && wanted.settings().containsKey("send")
         && !wanted.hasItem()
         && (present == null || !present.targets().equals(wanted.targets()));
   }
 
-  private void schedule(Definition wanted, Present present) {
+  private void schedule(Definition wanted, ExistingResource present) {
     long plans = Comparison.PLANS.stream().filter(wanted.settings()::containsKey).count();
     require(plans <= 1, "cron, every and at", "exclude each other");
     require(plans == 1 || present != null, "cron, every or at", "is required");

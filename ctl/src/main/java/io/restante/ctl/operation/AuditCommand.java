@@ -4,8 +4,8 @@ import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import java.time.Instant;
 import java.util.HashMap;
@@ -69,8 +69,8 @@ public final class AuditCommand implements Action {
   @Override
   public ExitCode run(Session session) {
     Session.requireRange("--limit", limit, 1, Integer.MAX_VALUE);
-    Instant from = Moments.past("--since", since);
-    Instant to = Moments.past("--before", before);
+    Instant from = TimeArguments.past("--since", since);
+    Instant to = TimeArguments.past("--before", before);
     Api api = session.api();
     String principalId = principal == null ? null : api.principalId(principal);
     String path = resource == null ? null : path(api);

@@ -3,8 +3,8 @@ package io.restante.ctl.operation;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Texts;
 import java.util.List;
@@ -111,21 +111,21 @@ public final class InboxCommand {
     @Option(
         names = "--completed",
         paramLabel = "AGE",
-        converter = Moments.Seconds.class,
+        converter = TimeArguments.Seconds.class,
         description = "Completed messages of this age.")
     Integer completed;
 
     @Option(
         names = "--incomplete",
         paramLabel = "AGE",
-        converter = Moments.Seconds.class,
+        converter = TimeArguments.Seconds.class,
         description = "Open messages whose last failure has this age.")
     Integer incomplete;
 
     @Option(
         names = "--dead",
         paramLabel = "AGE",
-        converter = Moments.Seconds.class,
+        converter = TimeArguments.Seconds.class,
         description = "Dead messages of this age.")
     Integer dead;
 

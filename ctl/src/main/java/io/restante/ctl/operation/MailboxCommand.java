@@ -4,8 +4,8 @@ import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Texts;
 import picocli.CommandLine.Command;
@@ -107,7 +107,7 @@ public final class MailboxCommand {
     @Parameters(
         index = "1",
         paramLabel = "LIFE",
-        converter = Moments.Seconds.class,
+        converter = TimeArguments.Seconds.class,
         description = "Counted from when each envelope was accepted.")
     int seconds;
 
@@ -144,7 +144,7 @@ public final class MailboxCommand {
         names = "--older-than",
         required = true,
         paramLabel = "LENGTH",
-        converter = Moments.Seconds.class,
+        converter = TimeArguments.Seconds.class,
         description = "Such as 30d.")
     int seconds;
 

@@ -6,8 +6,8 @@ import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Texts;
@@ -65,7 +65,7 @@ public final class PurgeCommand implements Action {
       throw Failure.invalid(
           "--before is only for queues. --through and --force are only for topics.");
     }
-    Instant until = Moments.past("--before", before);
+    Instant until = TimeArguments.past("--before", before);
     if (dryRun) {
       long count = count(address, until, session.api());
       session.result(

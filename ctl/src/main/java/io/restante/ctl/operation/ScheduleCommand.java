@@ -4,8 +4,8 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Texts;
 import picocli.CommandLine.Command;
@@ -60,8 +60,8 @@ public final class ScheduleCommand {
     public ExitCode run(Session session) {
       Address schedule = session.address(name, Kind.SCHEDULE);
       JsonObject body =
-          JsonObject.of("from", Moments.past("--from", from))
-              .with("to", Moments.past("--to", to))
+          JsonObject.of("from", TimeArguments.past("--from", from))
+              .with("to", TimeArguments.past("--to", to))
               .with("dryRun", dryRun);
       JsonObject answer;
       long sent = 0;

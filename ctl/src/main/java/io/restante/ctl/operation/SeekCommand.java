@@ -4,8 +4,8 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import java.util.stream.Stream;
@@ -53,7 +53,7 @@ public final class SeekCommand implements Action {
       throw Failure.invalid("Name the place with one of --after, --time, --beginning and --end.");
     }
     Address group = session.address(name, Kind.GROUP);
-    Object place = JsonObject.of("after", after).with("time", Moments.past("--time", time));
+    Object place = JsonObject.of("after", after).with("time", TimeArguments.past("--time", time));
     if (beginning || end) {
       place = end ? "END" : "BEGINNING";
     }

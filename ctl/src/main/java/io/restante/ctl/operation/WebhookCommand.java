@@ -4,8 +4,8 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
-import io.restante.ctl.session.Moments;
 import io.restante.ctl.session.Session;
+import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class WebhookCommand {
     @Option(
         names = "--delay",
         paramLabel = "LENGTH",
-        converter = Moments.Seconds.class,
+        converter = TimeArguments.Seconds.class,
         description = "Call only if an envelope is still pending after this time. Default: 0.")
     Integer delaySeconds;
 

@@ -57,7 +57,7 @@ public final class Root {
 
   @Option(
       names = "--timeout",
-      converter = Moments.Seconds.class,
+      converter = TimeArguments.Seconds.class,
       paramLabel = "SECONDS",
       scope = ScopeType.INHERIT,
       description = "The time for a request. Default: 30.")

@@ -17,7 +17,7 @@ class PlanTest {
   private static final String GRANTS =
       "'grants':[{'domain':'main','capability':'admin','resource':'*'}],'kind':'OPERATOR'";
 
-  private final Map<Address, Present> server = new TreeMap<>();
+  private final Map<Address, ExistingResource> server = new TreeMap<>();
 
   @BeforeEach
   void addTheDomain() {
@@ -156,7 +156,8 @@ class PlanTest {
   private void has(Kind kind, String path, String fields) {
     Address address = Address.of(kind, path.split("/", -1));
     server.put(
-        address, Present.of(address, JsonObject.parse('{' + fields.replace('\'', '"') + '}')));
+        address,
+        ExistingResource.of(address, JsonObject.parse('{' + fields.replace('\'', '"') + '}')));
   }
 
   private Plan plan(String sections, boolean prune) {

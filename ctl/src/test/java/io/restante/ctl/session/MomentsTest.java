@@ -20,19 +20,19 @@ class MomentsTest {
   })
   void lengthCountsBackOrOn(String text, int seconds) {
     Instant before = Instant.now().minusSeconds(1);
-    Instant past = Moments.past("--since", text);
-    Instant future = Moments.future("--not-before", text);
+    Instant past = TimeArguments.past("--since", text);
+    Instant future = TimeArguments.future("--not-before", text);
     Instant after = Instant.now().plusSeconds(1);
 
     assertThat(past.plusSeconds(seconds)).isBetween(before, after);
     assertThat(future.minusSeconds(seconds)).isBetween(before, after);
-    assertThat(new Moments.Seconds().convert(text)).isEqualTo(seconds);
+    assertThat(new TimeArguments.Seconds().convert(text)).isEqualTo(seconds);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"10", "1.5h", "10M", "yesterday", ""})
   void otherTextsAreRefusedWithExamples(String text) {
-    assertThatThrownBy(() -> Moments.past("--since", text))
+    assertThatThrownBy(() -> TimeArguments.past("--since", text))
         .hasMessageContainingAll("--since", "10m");
   }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class InterleavingsTest extends NodeCase {
   private static final long SEED = Long.getLong("restante.test.seed", 1);
   private static final int RUNS = 100;
-  private static final int MOST_EVENTS = 80;
+  private static final int MAX_EVENTS = 80;
 
   @Test
   void eachLeaseIsSettledAndOnlyAcceptedMessagesAreAcknowledged() {
@@ -72,7 +72,7 @@ class InterleavingsTest extends NodeCase {
       source.add(random.nextInt(60));
       commands.hold(Commands.Kind.values());
       peer.receiveFrom(0, source.path(), 0);
-      for (int events = random.nextInt(MOST_EVENTS); events > 0; events--) {
+      for (int events = random.nextInt(MAX_EVENTS); events > 0; events--) {
         if (random.nextInt(4) == 0) {
           threads.together(
               () -> {

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 final class Waiting {
 
   private static final long PAUSE_MILLIS = 50;
-  private static final int MOST_ROUNDS = 20;
+  private static final int MAX_ROUNDS = 20;
 
   private Waiting() {}
 
@@ -30,7 +30,7 @@ final class Waiting {
    */
   static boolean whileProgress(Duration limit, LongSupplier steps, BooleanSupplier condition) {
     long done = 0;
-    for (int round = 0; round < MOST_ROUNDS; round++) {
+    for (int round = 0; round < MAX_ROUNDS; round++) {
       if (until(limit, condition)) {
         return true;
       }

@@ -18,7 +18,7 @@ import org.jboss.logging.Logger;
  */
 final class StoppingServer implements ServletContextListener {
   private static final Logger LOG = Logger.getLogger(StoppingServer.class);
-  private static final int MOST_HANDLERS = 20;
+  private static final int MAX_HANDLERS = 20;
 
   private final String contextPath;
   private final HttpHandler refusal;
@@ -62,7 +62,7 @@ final class StoppingServer implements ServletContextListener {
   private static CanonicalPathHandler findFront(HttpHandler root)
       throws ReflectiveOperationException {
     HttpHandler handler = root;
-    for (int i = 0; i < MOST_HANDLERS && !(handler instanceof CanonicalPathHandler); i++) {
+    for (int i = 0; i < MAX_HANDLERS && !(handler instanceof CanonicalPathHandler); i++) {
       handler = next(handler);
     }
     return (CanonicalPathHandler) handler;

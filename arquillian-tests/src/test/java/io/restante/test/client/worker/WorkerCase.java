@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** A domain and a client for one test, with a record of the events of the client. */
 abstract class WorkerCase {
-  static final Duration PATIENCE = Duration.ofMinutes(1);
+  static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** No test lasts until such a lease is renewed or expires. */
   static final Duration LONG_LEASE = Duration.ofMinutes(5);
@@ -83,7 +83,7 @@ abstract class WorkerCase {
 
   static void eventually(ThrowingRunnable assertion) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))
         .untilAsserted(assertion);

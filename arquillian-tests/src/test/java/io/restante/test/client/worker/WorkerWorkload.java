@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.restante.client.RestanteClient;
 import io.restante.client.request.AtomicCommand;
 import io.restante.client.worker.ReceivedMessage;
-import io.restante.test.durability.Supply;
+import io.restante.test.durability.BackgroundProducer;
 import io.restante.test.durability.Workload;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OwnServer;
@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class WorkerWorkload implements Workload {
   private static final int WORKERS = 16;
-  private static final Duration PATIENCE = Duration.ofMinutes(Soak.size(4, 15));
+  private static final Duration TIMEOUT = Duration.ofMinutes(Soak.size(4, 15));
   private static final List<Fault> FAULTS =
       List.of(
           Fault.CUT_BEFORE_REQUEST,
@@ -42,7 +42,7 @@ public final class WorkerWorkload implements Workload {
   private final int runsBeforeAKill;
   private final RestQueue queue;
   private final RestTopic effects;
-  private final Supply supply;
+  private final BackgroundProducer supply;
   private final AtomicInteger runs = new AtomicInteger();
   private FaultProxy proxy;
   private RestanteClient client;
@@ -53,7 +53,7 @@ public final class WorkerWorkload implements Workload {
     TestDomain domain = TestDomain.newDomain(server.admin(0));
     queue = RestQueue.in(domain, Map.of("maxAttempts", 1_000));
     effects = RestTopic.in(domain, Map.of());
-    supply = new Supply(queue);
+    supply = new BackgroundProducer(queue);
   }
 
   @Override
@@ -83,7 +83,7 @@ public final class WorkerWorkload implements Workload {
   public void verify() {
     List<String> sent = supply.finish();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .untilAsserted(() -> assertThat(queue.counter("storedMessages")).isZero());
     close();

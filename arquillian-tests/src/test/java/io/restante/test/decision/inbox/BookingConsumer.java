@@ -17,7 +17,7 @@ public abstract class BookingConsumer {
   public void onMessage(Message message) {
     InboxGuarded guarded = getClass().getAnnotation(InboxGuarded.class);
     try {
-      Moments.book(
+      TransactionHooks.book(
           guarded.datasource(), guarded.scope() + ":" + message.getStringProperty("orderId"));
     } catch (JMSException e) {
       throw new IllegalStateException(e);
@@ -25,8 +25,8 @@ public abstract class BookingConsumer {
     Runnable hold = () -> Gates.pass(guarded.scope());
     switch (String.valueOf(HOLDS.remove(guarded.scope()))) {
       case "handler" -> hold.run();
-      case "reserved" -> Moments.whenReserved(hold);
-      case "committed" -> Moments.whenCommitted(hold);
+      case "reserved" -> TransactionHooks.whenReserved(hold);
+      case "committed" -> TransactionHooks.whenCommitted(hold);
       default -> {}
     }
   }

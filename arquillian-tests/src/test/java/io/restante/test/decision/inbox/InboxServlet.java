@@ -58,7 +58,7 @@ public class InboxServlet extends HttpServlet {
       case "commit" -> transaction.commit();
       case "with" ->
           inbox.commitWith(
-              Moments.lookUp(DataSource.class, Moments.DATASOURCES + words[1]),
+              TransactionHooks.lookUp(DataSource.class, TransactionHooks.DATASOURCES + words[1]),
               Duration.ofSeconds(words.length > 2 ? Integer.parseInt(words[2]) : 0));
       case "claim" -> results.add(inbox.claim(SCOPE, message(words[1])));
       case "complete" -> inbox.complete(SCOPE, new MessageId(words[1]));
@@ -70,11 +70,11 @@ public class InboxServlet extends HttpServlet {
                   .map(found -> found.completedAt() == null ? "open" : "completed")
                   .orElse("absent"));
       case "check" -> inbox.checkFeatures();
-      case "row" -> Moments.book(Moments.DATASOURCES + words[1], words[2]);
+      case "row" -> TransactionHooks.book(TransactionHooks.DATASOURCES + words[1], words[2]);
       case "handler" -> Gates.pass(words[1]);
-      case "reserved" -> Moments.whenReserved(() -> Gates.pass(words[1]));
-      case "committed" -> Moments.whenCommitted(() -> Gates.pass(words[1]));
-      case "abort" -> Moments.whenReserved(Moments.registry()::setRollbackOnly);
+      case "reserved" -> TransactionHooks.whenReserved(() -> Gates.pass(words[1]));
+      case "committed" -> TransactionHooks.whenCommitted(() -> Gates.pass(words[1]));
+      case "abort" -> TransactionHooks.whenReserved(TransactionHooks.registry()::setRollbackOnly);
       case "hold" -> BookingConsumer.HOLDS.put(words[1], words[2]);
       case "open" -> Gates.open(words[1]);
       case "waiting" -> results.addAll(Gates.waiting());
@@ -85,7 +85,7 @@ public class InboxServlet extends HttpServlet {
 
   private static void send(String queue, int from, int until) {
     ConnectionFactory factory =
-        Moments.lookUp(
+        TransactionHooks.lookUp(
             ConnectionFactory.class,
             queue.equals("Restante") ? "java:/restante/ConnectionFactory" : "java:/JmsXA");
     try (JMSContext jms = factory.createContext()) {

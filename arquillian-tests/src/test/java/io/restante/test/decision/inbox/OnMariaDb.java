@@ -13,5 +13,8 @@ import jakarta.jms.MessageListener;
       @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
     })
 @Interceptors(InboxGuard.class)
-@InboxGuarded(scope = "MariaDb", id = "orderId", datasource = Moments.DATASOURCES + "MariaDb")
+@InboxGuarded(
+    scope = "MariaDb",
+    id = "orderId",
+    datasource = TransactionHooks.DATASOURCES + "MariaDb")
 public class OnMariaDb extends BookingConsumer implements MessageListener {}

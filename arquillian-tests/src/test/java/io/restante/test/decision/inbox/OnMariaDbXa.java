@@ -13,5 +13,8 @@ import jakarta.jms.MessageListener;
       @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
     })
 @Interceptors(InboxGuard.class)
-@InboxGuarded(scope = "MariaDbXa", id = "orderId", datasource = Moments.DATASOURCES + "MariaDbXa")
+@InboxGuarded(
+    scope = "MariaDbXa",
+    id = "orderId",
+    datasource = TransactionHooks.DATASOURCES + "MariaDbXa")
 public class OnMariaDbXa extends BookingConsumer implements MessageListener {}

@@ -13,5 +13,8 @@ import jakarta.jms.MessageListener;
       @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
     })
 @Interceptors(InboxGuard.class)
-@InboxGuarded(scope = "Postgres", id = "orderId", datasource = Moments.DATASOURCES + "Postgres")
+@InboxGuarded(
+    scope = "Postgres",
+    id = "orderId",
+    datasource = TransactionHooks.DATASOURCES + "Postgres")
 public class OnPostgres extends BookingConsumer implements MessageListener {}

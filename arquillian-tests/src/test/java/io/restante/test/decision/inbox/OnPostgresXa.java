@@ -13,5 +13,8 @@ import jakarta.jms.MessageListener;
       @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "4")
     })
 @Interceptors(InboxGuard.class)
-@InboxGuarded(scope = "PostgresXa", id = "orderId", datasource = Moments.DATASOURCES + "PostgresXa")
+@InboxGuarded(
+    scope = "PostgresXa",
+    id = "orderId",
+    datasource = TransactionHooks.DATASOURCES + "PostgresXa")
 public class OnPostgresXa extends BookingConsumer implements MessageListener {}

@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The words that an argument can be, for the help and the completion. */
-abstract class Words implements Iterable<String> {
+abstract class CompletionCandidates implements Iterable<String> {
   private final List<String> all;
 
-  Words(List<Kind> kinds, String... more) {
+  CompletionCandidates(List<Kind> kinds, String... more) {
     all = Stream.concat(kinds.stream().map(Kind::word), Stream.of(more)).toList();
   }
 

@@ -7,20 +7,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 /** A producer that keeps messages in a queue, so that its consumers have work at any moment. */
-public final class Supply implements AutoCloseable {
+public final class BackgroundProducer implements AutoCloseable {
   private final RestQueue queue;
   private final int batch;
   private final Clients producer = new Clients();
   private final List<String> sent = new CopyOnWriteArrayList<>();
 
-  public Supply(RestQueue queue) {
+  public BackgroundProducer(RestQueue queue) {
     this(queue, 48);
   }
 
   /**
    * @param batch the number of messages that it sends when less than half as many are left
    */
-  public Supply(RestQueue queue, int batch) {
+  public BackgroundProducer(RestQueue queue, int batch) {
     this.queue = queue;
     this.batch = batch;
   }

@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
  * @param settings in the form in which the reader returns them, so that the two can be compared
  * @param state the whole answer, with the counters
  */
-record Present(Address address, Map<String, Object> settings, JsonObject state) {
+record ExistingResource(Address address, Map<String, Object> settings, JsonObject state) {
   private static final Set<String> TIMES = Set.of("at", "from", "until");
   private static final Pattern TEMPORARY =
       Pattern.compile("tmp\\.([0-9a-f]{8}-[0-9a-f-]{27}|.*~\\w+)|" + JmsNames.DELAYED_EVENTS);
 
-  static Present of(Address address, JsonObject state) {
+  static ExistingResource of(Address address, JsonObject state) {
     Map<String, Object> settings = new LinkedHashMap<>();
     for (String field : Fields.of(address.kind()).keySet()) {
       if (state.has(field)) {
@@ -31,7 +31,7 @@ record Present(Address address, Map<String, Object> settings, JsonObject state) 
       }
     }
     settings.remove("prefix", "");
-    return new Present(address, settings, state);
+    return new ExistingResource(address, settings, state);
   }
 
   /** Returns a counter, which is 0 if it is absent. */
@@ -89,7 +89,7 @@ record Present(Address address, Map<String, Object> settings, JsonObject state) 
       return sorted;
     }
     return value instanceof List<?> items
-        ? Shapes.sorted(items.stream().map(Present::canonical).toList())
+        ? Shapes.sorted(items.stream().map(ExistingResource::canonical).toList())
         : value;
   }
 }

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Singleton
 @Lock(LockType.READ)
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-public class Trouble {
+public class OrderFailures {
   /** The pause before the broker delivers a refused order again. */
   public static final Duration REDELIVERY = Duration.ofSeconds(1);
 

@@ -11,10 +11,10 @@ import javax.sql.DataSource;
 
 /** What the servlet and the MDBs do in the thread's transaction. */
 @SuppressWarnings("BanJNDI") // The tests choose the names.
-final class Moments {
+final class TransactionHooks {
   static final String DATASOURCES = "java:jboss/datasources/";
 
-  private Moments() {}
+  private TransactionHooks() {}
 
   static <T> T lookUp(Class<T> type, String name) {
     try {

@@ -3,12 +3,12 @@ package io.restante.ctl.definition;
 import io.restante.ctl.terminal.Texts;
 
 /** Finds the changes that the state of a resource does not allow now. None of them is forced. */
-final class Obstacles {
-  private Obstacles() {}
+final class ChangePreconditions {
+  private ChangePreconditions() {}
 
   /** Returns why the settings of a thing cannot change, or null. */
   static String ofChange(Change change) {
-    Present thing = change.present();
+    ExistingResource thing = change.present();
     if (thing == null) {
       return null;
     }
@@ -35,7 +35,7 @@ final class Obstacles {
   }
 
   /** Returns what a deletion would lose, or null. */
-  static String content(Present thing) {
+  static String content(ExistingResource thing) {
     return switch (thing.address().kind()) {
       case QUEUE -> holds(thing.count("storedMessages"), "message");
       case MAILBOX ->

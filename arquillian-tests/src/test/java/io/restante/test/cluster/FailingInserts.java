@@ -7,7 +7,7 @@ import java.util.List;
  * Triggers that make a number of inserts fail with an error of InnoDB. The remaining number is in a
  * table without transactions, so that a rollback does not restore it.
  */
-final class Trouble implements AutoCloseable {
+final class FailingInserts implements AutoCloseable {
 
   private static final List<String> TABLES =
       List.of(
@@ -21,12 +21,12 @@ final class Trouble implements AutoCloseable {
 
   private final Cluster cluster;
 
-  private Trouble(Cluster cluster) {
+  private FailingInserts(Cluster cluster) {
     this.cluster = cluster;
   }
 
-  static Trouble in(Cluster cluster) throws SQLException {
-    Trouble trouble = new Trouble(cluster);
+  static FailingInserts in(Cluster cluster) throws SQLException {
+    FailingInserts trouble = new FailingInserts(cluster);
     trouble.close();
     cluster.execute(
         "CREATE TABLE trouble (place VARCHAR(64), error INT, remaining INT) ENGINE = MyISAM");

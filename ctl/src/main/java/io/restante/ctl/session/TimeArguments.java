@@ -10,8 +10,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads times and lengths of time as people type them. */
-public final class Moments {
-  private Moments() {}
+public final class TimeArguments {
+  private TimeArguments() {}
 
   /** Reads an option in seconds, such as {@code 90} or {@code 1m30s}. */
   public static final class Seconds implements ITypeConverter<Integer> {
