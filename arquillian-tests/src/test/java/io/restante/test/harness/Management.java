@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
 import javax.security.auth.callback.PasswordCallback;
@@ -91,6 +92,17 @@ public final class Management implements AutoCloseable {
   /** Pauses or resumes a JMS queue, so that its outbox events stay unfinished. */
   public void switchJmsQueue(String name, String queue) {
     execute(onArtemis(name, "jms-queue", queue));
+  }
+
+  /** Returns the names in a thread dump. */
+  public List<String> threadNames() {
+    ModelNode dump =
+        operation("dump-all-threads", "core-service", "platform-mbean", "type", "threading");
+    dump.get("locked-monitors").set(false);
+    dump.get("locked-synchronizers").set(false);
+    return execute(dump).asList().stream()
+        .map(thread -> thread.get("thread-name").asString())
+        .toList();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.restante.test.outbox;
 
-import static io.restante.test.harness.Management.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,13 +102,8 @@ class ConsumerThreadsIT {
   }
 
   private List<String> threadsOfOwnPools() {
-    ModelNode dump =
-        operation("dump-all-threads", "core-service", "platform-mbean", "type", "threading");
-    dump.get("locked-monitors").set(false);
-    dump.get("locked-synchronizers").set(false);
     try (Management management = own.management(0)) {
-      return management.execute(dump).asList().stream()
-          .map(thread -> thread.get("thread-name").asString())
+      return management.threadNames().stream()
           .filter(name -> name.contains("client-factory"))
           .toList();
     }

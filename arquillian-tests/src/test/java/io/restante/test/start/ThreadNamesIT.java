@@ -2,8 +2,7 @@ package io.restante.test.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.test.harness.Management;
-import io.restante.test.harness.TestDomain;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.Test;
 
 /** Reads a thread dump of the shared server, on which other tests have started more pools. */
@@ -25,7 +23,7 @@ class ThreadNamesIT {
     domain.admin().post(envelopes, Map.of("messageId", "1", "body", "aGk=")).expect(201);
     domain.admin().get(envelopes).expect(200);
 
-    List<String> names = threadNames();
+    List<String> names = TestServer.management().threadNames();
 
     String listed = namesOfTheTable();
     assertThat(names).noneMatch(name -> name.startsWith("EE-ManagedThreadFactory"));
@@ -35,17 +33,6 @@ class ThreadNamesIT {
         .anyMatch(name -> name.startsWith("restante-pipeline-"))
         .anyMatch(name -> name.startsWith("restante-answers-"))
         .allSatisfy(name -> assertThat(name).matches(listed));
-  }
-
-  private static List<String> threadNames() {
-    ModelNode dump =
-        Management.operation(
-            "dump-all-threads", "core-service", "platform-mbean", "type", "threading");
-    dump.get("locked-monitors").set(false);
-    dump.get("locked-synchronizers").set(false);
-    return TestServer.management().execute(dump).asList().stream()
-        .map(thread -> thread.get("thread-name").asString())
-        .toList();
   }
 
   private static String namesOfTheTable() throws IOException {

@@ -5,6 +5,7 @@ import static io.restante.test.harness.Management.operation;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.TestServer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NoSuchElementException;
 import org.jboss.dmr.ModelNode;
 import org.jboss.dmr.Property;
@@ -21,9 +22,9 @@ public final class Timers {
 
   private Timers() {}
 
-  /** Returns the timer of a task on the shared server. */
-  static ModelNode of(String task) {
-    return find(TestServer.management(), task).getValue();
+  /** Returns the timers of the shared server. */
+  static List<ModelNode> ofAllTasks() {
+    return all(TestServer.management()).stream().map(Property::getValue).toList();
   }
 
   /** Runs a task of the shared server now. Returns when it is done. */
@@ -71,11 +72,15 @@ public final class Timers {
     return operation(operation, timer);
   }
 
-  private static Property find(Management management, String task) {
+  private static List<Property> all(Management management) {
     ModelNode read = operation("read-resource", SERVICE);
     read.get("recursive").set(true);
     read.get("include-runtime").set(true);
-    return management.execute(read).get("timer").asPropertyList().stream()
+    return management.execute(read).get("timer").asPropertyList();
+  }
+
+  private static Property find(Management management, String task) {
+    return all(management).stream()
         .filter(timer -> timer.getValue().get("info").asString().equals(task))
         .findFirst()
         .orElseThrow(() -> new NoSuchElementException(task));

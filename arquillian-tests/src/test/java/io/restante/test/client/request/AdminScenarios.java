@@ -107,7 +107,10 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     admin.repair(domain.with("mailbox", fixture.mailbox().name()));
     assertThat(admin.check(domain).number("checked")).isPositive();
     admin.retryOutboxEvent(DeadEvent.store());
-    assertThat(admin.prune(Duration.ofDays(365))).isNotNegative();
+    admin.prune(Duration.ofDays(365));
+    assertThat(admin.prune(Duration.ofDays(366))).isZero();
+    assertThatThrownBy(() -> admin.prune(Duration.ofSeconds(-1)))
+        .hasMessageContainingAll("VALIDATION_FAILED", "maxAgeSeconds");
     // A valid request would change every resource of the shared server.
     assertThatThrownBy(() -> admin.restored(JsonObject.of("skip", -1)))
         .hasMessageContainingAll("VALIDATION_FAILED", "skip");
