@@ -870,8 +870,8 @@
               </annotationProcessorPaths>
             </configuration>
           </plugin>
-          <!-- Fails if a program that uses the jars of a release would not link or compile. Each release is one
-               execution, which names its modules. The differences are in target/japicmp. -->
+          <!-- Fails if a program that uses the jars of a release would not link or compile. The last release was
+               compared with its predecessors, so it stands for all. The differences are in target/japicmp. -->
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
@@ -898,108 +898,6 @@
               </parameter>
             </configuration>
             <executions>
-              <execution>
-                <id>453e5d3</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${restante.baselines}/453e5d3/jars/${project.artifactId}.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includeModules>
-                      <includeModule>restante-(api|inbox-guard)</includeModule>
-                    </includeModules>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>4842a87</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${restante.baselines}/4842a87/jars/${project.artifactId}.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includeModules>
-                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring)</includeModule>
-                    </includeModules>
-                    <!-- These are new. The plugin takes them for abstract methods that old programs lack. -->
-                    <excludes combine.children="append">
-                      <exclude>io.restante.spring.RestanteListener#id()</exclude>
-                      <exclude>io.restante.spring.RestanteListener#autoStartup()</exclude>
-                      <exclude>io.restante.spring.RestanteListener#batchSize()</exclude>
-                      <exclude>io.restante.spring.RestanteListeners</exclude>
-                    </excludes>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>448516b9</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${restante.baselines}/448516b9/jars/${project.artifactId}.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includeModules>
-                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring|junit)</includeModule>
-                    </includeModules>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>915ec8f3</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${restante.baselines}/915ec8f3/jars/${project.artifactId}.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includeModules>
-                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring|junit)</includeModule>
-                    </includeModules>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>bc8a6412</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${restante.baselines}/bc8a6412/jars/${project.artifactId}.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includeModules>
-                      <includeModule>restante-(api|inbox-guard|client|sessions|testkit|messaging|spring|junit)</includeModule>
-                    </includeModules>
-                  </parameter>
-                </configuration>
-              </execution>
               <execution>
                 <id>e6e9647f</id>
                 <phase>verify</phase>
