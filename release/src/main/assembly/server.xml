@@ -42,7 +42,9 @@
         <include>CHANGELOG.md</include>
         <include>UPGRADING.md</include>
         <include>jms-config/README.md</include>
-        <include>client/js/README.md</include>
+        <include>SECURITY.md</include>
+        <include>client/*/README.md</include>
+        <include>example/README.md</include>
         <include>example/messenger/*.*</include>
         <include>example/messenger/public/*</include>
       </includes>

@@ -1,6 +1,10 @@
 // Shows the OpenAPI document of this server with Swagger UI.
 
 /** @typedef {{headers: Record<string, string>}} ViewerRequest */
+/** @typedef {{getIn: (path: string[]) => string}} ViewerOperation */
+
+/** The requests of the page's steps come first in their groups. */
+const FIRST_STEPS = ["putMailbox", "submitEnvelope", "pullEnvelopes", "acknowledgeEnvelopes"];
 
 const { SwaggerUIBundle } = /** @type {Window & {SwaggerUIBundle?: (options: object) => unknown}} */ (window);
 
@@ -18,8 +22,15 @@ SwaggerUIBundle?.({
   queryConfigEnabled: false,
   // The default validator is on another host.
   validatorUrl: null,
+  operationsSorter: (/** @type {ViewerOperation} */ a, /** @type {ViewerOperation} */ b) => rank(a) - rank(b),
   requestInterceptor: withoutRepeatedScheme,
 });
+
+/** @param {ViewerOperation} operation */
+function rank(operation) {
+  const step = FIRST_STEPS.indexOf(operation.getIn(["operation", "operationId"]));
+  return step < 0 ? FIRST_STEPS.length : step;
+}
 
 /**
  * Users often copy the whole header into the field of the token.

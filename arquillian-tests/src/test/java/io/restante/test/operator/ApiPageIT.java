@@ -38,6 +38,8 @@ class ApiPageIT extends BrowserCase {
 
     execute("Mailboxes", "putMailbox", "");
     execute("Envelopes", "submitEnvelope", "");
+    assertThat(page.locator(".opblock[id^='operations-Envelopes']").first())
+        .containsText("Submit an envelope");
     JsonNode envelope = execute("Envelopes", "pullEnvelopes", "").at("/envelopes/0");
     assertThat(envelope.path("body").asText()).isEqualTo("aGVsbG8=");
     JsonNode answer =
