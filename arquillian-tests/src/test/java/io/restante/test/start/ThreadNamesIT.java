@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads a thread dump of the shared server, on which other tests have started more pools. */
+@Tag("slow")
 class ThreadNamesIT {
+  private static final String OF_LIBRARIES = "restante-(watchdog|amqp (Accept|I/O-\\d+))";
 
   @Test
   void eachThreadOfRestanteHasANameFromTheTable() throws IOException {
@@ -28,7 +31,7 @@ class ThreadNamesIT {
     String listed = namesOfTheTable();
     assertThat(names).noneMatch(name -> name.startsWith("EE-ManagedThreadFactory"));
     assertThat(names)
-        .filteredOn(name -> name.startsWith("restante-") && !name.equals("restante-watchdog"))
+        .filteredOn(name -> name.startsWith("restante-") && !name.matches(OF_LIBRARIES))
         .doesNotHaveDuplicates()
         .anyMatch(name -> name.startsWith("restante-pipeline-"))
         .anyMatch(name -> name.startsWith("restante-answers-"))
