@@ -41,7 +41,7 @@ class BehaviourIT extends BrowserCase {
 
     tab.signIn(operator.token(), "").shows("2 dead letters in the last hour").inspect("few-grants");
     assertThat(tab.page().locator("nav.side a"))
-        .hasText(new String[] {"Overview", "Queues", "Dead letters"});
+        .hasText(new String[] {"Overview", "Queues", "Dead letters", "REST API"});
     for (String page :
         List.of(
             "overview",
