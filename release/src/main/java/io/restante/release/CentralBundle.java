@@ -17,7 +17,7 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Makes the zip that the owner uploads to Maven Central from the folder {@code maven} of a release.
- * It adds the {@link Publisher} to the poms, and a signature and two checksums to each file.
+ * It adds the {@link CentralPublisher} to the poms, and a signature and two checksums to each file.
  */
 public final class CentralBundle {
 
@@ -30,7 +30,7 @@ public final class CentralBundle {
 
   /** Takes the folder and the zip to write. System properties describe the publisher. */
   public static void main(String... arguments) throws IOException, InterruptedException {
-    Publisher publisher = Publisher.of(System.getProperties());
+    CentralPublisher publisher = CentralPublisher.of(System.getProperties());
     Path bundle = Path.of(arguments[1]);
     Path staging = bundle.resolveSibling("central");
     Files.deleteIfExists(bundle);
@@ -46,7 +46,8 @@ public final class CentralBundle {
     System.out.println("The bundle for Maven Central is " + bundle);
   }
 
-  private static void stage(Path repository, Path staging, Publisher publisher) throws IOException {
+  private static void stage(Path repository, Path staging, CentralPublisher publisher)
+      throws IOException {
     for (Path file : files(repository)) {
       Path copy = staging.resolve(repository.relativize(file));
       String name = file.getFileName().toString();
@@ -63,7 +64,7 @@ public final class CentralBundle {
   }
 
   /** Central requires these two jars also of an artifact that is no library. */
-  private static void addPlaceholders(Path jar, Publisher publisher) throws IOException {
+  private static void addPlaceholders(Path jar, CentralPublisher publisher) throws IOException {
     for (String classifier : List.of("-sources", "-javadoc")) {
       Path placeholder =
           jar.resolveSibling(jar.getFileName().toString().replace(".jar", classifier + ".jar"));

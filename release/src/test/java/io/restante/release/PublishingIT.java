@@ -82,7 +82,7 @@ class PublishingIT {
             "central.email",
             " "));
 
-    assertThatThrownBy(() -> Publisher.of(given))
+    assertThatThrownBy(() -> CentralPublisher.of(given))
         .hasMessageContaining("needs -Dcentral.email, -Dcentral.key.");
   }
 

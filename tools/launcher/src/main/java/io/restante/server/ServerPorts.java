@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
  */
 record ServerPorts(int offset, int http, int management) {
 
+  private static final int MAX_PORT = 65_535;
   private static final int HTTP = 8080;
   private static final int HTTPS = 8443;
   private static final int MANAGEMENT = 9990;
@@ -20,21 +21,21 @@ record ServerPorts(int offset, int http, int management) {
 
   /** Returns the port that an option or a variable with the name has as its value. */
   static int parse(String name, String value) {
-    int port = value.strip().matches("[0-9]{1,5}") ? Integer.parseInt(value.strip()) : 0;
-    if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException(name + " is '" + value + "', but must be 1 to 65535");
-    }
-    return port;
+    return parseBetween(1, MAX_PORT, name, value);
   }
 
   /** Returns the offset that an option with the name has as its value. */
   static int parseOffset(String name, String value) {
-    int max = 65_535 - MANAGEMENT;
-    int offset = value.strip().matches("[0-9]{1,5}") ? Integer.parseInt(value.strip()) : -1;
-    if (offset < 0 || offset > max) {
-      throw new IllegalArgumentException(name + " is '" + value + "', but must be 0 to " + max);
+    return parseBetween(0, MAX_PORT - MANAGEMENT, name, value);
+  }
+
+  private static int parseBetween(int min, int max, String name, String value) {
+    int number = value.strip().matches("[0-9]{1,5}") ? Integer.parseInt(value.strip()) : -1;
+    if (number < min || number > max) {
+      throw new IllegalArgumentException(
+          name + " is '" + value + "', but must be " + min + " to " + max);
     }
-    return offset;
+    return number;
   }
 
   /** Returns WildFly's usual ports, all moved by an offset. */

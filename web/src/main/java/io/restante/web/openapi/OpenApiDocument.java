@@ -63,9 +63,9 @@ public class OpenApiDocument implements OASFilter {
                     .forEach(
                         (method, operation) -> {
                           Operations.complete(path, operation);
-                          Examples.add(method, operation, schemas);
+                          RequestExamples.add(method, operation, schemas);
                         }));
-    document.setTags(Groups.tags());
+    document.setTags(RouteTags.tags());
     // A server that merges the documents of its applications adds the root after this filter.
     if (!ServerClass.MERGED_OPENAPI.exists()) {
       document.setPaths(withContextRoot(document.getPaths()));

@@ -10,11 +10,11 @@ import java.util.Properties;
  * @param git the address for {@code git clone}
  * @param key the id of the key with which GnuPG signs
  */
-record Publisher(String url, String git, String developer, String email, String key) {
+record CentralPublisher(String url, String git, String developer, String email, String key) {
   private static final List<String> NAMES =
       List.of("central.url", "central.git", "central.developer", "central.email", "central.key");
 
-  static Publisher of(Properties properties) {
+  static CentralPublisher of(Properties properties) {
     List<String> missing =
         NAMES.stream().filter(name -> properties.getProperty(name, "").isBlank()).toList();
     if (!missing.isEmpty()) {
@@ -24,7 +24,8 @@ record Publisher(String url, String git, String developer, String email, String 
               + ". See CONTRIBUTING.md.");
     }
     List<String> values = NAMES.stream().map(name -> properties.getProperty(name).strip()).toList();
-    return new Publisher(values.get(0), values.get(1), values.get(2), values.get(3), values.get(4));
+    return new CentralPublisher(
+        values.get(0), values.get(1), values.get(2), values.get(3), values.get(4));
   }
 
   /** Each pom gets the values, because Maven appends the module's name to an inherited address. */

@@ -12,7 +12,7 @@ import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 
 /** Adds the examples with which a viewer fills in a request. */
-final class Examples {
+final class RequestExamples {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Properties BODIES = Fields.read("examples.properties");
 
@@ -22,7 +22,7 @@ final class Examples {
           "domain", "main", "mailbox", "hello", "device", "phone", "queue", "hello", "topic",
           "orders", "group", "billing");
 
-  private Examples() {}
+  private RequestExamples() {}
 
   static void add(PathItem.HttpMethod method, Operation operation, Map<String, Schema> schemas) {
     String example = BODIES.getProperty(operation.getOperationId());

@@ -10,11 +10,11 @@ import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.models.tags.Tag;
 
 /** The groups of routes, in the order of a viewer. Generated clients have their names. */
-final class Groups {
-  private Groups() {}
+final class RouteTags {
+  private RouteTags() {}
 
   static List<Tag> tags() {
-    try (InputStream text = Groups.class.getResourceAsStream("groups.txt")) {
+    try (InputStream text = RouteTags.class.getResourceAsStream("groups.txt")) {
       return new String(text.readAllBytes(), UTF_8)
           .lines()
           .map(line -> line.split(": ", 2))
