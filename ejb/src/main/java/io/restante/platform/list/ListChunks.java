@@ -2,6 +2,7 @@ package io.restante.platform.list;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -30,16 +31,26 @@ public final class ListChunks {
   }
 
   /**
-   * Returns all rows of a table. Reads the first part at once, and each other when it is needed.
+   * Returns all rows of a table. Reads the first chunk at once, and each other when it is needed.
    */
   public static <T> Stream<T> read(Table<T> table, ToLongFunction<T> id) {
+    return readOn(
+        table.after(0, FETCH_SIZE),
+        FETCH_SIZE,
+        last -> table.after(id.applyAsLong(last), FETCH_SIZE));
+  }
+
+  /**
+   * Returns the rows of a first chunk and of all later ones. Reads each later chunk when it is
+   * needed, until one has fewer than {@code size} rows.
+   *
+   * @param after reads the chunk that follows a row
+   */
+  public static <T> Stream<T> readOn(List<T> first, int size, Function<T, List<T>> after) {
     return Stream.iterate(
-            table.after(0, FETCH_SIZE),
-            part -> !part.isEmpty(),
-            part ->
-                part.size() < FETCH_SIZE
-                    ? List.of()
-                    : table.after(id.applyAsLong(part.get(part.size() - 1)), FETCH_SIZE))
+            first,
+            chunk -> !chunk.isEmpty(),
+            chunk -> chunk.size() < size ? List.of() : after.apply(chunk.get(chunk.size() - 1)))
         .flatMap(List::stream);
   }
 }

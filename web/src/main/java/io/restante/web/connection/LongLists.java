@@ -2,11 +2,11 @@ package io.restante.web.connection;
 
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.list.ListChunks;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -24,6 +24,11 @@ public class LongLists {
 
   /** A node has only eight threads for requests. */
   private final Semaphore places = new Semaphore(2);
+
+  /** A response with a list of {@link #of}. */
+  public interface Page {
+    Iterable<?> list();
+  }
 
   /** The source of a list. */
   public interface Batches<T> {
@@ -54,25 +59,15 @@ public class LongLists {
     }
     answered.thenRun(places::release);
     return () ->
-        new Iterator<>() {
-          private Iterator<T> batch = first.iterator();
-          private String last;
+        ListChunks.readOn(
+                first, BATCH, last -> readWhenSent(exchange, source, key.apply(last), access))
+            .map(view)
+            .iterator();
+  }
 
-          @Override
-          public boolean hasNext() {
-            if (!batch.hasNext()) {
-              batch = readWhenSent(exchange, source, last, access).iterator();
-            }
-            return batch.hasNext();
-          }
-
-          @Override
-          public V next() {
-            T item = batch.next();
-            last = key.apply(item);
-            return view.apply(item);
-          }
-        };
+  /** Returns true if a response has a list that is read only while the response is sent. */
+  public static boolean isUnread(Object response) {
+    return response instanceof Page page && !(page.list() instanceof List);
   }
 
   /** A failure closes the connection, so that no client takes a part of the list for all of it. */

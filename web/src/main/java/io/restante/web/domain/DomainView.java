@@ -1,6 +1,7 @@
 package io.restante.web.domain;
 
 import io.restante.engine.resource.DomainState;
+import io.restante.web.connection.LongLists;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -13,5 +14,10 @@ public record DomainView(String domain, Instant createdAt) {
 
   /** All domains. */
   @Schema(name = "DomainList")
-  public record Page(Iterable<DomainView> domains) {}
+  public record Page(Iterable<DomainView> domains) implements LongLists.Page {
+    @Override
+    public Iterable<?> list() {
+      return domains;
+    }
+  }
 }

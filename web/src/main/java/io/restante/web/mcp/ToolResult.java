@@ -1,7 +1,7 @@
 package io.restante.web.mcp;
 
 import io.restante.error.ErrorCode;
-import io.restante.web.domain.DomainView;
+import io.restante.web.connection.LongLists;
 import io.restante.web.error.Problem;
 import io.restante.web.error.ProblemMapper;
 import io.restante.web.json.QuotedJson;
@@ -22,8 +22,8 @@ record ToolResult(int status, Object value) {
 
   /** Converts the value that the method of a route returns. */
   static ToolResult of(Object returned) {
-    if (returned instanceof DomainView.Page page && !(page.domains() instanceof List)) {
-      return new ToolResult(200, page);
+    if (LongLists.isUnread(returned)) {
+      return new ToolResult(200, returned);
     }
     if (!(returned instanceof Response response)) {
       return new ToolResult(200, UnreadJson.of(returned));
