@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -96,9 +97,21 @@ public class ArrivalNotifier implements ChangeListener {
    * @param check requires the token, the grants and the resource. It must take no lock
    */
   public Waiter listen(ResourceId resource, Caller caller, Runnable check) {
+    return listen(resource, caller, check, () -> false);
+  }
+
+  /** Also notifies the waiter if it is outdated after a check. */
+  Waiter listen(ResourceId resource, Caller caller, Runnable check, BooleanSupplier isOutdated) {
     Waiter waiter = listen(resource);
+    Runnable checkAndNotify =
+        () -> {
+          check.run();
+          if (isOutdated.getAsBoolean()) {
+            waiter.complete();
+          }
+        };
     if (notifiesOfAllChanges()) {
-      waiter.removeCheck = checks.add(caller.principalId(), check, waiter::complete);
+      waiter.removeCheck = checks.add(caller.principalId(), checkAndNotify, waiter::complete);
     }
     return waiter;
   }

@@ -33,11 +33,16 @@ public class LongPollRunner {
     /** Returns the resource, after a check that the caller may still read it. */
     ResourceId resource();
 
-    /**
-     * Throws if the waiter must read again although nothing has arrived, for example because {@link
-     * #resource} would throw. Audits nothing. Any thread may call this.
-     */
+    /** Throws if {@link #resource} would throw. Audits nothing. Any thread may call this. */
     default void check() {}
+
+    /**
+     * Returns true if the waiter must read again although nothing has arrived. It is asked after
+     * each {@link #check}.
+     */
+    default boolean isOutdated() {
+      return false;
+    }
 
     CompletionStage<Attempt<T>> read(ResourceId resource);
   }
@@ -83,7 +88,10 @@ public class LongPollRunner {
   ArrivalNotifier.Waiter listen(Poll<?> poll, ResourceId resource, LongPoll time) {
     ArrivalNotifier.Waiter waiter =
         poll.caller()
-            .map(caller -> arrivals.listen(resource, caller, withToken(time, poll::check)))
+            .map(
+                caller ->
+                    arrivals.listen(
+                        resource, caller, withToken(time, poll::check), poll::isOutdated))
             .orElseGet(() -> arrivals.listen(resource));
     time.client().waits(waiter::leave);
     return waiter;

@@ -169,13 +169,10 @@ public class MailWatchService {
       super(caller, address);
     }
 
-    /** After an outage, waiters are checked but not notified. A failed check causes a read. */
+    /** After an outage, waiters are checked but not notified. */
     @Override
-    public void check() {
-      super.check();
-      if (isPositionOutdated()) {
-        throw new IllegalStateException("The stream must restart.");
-      }
+    public boolean isOutdated() {
+      return position > 0 && changes.mayHaveChangedSince(mailbox.change(), readAt);
     }
 
     @Override
@@ -199,7 +196,7 @@ public class MailWatchService {
     /** A restart drops the page, because its envelopes would overtake those below the position. */
     private Attempt<Step> advance(Attempt<EnvelopePage> pulled, long began) {
       EnvelopePage page = pulled.result();
-      boolean restarts = page.beyondEnd() || isPositionOutdated();
+      boolean restarts = page.beyondEnd() || isOutdated();
       readAt = began;
       position = restarts ? 0 : page.position();
       hasMore = restarts || page.hasMore();
@@ -207,10 +204,6 @@ public class MailWatchService {
           new Step(restarts ? List.of() : page.envelopes(), restarts),
           hasMore || pulled.found(),
           pulled.sequence());
-    }
-
-    private boolean isPositionOutdated() {
-      return position > 0 && changes.mayHaveChangedSince(mailbox.change(), readAt);
     }
   }
 }
