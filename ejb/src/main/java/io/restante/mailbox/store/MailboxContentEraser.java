@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Empties a locked mailbox in batches. It reads no body, and writes no tombstone and no
- * acknowledgement. Consistent counters stay consistent, and inconsistent ones do not stop it.
+ * acknowledgement. Consistent counters stay consistent, and inconsistent ones do not stop it. So it
+ * subtracts with a floor of zero, where a command would demand a recovery.
  */
 @ApplicationScoped
 public class MailboxContentEraser {
@@ -69,14 +70,7 @@ public class MailboxContentEraser {
   }
 
   private void subtractFromShares(List<EnvelopeHead> batch) {
-    Map<SenderStore.SenderKey, MailboxSpace> changes =
-        batch.stream()
-            .filter(head -> head.kind() == EnvelopeKind.MESSAGE)
-            .collect(
-                Collectors.toMap(
-                    head -> new SenderStore.SenderKey(head.mailboxId(), head.sender()),
-                    head -> new MailboxSpace(-1, -head.bodyBytes()),
-                    MailboxSpace::plus));
+    Map<SenderStore.SenderKey, MailboxSpace> changes = shareChanges(batch);
     Map<SenderStore.SenderKey, MailboxSpace> counters = senders.read(changes.keySet());
     counters.replaceAll(
         (sender, before) -> {
@@ -84,6 +78,17 @@ public class MailboxContentEraser {
           return after.isPossible() ? after : MailboxSpace.NONE;
         });
     senders.save(counters);
+  }
+
+  /** Returns what the deletion takes from each sender's share. Acknowledgements use no share. */
+  static Map<SenderStore.SenderKey, MailboxSpace> shareChanges(List<EnvelopeHead> deleted) {
+    return deleted.stream()
+        .filter(head -> head.kind() == EnvelopeKind.MESSAGE)
+        .collect(
+            Collectors.toMap(
+                head -> new SenderStore.SenderKey(head.mailboxId(), head.sender()),
+                head -> new MailboxSpace(-1, -head.bodyBytes()),
+                MailboxSpace::plus));
   }
 
   private boolean eraseQuarantined(long mailboxId) {
