@@ -20,11 +20,12 @@ record Events(SessionListener listener) {
    * Logs only the type of an exception of the application, because its text may have a plaintext.
    */
   static void warn(String problem, Throwable failure) {
-    boolean own = failure instanceof StoreException || failure instanceof RestanteClientException;
-    String text = own ? failure.getMessage() : failure.getClass().getName();
-    // After its table, the name of a damaged row has that of a device, which is personal.
-    LOG.log(
-        System.Logger.Level.WARNING,
-        problem + ": " + text.replaceFirst("(The row \\w+/)\\S+", "$1*"));
+    String text = failure.getClass().getName();
+    if (failure instanceof StoreException ofStore) {
+      text = ofStore.loggedMessage();
+    } else if (failure instanceof RestanteClientException) {
+      text = failure.getMessage();
+    }
+    LOG.log(System.Logger.Level.WARNING, problem + ": " + text);
   }
 }

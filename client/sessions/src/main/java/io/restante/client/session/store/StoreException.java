@@ -7,20 +7,35 @@ public final class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final ErrorCode code;
+  private final String loggedMessage;
 
   public StoreException(ErrorCode code, String detail) {
     this(code, detail, null);
   }
 
   StoreException(ErrorCode code, String detail, Throwable cause) {
-    super(code + ": " + detail, cause);
-    this.code = code;
+    this(code, detail, detail, cause);
   }
 
+  private StoreException(ErrorCode code, String detail, String loggedDetail, Throwable cause) {
+    super(code + ": " + detail, cause);
+    this.code = code;
+    this.loggedMessage = code + ": " + loggedDetail;
+  }
+
+  /** After its table, the name of a row has that of a device, which is personal. */
   static StoreException damaged(String row, String problem) {
+    String detail = "The row %s %s. Check that the keys belong to this store.";
     return new StoreException(
         ErrorCode.STORAGE_DAMAGED,
-        "The row " + row + " " + problem + ". Check that the keys belong to this store.");
+        detail.formatted(row, problem),
+        detail.formatted(row.replaceFirst("/.*", "/*"), problem),
+        null);
+  }
+
+  /** Returns the message without the names of devices, for a log. */
+  public String loggedMessage() {
+    return loggedMessage;
   }
 
   /**
