@@ -1,6 +1,7 @@
 package io.restante.engine.notification;
 
 import io.restante.access.service.AccessRecheck;
+import io.restante.queue.DeliverySettlement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -11,6 +12,9 @@ import java.util.function.Supplier;
  * the leases expire, as after a lost response.
  */
 public final class LeaseRecheck {
+  /** The settlement of each message that is released. */
+  public static final DeliverySettlement UNDELIVERED = DeliverySettlement.of("undelivered");
+
   private LeaseRecheck() {}
 
   /** Returns the result of a receive, or the refusal of its caller when the release has ended. */

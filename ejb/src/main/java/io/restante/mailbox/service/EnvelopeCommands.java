@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.ItemOrder;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
@@ -38,7 +39,6 @@ import java.util.function.Predicate;
  */
 @ApplicationScoped
 public class EnvelopeCommands {
-  static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
   @Inject private MixedVersionGuard wide;
@@ -59,7 +59,7 @@ public class EnvelopeCommands {
       String requestId,
       List<RequestDecision<Submission>> submissions,
       Optional<ReplayOptions<List<RequestDecision<SubmitReceipt>>>> replay) {
-    requireItems(submissions);
+    BatchLimit.require(submissions);
     List<Submission> wellFormed =
         submissions.stream().map(RequestDecision::result).filter(Objects::nonNull).toList();
     if (wellFormed.stream().map(EnvelopeCommands::target).distinct().count() < wellFormed.size()) {
@@ -151,13 +151,6 @@ public class EnvelopeCommands {
       throw new NotFoundException();
     }
     directory.require(mailbox);
-  }
-
-  <T> List<T> requireItems(List<T> items) {
-    if (items.size() > MAX_ITEMS) {
-      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
-    }
-    return items;
   }
 
   /**

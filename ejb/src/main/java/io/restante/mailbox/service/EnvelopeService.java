@@ -3,6 +3,7 @@ package io.restante.mailbox.service;
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.service.AccessRecheck;
+import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandBus;
 import io.restante.engine.command.ItemOrder;
@@ -88,7 +89,7 @@ public class EnvelopeService {
             new AcknowledgeCommand(
                 mailbox,
                 id,
-                commands.requireItems(identities),
+                BatchLimit.require(identities),
                 isSilent,
                 replay.map(r -> ofReceiver(r, mailbox, false))));
   }

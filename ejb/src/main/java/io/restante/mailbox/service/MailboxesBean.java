@@ -2,6 +2,7 @@ package io.restante.mailbox.service;
 
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
+import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.command.RebuildableCommand;
@@ -74,7 +75,7 @@ public class MailboxesBean implements Mailboxes {
             new AcknowledgeCommand(
                 mailbox,
                 commands.admitReceiver(caller, mailbox),
-                commands.requireItems(identities),
+                BatchLimit.require(identities),
                 false,
                 Optional.empty()));
   }

@@ -11,16 +11,17 @@ import io.restante.engine.body.InternalAnnotations;
 import io.restante.engine.body.MessageBody;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.ItemOrder;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.notification.LastReceiveTimes;
+import io.restante.engine.notification.LeaseRecheck;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.error.ValidationFailedException;
 import io.restante.platform.list.ListChunks;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
@@ -59,12 +60,9 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class QueueCommands {
-  static final int MAX_ITEMS = 100;
 
   private static final DeliverySettlement EXPIRY =
       new DeliverySettlement("expired", null, ErrorCode.LEASE_EXPIRED.name());
-
-  private static final DeliverySettlement UNDELIVERED = DeliverySettlement.of("undelivered");
 
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
@@ -180,7 +178,7 @@ public class QueueCommands {
       Caller caller,
       List<RequestDecision<OutgoingMessage>> messages,
       Optional<ReplayOptions<List<RequestDecision<EnqueueReceipt>>>> replay) {
-    requireItems(messages);
+    BatchLimit.require(messages);
     Map<QueueAddress, RequestDecision<QueueEntry>> targets = new HashMap<>();
     return new EnqueueCommand(
         messages.stream().map(message -> item(caller, message, targets)).toList(),
@@ -224,7 +222,7 @@ public class QueueCommands {
         received.leased().stream()
             .map(LeasedMessage::message)
             .map(message -> new DeliveryTokens.Content(message.key(), message.fence()))
-            .map(token -> new SettleCommand.Item(token, UNDELIVERED, null))
+            .map(token -> new SettleCommand.Item(token, LeaseRecheck.UNDELIVERED, null))
             .toList();
     return new SettleCommand(received.queue(), Settlement.RELEASE, false, items, Optional.empty());
   }
@@ -242,7 +240,7 @@ public class QueueCommands {
       Settlement settlement,
       List<RequestDecision<DeliverySettlement>> deliveries,
       Optional<ReplayOptions<List<RequestDecision<MessageState>>>> replay) {
-    requireItems(deliveries);
+    BatchLimit.require(deliveries);
     QueueEntry queue = requireConsumer(caller, address);
     List<SettleCommand.Item> items = items(caller, queue, deliveries);
     if (hasInvalidToken(items)) {
@@ -271,7 +269,7 @@ public class QueueCommands {
     return store.entries(List.of(queueId)).stream()
         .flatMap(
             queue ->
-                ListChunks.of(items, MAX_ITEMS).stream()
+                ListChunks.of(items, BatchLimit.MAX_ITEMS).stream()
                     .map(
                         part ->
                             new SettleCommand(
@@ -341,12 +339,6 @@ public class QueueCommands {
   public QueueEntry requireConsumer(Caller caller, QueueAddress queue) {
     access.require(caller, Capability.QUEUE_CONSUME, queue);
     return directory.require(queue);
-  }
-
-  private static <T> void requireItems(List<T> items) {
-    if (items.size() > MAX_ITEMS) {
-      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
-    }
   }
 
   /**

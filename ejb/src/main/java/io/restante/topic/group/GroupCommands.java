@@ -6,10 +6,12 @@ import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.body.PageLimit;
 import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.notification.LastReceiveTimes;
+import io.restante.engine.notification.LeaseRecheck;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -39,10 +41,8 @@ import java.util.function.BooleanSupplier;
 /** The factory of commands for groups. It checks grants, finds the groups, and decrypts tokens. */
 @ApplicationScoped
 public class GroupCommands {
-  private static final int MAX_ITEMS = 100;
 
   @Inject private LastReceiveTimes receives;
-  private static final DeliverySettlement UNDELIVERED = DeliverySettlement.of("undelivered");
 
   @Inject private AccessControl access;
   @Inject private TopicDirectory topics;
@@ -65,9 +65,7 @@ public class GroupCommands {
       Settlement settlement,
       List<RequestDecision<DeliverySettlement>> deliveries,
       Optional<ReplayOptions<List<RequestDecision<MessageState>>>> replay) {
-    if (deliveries.size() > MAX_ITEMS) {
-      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
-    }
+    BatchLimit.require(deliveries);
     return directory.withEntry(
         address,
         () -> requireConsumer(caller, address),
@@ -163,7 +161,7 @@ public class GroupCommands {
     return store.entries(List.of(groupId)).stream()
         .flatMap(
             group ->
-                ListChunks.of(items, MAX_ITEMS).stream()
+                ListChunks.of(items, BatchLimit.MAX_ITEMS).stream()
                     .map(
                         part ->
                             new SettleEventsCommand(
@@ -220,7 +218,7 @@ public class GroupCommands {
             .map(
                 event ->
                     new GroupDeliveryTokens.Content(event.position(), event.fence(), generation))
-            .map(token -> new SettleEventsCommand.Item(token, UNDELIVERED, null))
+            .map(token -> new SettleEventsCommand.Item(token, LeaseRecheck.UNDELIVERED, null))
             .toList();
     return new SettleEventsCommand(
         command.group(), Settlement.RELEASE, false, items, Optional.empty());

@@ -7,12 +7,12 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.ItemOrder;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.NotFoundException;
-import io.restante.error.ValidationFailedException;
 import io.restante.topic.EventDetails;
 import io.restante.topic.EventPage;
 import io.restante.topic.OutgoingEvent;
@@ -40,7 +40,6 @@ import java.util.function.Function;
  */
 @ApplicationScoped
 public class TopicCommands {
-  private static final int MAX_ITEMS = 100;
 
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
@@ -66,9 +65,7 @@ public class TopicCommands {
       List<RequestDecision<OutgoingEvent>> events,
       ItemOrder order,
       Optional<ReplayOptions<List<RequestDecision<PublishReceipt>>>> replay) {
-    if (events.size() > MAX_ITEMS) {
-      throw new ValidationFailedException("items", "must have at most " + MAX_ITEMS + " elements");
-    }
+    BatchLimit.require(events);
     Map<TopicAddress, RequestDecision<TopicEntry>> topics = new HashMap<>();
     return new PublishCommand(
         events.stream()

@@ -28,6 +28,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +38,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 /**
  * Starts the {@linkplain PreparedCommit prepared commits} of this node, and keeps those of each
@@ -123,9 +123,14 @@ public class PreparedCommits {
     if (!isOnForInbox()) {
       readFeature();
     }
-    return Stream.of(StorageFeature.PREPARED_COMMITS, StorageFeature.INBOX_RESERVATIONS)
-        .filter(feature -> feature == StorageFeature.PREPARED_COMMITS ? !isOn() : !isOnForInbox)
-        .toList();
+    List<StorageFeature> missing = new ArrayList<>();
+    if (!isOn()) {
+      missing.add(StorageFeature.PREPARED_COMMITS);
+    }
+    if (!isOnForInbox) {
+      missing.add(StorageFeature.INBOX_RESERVATIONS);
+    }
+    return missing;
   }
 
   /** Offers the decision of the thread's transaction to the inbox, so that both have one commit. */

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
+import io.restante.engine.command.BatchLimit;
 import io.restante.error.ValidationFailedException;
 import java.io.IOException;
 import java.util.AbstractList;
@@ -34,10 +35,10 @@ import java.util.TreeMap;
 @JsonSerialize(using = BatchItems.Serializer.class)
 public final class BatchItems<T> extends AbstractList<T> {
   /** The field of a refusal that concerns no single field of an item. */
-  public static final String WHOLE_ITEM = "An item";
+  private static final String WHOLE_ITEM = "An item";
 
   /** The greatest number of items. */
-  public static final int MAX_ITEMS = 100;
+  public static final int MAX_ITEMS = BatchLimit.MAX_ITEMS;
 
   private final List<T> items;
   private final Map<Integer, ValidationFailedException> refusals;
@@ -53,6 +54,16 @@ public final class BatchItems<T> extends AbstractList<T> {
       throw batch.refusals.get(index);
     }
     return items.get(index);
+  }
+
+  /**
+   * Returns the refusal of an item with its path in the request, such as {@code items[2].sender}.
+   */
+  public static ValidationFailedException withPath(ValidationFailedException refusal, int index) {
+    String item = "items[" + index + "]";
+    return refusal.field().equals(WHOLE_ITEM)
+        ? new ValidationFailedException(item, refusal.rule())
+        : refusal.in(item);
   }
 
   @Override

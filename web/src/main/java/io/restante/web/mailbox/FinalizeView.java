@@ -27,10 +27,7 @@ public final class FinalizeView {
         try {
           identities.add(BatchItems.require(present, i).toIdentity());
         } catch (ValidationFailedException e) {
-          String item = "items[" + i + "]";
-          throw e.field().equals(BatchItems.WHOLE_ITEM)
-              ? new ValidationFailedException(item, e.rule())
-              : e.in(item);
+          throw BatchItems.withPath(e, i);
         }
       }
       return identities;
