@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -36,7 +35,7 @@ public final class CentralBundle {
     Files.deleteIfExists(bundle);
     Directories.delete(staging);
     stage(Path.of(arguments[0]), staging, publisher);
-    for (Path file : files(staging)) {
+    for (Path file : Directories.files(staging)) {
       sign(file, publisher.key());
       Checksums.writeBeside(file, "MD5");
       Checksums.writeBeside(file, "SHA-1");
@@ -48,7 +47,7 @@ public final class CentralBundle {
 
   private static void stage(Path repository, Path staging, CentralPublisher publisher)
       throws IOException {
-    for (Path file : files(repository)) {
+    for (Path file : Directories.files(repository)) {
       Path copy = staging.resolve(repository.relativize(file));
       String name = file.getFileName().toString();
       Files.createDirectories(copy.getParent());
@@ -97,16 +96,10 @@ public final class CentralBundle {
         new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(bundle)))) {
       // The jars are compressed already.
       zip.setLevel(Deflater.NO_COMPRESSION);
-      for (Path file : files(staging)) {
+      for (Path file : Directories.files(staging)) {
         zip.putNextEntry(new ZipEntry(staging.relativize(file).toString()));
         Files.copy(file, zip);
       }
-    }
-  }
-
-  private static List<Path> files(Path directory) throws IOException {
-    try (Stream<Path> paths = Files.walk(directory)) {
-      return paths.filter(Files::isRegularFile).sorted().toList();
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.release;
 
+import io.restante.server.Directories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,7 +11,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** The file {@code SHA256SUMS}, in the format of {@code sha256sum --check}. */
 final class Checksums {
@@ -21,24 +21,16 @@ final class Checksums {
   static void write(Path folder) throws IOException {
     writeForMaven(folder.resolve("maven"));
     StringBuilder lines = new StringBuilder();
-    try (Stream<Path> paths = Files.walk(folder)) {
-      for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {
-        lines
-            .append(hash("SHA-256", file))
-            .append("  ")
-            .append(folder.relativize(file))
-            .append('\n');
-      }
+    for (Path file : Directories.files(folder)) {
+      lines.append(hash("SHA-256", file)).append("  ").append(folder.relativize(file)).append('\n');
     }
     Files.writeString(folder.resolve("SHA256SUMS"), lines);
   }
 
   /** Maven compares each file of a repository with the checksum beside it. */
   private static void writeForMaven(Path repository) throws IOException {
-    try (Stream<Path> paths = Files.walk(repository)) {
-      for (Path file : paths.filter(Files::isRegularFile).toList()) {
-        writeBeside(file, "SHA-1");
-      }
+    for (Path file : Directories.files(repository)) {
+      writeBeside(file, "SHA-1");
     }
   }
 

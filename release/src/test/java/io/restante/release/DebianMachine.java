@@ -89,11 +89,11 @@ final class DebianMachine {
 
   /** Starts a script as root, with none of the variables of this JVM. */
   Command start(String script) throws IOException {
-    long first = init.process().children().findFirst().orElseThrow().pid();
+
     return Command.start(
         List.of(
             "nsenter",
-            "--target=" + first,
+            "--target=" + firstProcess(),
             "--mount",
             "--net",
             "--uts",
@@ -116,11 +116,11 @@ final class DebianMachine {
    * Starts a script that has the network and the processes of the machine, but this JVM's files.
    */
   Command startBeside(String script) throws IOException {
-    long first = init.process().children().findFirst().orElseThrow().pid();
+
     return Command.start(
         List.of(
             "nsenter",
-            "--target=" + first,
+            "--target=" + firstProcess(),
             "--net",
             "--uts",
             "--pid",
@@ -135,8 +135,12 @@ final class DebianMachine {
 
   /** Returns the path with which this JVM reaches a file of the machine. */
   Path file(String path) {
-    long first = init.process().children().findFirst().orElseThrow().pid();
-    return Path.of("/proc/" + first + "/root" + path);
+
+    return Path.of("/proc/" + firstProcess() + "/root" + path);
+  }
+
+  private long firstProcess() {
+    return init.process().children().findFirst().orElseThrow().pid();
   }
 
   /** Returns the names of the servers that are running. */

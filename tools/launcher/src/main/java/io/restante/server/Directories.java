@@ -48,6 +48,13 @@ public final class Directories {
     }
   }
 
+  /** Returns the regular files below a directory, sorted by their paths. */
+  public static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> paths = Files.walk(directory)) {
+      return paths.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
   public static void delete(Path directory) {
     if (!Files.exists(directory)) {
       return;
