@@ -9,6 +9,7 @@ import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.jms.scripted.Gates;
+import io.restante.test.jms.scripted.LastSynchronization;
 import io.restante.test.queue.RestQueue;
 import java.io.Closeable;
 import java.io.IOException;
@@ -96,7 +97,7 @@ final class InboxShop implements AutoCloseable {
   static WebArchive archive(String name) {
     return ShrinkWrap.create(WebArchive.class, name)
         .addPackage(BookingConsumer.class.getPackage())
-        .addClass(Gates.class)
+        .addClasses(Gates.class, LastSynchronization.class)
         .addAsLibraries(InsideServer.jarOf(InboxGuard.class))
         .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
         .addAsWebInfResource(new StringAsset(ADAPTER), "jboss-ejb3.xml")

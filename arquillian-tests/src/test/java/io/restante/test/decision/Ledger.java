@@ -8,6 +8,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RestClient;
 import io.restante.test.jms.Application;
 import io.restante.test.jms.scripted.Gates;
+import io.restante.test.jms.scripted.LastSynchronization;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.io.IOException;
@@ -89,7 +90,7 @@ public final class Ledger {
     WebArchive archive =
         ShrinkWrap.create(WebArchive.class, name + ".war")
             .addPackage(LedgerBean.class.getPackage())
-            .addClass(Gates.class)
+            .addClasses(Gates.class, LastSynchronization.class)
             .setManifest(new StringAsset("Dependencies: com.h2database.h2\n"))
             .setWebXML(
                 new StringAsset(

@@ -28,10 +28,6 @@ final class TransactionSteps {
   private static final int NONE = 0;
   private static final String KILL_SERVER = "killJVM()";
 
-  /** Leaves out the queries for principals and grants, which any transaction may repeat. */
-  private static final String NOT_OF_ACCESS =
-      "!$0.sql.matches(\"(?s)select [pg]r?1_0[.].* from (principal|access_grant) .*\")";
-
   /** Leaves out the loads of caches. An entry may be evicted at any time, so their steps vary. */
   private static final String NOT_OF_CACHE = "!callerEquals(\"TrackedCache.get\", true, 1000)";
 
@@ -161,7 +157,7 @@ final class TransactionSteps {
               "ENTRY",
               "$0.sql.replaceAll(\"[^!-~]+\", \" \")",
               step,
-              NOT_OF_ACCESS + " AND " + NOT_OF_CACHE,
+              NOT_OF_CACHE,
               atStatement));
     }
     text.append(

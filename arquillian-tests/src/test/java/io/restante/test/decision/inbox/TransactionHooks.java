@@ -1,5 +1,6 @@
 package io.restante.test.decision.inbox;
 
+import io.restante.test.jms.scripted.LastSynchronization;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
@@ -43,23 +44,7 @@ final class TransactionHooks {
 
   /** Runs a task after the reservation, before the commit. */
   static void whenReserved(Runnable task) {
-    TransactionSynchronizationRegistry registry = registry();
-    registry.registerInterposedSynchronization(
-        new Synchronization() {
-          private int calls;
-
-          @Override
-          public void beforeCompletion() {
-            if (++calls < 3) {
-              registry.registerInterposedSynchronization(this);
-            } else {
-              task.run();
-            }
-          }
-
-          @Override
-          public void afterCompletion(int status) {}
-        });
+    LastSynchronization.register(registry(), task, () -> {});
   }
 
   /** Runs a task after the commit, before the inbox learns of it. */

@@ -1,13 +1,13 @@
 package io.restante.test.decision.ledger;
 
 import io.restante.test.jms.scripted.Gates;
+import io.restante.test.jms.scripted.LastSynchronization;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -173,23 +173,6 @@ final class Script {
    * it.
    */
   private void last(Runnable before, Runnable after) {
-    registry.registerInterposedSynchronization(
-        new Synchronization() {
-          private int calls;
-
-          @Override
-          public void beforeCompletion() {
-            if (++calls < 3) {
-              registry.registerInterposedSynchronization(this);
-            } else {
-              before.run();
-            }
-          }
-
-          @Override
-          public void afterCompletion(int status) {
-            after.run();
-          }
-        });
+    LastSynchronization.register(registry, before, after);
   }
 }
