@@ -32,8 +32,8 @@ record DeadLetterMoveCommand<T>(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
-    parts().forEach(part -> part.announce(work));
+  public void declare(UnitOfWork work) {
+    parts().forEach(part -> part.declare(work));
   }
 
   @Override

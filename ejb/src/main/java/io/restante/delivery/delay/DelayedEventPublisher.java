@@ -154,8 +154,8 @@ class DelayedEventPublisher {
     }
 
     @Override
-    public void announce(UnitOfWork work) {
-      command.announce(work);
+    public void declare(UnitOfWork work) {
+      command.declare(work);
     }
 
     @Override

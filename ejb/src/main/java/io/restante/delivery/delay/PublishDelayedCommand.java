@@ -38,11 +38,11 @@ record PublishDelayedCommand(QueueEntry queue, List<Item> items) implements Comm
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(queue);
     queues.expectMessages(items.stream().map(item -> item.leased().key()).toList());
-    items.forEach(item -> item.publish().announce(work));
+    items.forEach(item -> item.publish().declare(work));
   }
 
   @Override

@@ -52,7 +52,7 @@ record SettleBatchCommand(QueueEntry source, List<Item> items)
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(source);
     queues.expectMessages(items.stream().map(item -> item.leased().key()).toList());

@@ -66,10 +66,10 @@ public interface Command<T> {
   }
 
   /**
-   * Announces the rows that the command needs. The transaction reads the rows for all its commands
+   * Declares the rows that the command needs. The transaction reads the rows for all its commands
    * at once, after it has locked the resources.
    */
-  void announce(UnitOfWork work);
+  void declare(UnitOfWork work);
 
   /**
    * Runs the command: changes the unit of work, and returns the outcome.
@@ -97,7 +97,7 @@ public interface Command<T> {
 
   /**
    * Returns the command that runs in the caller's transaction in place of this one, which has
-   * announced its rows to the unit of work. See {@link RebuildableCommand}.
+   * declared its rows to the unit of work. See {@link RebuildableCommand}.
    */
   default Optional<Command<T>> rebuilt(UnitOfWork work) {
     return Optional.empty();

@@ -147,13 +147,13 @@ public class CommandTransaction {
   private UnitOfWork open(
       List<? extends Command<?>> commands, boolean waiting, UnitOfWork.RunMode run) {
     UnitOfWork work = new UnitOfWork(factories, prepared, run);
-    commands.forEach(command -> command.announce(work));
+    commands.forEach(command -> command.declare(work));
     List<ResourceId> resources = resources(commands);
     work.lock(resources, waiting);
     work.read(clock.instant());
     Stream.concat(resources.stream().filter(work::isDeleted), work.deletedReferences())
         .forEach(deleted -> caches.evict(deleted.change()));
-    work.open(outbox.lockOpen(work.announcedEvents()));
+    work.open(outbox.lockOpen(work.declaredEvents()));
     return work;
   }
 

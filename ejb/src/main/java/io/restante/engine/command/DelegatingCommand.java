@@ -27,8 +27,8 @@ public interface DelegatingCommand<T> extends Command<T> {
   }
 
   @Override
-  default void announce(UnitOfWork work) {
-    command().announce(work);
+  default void declare(UnitOfWork work) {
+    command().declare(work);
   }
 
   @Override

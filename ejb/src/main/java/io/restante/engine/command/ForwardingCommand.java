@@ -38,8 +38,8 @@ interface ForwardingCommand<T> extends Command<T> {
   }
 
   @Override
-  default void announce(UnitOfWork work) {
-    command().announce(work);
+  default void declare(UnitOfWork work) {
+    command().declare(work);
   }
 
   @Override

@@ -44,8 +44,8 @@ final class JoinedCommands implements Command<Void> {
   }
 
   @Override
-  public void announce(UnitOfWork work) {
-    commands.forEach(command -> command.announce(work));
+  public void declare(UnitOfWork work) {
+    commands.forEach(command -> command.declare(work));
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class UnitOfWork {
   private final Map<ResourceKind, UnitOfWorkParticipant> participants =
       new EnumMap<>(ResourceKind.class);
   private final Set<ResourceId> lockedByOthers = new HashSet<>();
-  private final SortedSet<Long> announcedEvents = new TreeSet<>();
+  private final SortedSet<Long> declaredEvents = new TreeSet<>();
   private final Set<Long> openEvents = new HashSet<>();
   private final SortedSet<Long> finishedEvents = new TreeSet<>();
   private final List<OutboxIntent> intents = new ArrayList<>();
@@ -126,9 +126,9 @@ public final class UnitOfWork {
     return now;
   }
 
-  /** Announces that a command carries out an outbox event. */
+  /** Declares that a command carries out an outbox event. */
   public void expectEvent(long eventId) {
-    announcedEvents.add(eventId);
+    declaredEvents.add(eventId);
   }
 
   /** Returns true if the outbox event is not carried out yet. */
@@ -190,8 +190,8 @@ public final class UnitOfWork {
     participants.values().forEach(UnitOfWorkParticipant::read);
   }
 
-  SortedSet<Long> announcedEvents() {
-    return announcedEvents;
+  SortedSet<Long> declaredEvents() {
+    return declaredEvents;
   }
 
   void open(Set<Long> events) {

@@ -20,7 +20,7 @@ public interface UnitOfWorkParticipant {
   Set<Long> lock(SortedSet<Long> ids, boolean waiting);
 
   /**
-   * Locks announced resources that no command waits for. Leaves out those that another transaction
+   * Locks declared resources that no command waits for. Leaves out those that another transaction
    * has locked.
    */
   default void lockIfFree() {}
@@ -37,7 +37,7 @@ public interface UnitOfWorkParticipant {
     return absent.isEmpty() ? Set.of() : Set.copyOf(existing.apply(absent));
   }
 
-  /** Reads the rows that the commands have announced. */
+  /** Reads the rows that the commands have declared. */
   void read();
 
   /**
@@ -57,7 +57,7 @@ public interface UnitOfWorkParticipant {
   }
 
   /**
-   * Reads the earlier rows with the ids of announced new ones, if {@link #read} has left them out.
+   * Reads the earlier rows with the ids of declared new ones, if {@link #read} has left them out.
    * See {@link UnitOfWork#mayInsertUnchecked}.
    *
    * @return true if it has found some now

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * Buffers the {@link StoredReceive} rows of one transaction, either of queues or of groups. It
- * reads the announced rows together, and inserts the new rows together.
+ * reads the declared rows together, and inserts the new rows together.
  */
 public final class StoredReceiveBuffer {
   private final StoredReceiveStore store;
@@ -22,12 +22,12 @@ public final class StoredReceiveBuffer {
     this.store = store;
   }
 
-  /** Announces a receive that can be repeated. */
+  /** Declares a receive that can be repeated. */
   public void expect(StoredReceive.Key key) {
     expected.add(key);
   }
 
-  /** Reads the announced receives. Their queues or groups must be locked. */
+  /** Reads the declared receives. Their queues or groups must be locked. */
   public void read() {
     if (!expected.isEmpty()) {
       store.find(expected).forEach(receive -> known.put(receive.key(), receive));

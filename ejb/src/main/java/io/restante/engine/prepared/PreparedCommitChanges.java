@@ -67,14 +67,14 @@ public final class PreparedCommitChanges {
     changed.putAll(targets);
   }
 
-  /** Announces a commit that another transaction may have ended. */
+  /** Declares a commit that another transaction may have ended. */
   public void expectUncertain(CommitId id) {
     uncertain.add(id);
   }
 
   /**
    * Returns false if a commit has ended. Its resources must be locked. A commit that was not
-   * announced as uncertain is taken to exist, and {@link #write} finds out if it does not.
+   * declared as uncertain is taken to exist, and {@link #write} finds out if it does not.
    */
   public boolean exists(CommitId id) {
     if (existing == null) {

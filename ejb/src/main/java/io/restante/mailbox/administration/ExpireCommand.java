@@ -8,7 +8,7 @@ import io.restante.mailbox.store.Identity;
 import java.util.List;
 
 /**
- * A command that removes expired envelopes of a mailbox, and returns how many. It only announces
+ * A command that removes expired envelopes of a mailbox, and returns how many. It only declares
  * them, because {@link LockedMailboxes} removes the expired ones among all that a batch names. It
  * runs in the same lanes as other writes, so it never competes with this node for the row lock.
  */
@@ -25,7 +25,7 @@ record ExpireCommand(long mailboxId, List<Identity> envelopes) implements Mailbo
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     envelopes.forEach(LockedMailboxes.of(work)::expect);
   }
 

@@ -33,7 +33,7 @@ record AcknowledgeCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedMailboxes.of(work).expectToFinalize(mailbox, identities());
   }
 

@@ -29,7 +29,7 @@ record DeliverAcknowledgementCommand(long eventId, AcknowledgementEvent acknowle
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     work.expectEvent(eventId);
     LockedMailboxes.of(work).expectNew(acknowledgement.identity(), 0);
   }

@@ -24,7 +24,7 @@ record DiscardCommand(
     Optional<ReplayOptions<DiscardReceipt>> replay)
     implements MailboxCommand<DiscardReceipt> {
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedMailboxes.of(work).expectToFinalize(mailbox, List.of(Identity.of(mailboxId, envelope)));
   }
 

@@ -15,7 +15,7 @@ public record DiscardFoundCommand(long mailboxId, List<EnvelopeHead> found, Disc
     implements MailboxCommand<Integer> {
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     found.forEach(envelope -> LockedMailboxes.of(work).expect(envelope.identity()));
   }
 

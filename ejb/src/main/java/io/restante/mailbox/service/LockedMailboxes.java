@@ -97,23 +97,23 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     neededRooms.merge(identity.mailboxId(), new MailboxSpace(1, bytes), MailboxSpace::plus);
   }
 
-  /** Announces a new envelope that counts for the share of its sender. */
+  /** Declares a new envelope that counts for the share of its sender. */
   void expectSubmitted(Identity identity, long bytes) {
     expectNew(identity, bytes);
     senders.expect(identity, bytes);
   }
 
-  /** Announces the mailbox of an {@code acknowledgeTo}, which is not locked. */
+  /** Declares the mailbox of an {@code acknowledgeTo}, which is not locked. */
   void expectReferenced(long mailboxId) {
     referenced.expect(mailboxId);
   }
 
-  /** Announces an envelope whose body no command needs. */
+  /** Declares an envelope whose body no command needs. */
   public void expect(Identity identity) {
     expected.add(identity);
   }
 
-  /** Announces envelopes that a command may finalize. Their bodies must not be damaged. */
+  /** Declares envelopes that a command may finalize. Their bodies must not be damaged. */
   void expectToFinalize(MailboxAddress mailbox, Collection<Identity> identities) {
     expected.addAll(identities);
     identities.forEach(identity -> finalizing.put(identity, mailbox));
@@ -177,7 +177,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     found.forEach(head -> expired.add(head.identity()));
   }
 
-  /** Returns true if an announced envelope was removed before the first command. */
+  /** Returns true if a declared envelope was removed before the first command. */
   public boolean hasExpired(Identity identity) {
     return expired.contains(identity);
   }
@@ -401,7 +401,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   }
 
   /**
-   * Returns true if the body of an envelope is damaged that was announced to be finalized.
+   * Returns true if the body of an envelope is damaged that was declared to be finalized.
    *
    * @throws io.restante.platform.keys.MissingKeyException if this node lacks its key
    */

@@ -7,7 +7,7 @@ import io.restante.engine.resource.ResourceKind;
 import java.util.Collection;
 import java.util.List;
 
-/** A command that locks one mailbox. By default, it announces no further rows. */
+/** A command that locks one mailbox. By default, it declares no further rows. */
 public interface MailboxCommand<T> extends Command<T> {
   long mailboxId();
 
@@ -17,5 +17,5 @@ public interface MailboxCommand<T> extends Command<T> {
   }
 
   @Override
-  default void announce(UnitOfWork work) {}
+  default void declare(UnitOfWork work) {}
 }

@@ -62,8 +62,8 @@ public class PreparedEnvelopes implements CommitPart.Reader {
 
   private record NewEnvelope(SubmitCommand command) implements PendingWrite {
     @Override
-    public void announce(UnitOfWork work) {
-      command.announce(work);
+    public void declare(UnitOfWork work) {
+      command.declare(work);
     }
 
     @Override

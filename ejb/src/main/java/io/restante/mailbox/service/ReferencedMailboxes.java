@@ -7,7 +7,7 @@ import java.util.Set;
 /** Finds out which mailboxes of {@code acknowledgeTo} were deleted. They are not locked. */
 final class ReferencedMailboxes {
   private final MailboxStore store;
-  private final Set<Long> announced = new HashSet<>();
+  private final Set<Long> declared = new HashSet<>();
   private final Set<Long> deleted = new HashSet<>();
 
   ReferencedMailboxes(MailboxStore store) {
@@ -15,12 +15,12 @@ final class ReferencedMailboxes {
   }
 
   void expect(long mailboxId) {
-    announced.add(mailboxId);
+    declared.add(mailboxId);
   }
 
-  /** Looks for those announced mailboxes that the transaction has not locked. */
+  /** Looks for those declared mailboxes that the transaction has not locked. */
   void read(Set<Long> locked) {
-    announced.stream().filter(id -> !locked.contains(id)).forEach(deleted::add);
+    declared.stream().filter(id -> !locked.contains(id)).forEach(deleted::add);
     if (!deleted.isEmpty()) {
       store.existing(deleted).forEach(deleted::remove);
     }

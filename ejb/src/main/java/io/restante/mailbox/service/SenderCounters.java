@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class SenderCounters {
   private final SenderStore store;
 
-  /** The room that the announced envelopes need, by mailbox and sender. */
+  /** The room that the declared envelopes need, by mailbox and sender. */
   private final Map<Long, Map<SenderKey, MailboxSpace>> needed = new HashMap<>();
 
   private final Map<SenderKey, MailboxSpace> stored = new HashMap<>();
@@ -41,7 +41,7 @@ final class SenderCounters {
             MailboxSpace::plus);
   }
 
-  /** Reads the counters of the announced senders. */
+  /** Reads the counters of the declared senders. */
   void read(Collection<Mailbox> locked) {
     load(
         locked.stream()
@@ -49,13 +49,13 @@ final class SenderCounters {
             .flatMap(mailbox -> neededIn(mailbox).keySet().stream()));
   }
 
-  /** Returns true if all announced envelopes are within the shares of their senders. */
+  /** Returns true if all declared envelopes are within the shares of their senders. */
   boolean haveRoomForAll(Mailbox mailbox) {
     return neededIn(mailbox).entrySet().stream()
         .allMatch(need -> hasRoom(mailbox, need.getKey().sender(), need.getValue()));
   }
 
-  /** Returns true if an announced sender may take more room. */
+  /** Returns true if a declared sender may take more room. */
   boolean hasRoom(Mailbox mailbox, String sender, MailboxSpace more) {
     if (!mailbox.hasShare()) {
       return true;
@@ -73,7 +73,7 @@ final class SenderCounters {
       return false;
     }
     SenderKey key = new SenderKey(mailbox.id(), sender);
-    // The second phase of a prepared commit has not announced its sender.
+    // The second phase of a prepared commit has not declared its sender.
     load(Stream.of(key));
     return !mailbox.isNearShare(taken(key)) && mailbox.isNearShare(taken(key).plus(more));
   }

@@ -82,7 +82,7 @@ record SubmitCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
     items.stream()
         .filter(Item::isUndecided)

@@ -29,7 +29,7 @@ record SweepCommand(QueueEntry queue, int limit) implements QueueCommand<Integer
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues.of(work).expectSweep(queue);
   }
 

@@ -26,7 +26,7 @@ record PostCommitCommand(QueueEntry queue, List<AcknowledgementMark> marks, bool
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues.of(work).expect(queue);
     LockedQueues.of(work).expectMarks(marks);
   }

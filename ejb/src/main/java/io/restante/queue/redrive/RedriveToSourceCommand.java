@@ -60,9 +60,9 @@ record RedriveToSourceCommand<T>(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues.of(work).expect(queue);
-    commands().forEach(send -> send.announce(work));
+    commands().forEach(send -> send.declare(work));
   }
 
   @Override

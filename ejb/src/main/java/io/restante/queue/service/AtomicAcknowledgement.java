@@ -35,7 +35,7 @@ public final class AtomicAcknowledgement implements SingleItemCommand<MessageSta
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(queue);
     queues.expectMessages(List.of(token.message()));

@@ -112,7 +112,7 @@ record EnqueueCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     List<Item> open = items.stream().filter(Item::isUndecided).toList();
     for (Item item : open) {

@@ -118,14 +118,14 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     return work.participant(ResourceKind.QUEUE, LockedQueues.class);
   }
 
-  /** Announces a queue that a command locks. */
+  /** Declares a queue that a command locks. */
   public void expect(QueueEntry queue) {
     entries.put(queue.id(), queue);
     takingIn.add(queue.id());
   }
 
   /**
-   * Announces a send that only reserves room. The intake then matters only if the queue could be
+   * Declares a send that only reserves room. The intake then matters only if the queue could be
    * full. The transaction that stores the message drains the intake first.
    */
   void expectReservation(QueueEntry queue, long bytes) {
@@ -133,49 +133,49 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     expectRoom(queue.id(), bytes);
   }
 
-  /** Announces ids of new messages. */
+  /** Declares ids of new messages. */
   void expectIds(Collection<ProducerMessageId> ids) {
     expectedIds.addAll(ids);
   }
 
-  /** Announces a stored message that a command finds by its id. */
+  /** Declares a stored message that a command finds by its id. */
   void expectStored(ProducerMessageId id) {
     expectedIds.add(id);
     needsSent = true;
   }
 
-  /** Announces the replace key of a new message, unless it has none. */
+  /** Declares the replace key of a new message, unless it has none. */
   void expectKey(long queueId, ReplacementTerms replacement) {
     if (replacement != null) {
       expectedKeys.add(new ReplaceKey(queueId, replacement.key()));
     }
   }
 
-  /** Announces a replace key that counts only in a queue with {@code lastValue}. */
+  /** Declares a replace key that counts only in a queue with {@code lastValue}. */
   void expectLastValue(long queueId, ReplacementTerms replacement) {
     if (replacement != null) {
       expectedLastValues.add(new ReplaceKey(queueId, replacement.key()));
     }
   }
 
-  /** Announces that a command stores a new message. */
+  /** Declares that a command stores a new message. */
   void expectSend(QueueEntry queue) {
     expect(queue);
     expectedSends.add(queue.id());
   }
 
-  /** Announces the size of a new message. */
+  /** Declares the size of a new message. */
   void expectRoom(long queueId, long bytes) {
     neededRooms.merge(queueId, new MessageVolume(1, bytes), MessageVolume::plus);
   }
 
-  /** Announces messages that a command settles. */
+  /** Declares messages that a command settles. */
   public void expectMessages(Collection<MessageKey> keys) {
     expectedMessages.addAll(keys);
   }
 
   /**
-   * Announces a message that a command pins or unpins. Its row needs no lock, because the only
+   * Declares a message that a command pins or unpins. Its row needs no lock, because the only
    * transaction that could mark it is the one that has prepared its commit instead.
    */
   void expectPin(QueueEntry queue, MessageKey key) {
@@ -183,18 +183,18 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     expectedPins.add(key);
   }
 
-  /** Announces marks that are committed. Their messages are finished before the first command. */
+  /** Declares marks that are committed. Their messages are finished before the first command. */
   public void expectMarks(Collection<AcknowledgementMark> marks) {
     expectedMarks.addAll(marks);
   }
 
-  /** Announces that a command applies the due transitions of a queue. */
+  /** Declares that a command applies the due transitions of a queue. */
   public void expectSweep(QueueEntry queue) {
     expect(queue);
     expectedSweeps.add(queue.id());
   }
 
-  /** Announces a receive, so that the messages for all receives are read at once. */
+  /** Declares a receive, so that the messages for all receives are read at once. */
   void expectReceive(QueueEntry queue, ReceiveRequest request, Optional<StoredReceive.Key> key) {
     expectedReceives.add(new ExpectedReceive(queue, request, key));
     key.ifPresent(storedReceives::expect);
@@ -280,7 +280,7 @@ public final class LockedQueues implements UnitOfWorkParticipant {
   }
 
   /**
-   * Reads the announced messages, and finishes the marked ones. A mark changes no stamp, so in a
+   * Reads the declared messages, and finishes the marked ones. A mark changes no stamp, so in a
    * queue with a gate only the locked row tells whether a lease is still open.
    */
   private void readMessages() {
@@ -367,7 +367,7 @@ public final class LockedQueues implements UnitOfWorkParticipant {
   }
 
   /**
-   * Reads the earlier messages with the announced ids, unless this transaction has read them. The
+   * Reads the earlier messages with the declared ids, unless this transaction has read them. The
    * first run of a batch reads them only if it must refuse a message. If it stores a message whose
    * id is taken, the insert fails, and the batch is repeated.
    */
@@ -387,13 +387,13 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     return !earlier.isEmpty();
   }
 
-  /** Returns the earlier message with an announced id, as far as this transaction knows it. */
+  /** Returns the earlier message with a declared id, as far as this transaction knows it. */
   Optional<QueueMessage> sent(ProducerMessageId id) {
     return Optional.ofNullable(sent.get(id)).flatMap(changes::find);
   }
 
   /**
-   * Returns an announced message. If another command of the transaction has sent it, it does not
+   * Returns a declared message. If another command of the transaction has sent it, it does not
    * exist yet.
    */
   QueueMessage requireStored(ProducerMessageId id) {
@@ -450,12 +450,12 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     sent.put(new ProducerMessageId(message.key().queueId(), message.messageId()), message.key());
   }
 
-  /** Returns a message that was announced, with the changes of this transaction. */
+  /** Returns a message that was declared, with the changes of this transaction. */
   Optional<QueueMessage> message(MessageKey key) {
     return changes.find(key);
   }
 
-  /** Returns the announced message of a delivery, or throws STALE_LEASE if it was deleted. */
+  /** Returns the declared message of a delivery, or throws STALE_LEASE if it was deleted. */
   public QueueMessage requireDelivered(MessageKey key) {
     requireFree(key);
     return message(key)

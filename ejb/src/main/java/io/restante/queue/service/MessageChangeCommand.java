@@ -22,7 +22,7 @@ record MessageChangeCommand(QueueEntry queue, MessageChange change, AuditEntry a
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(queue);
     queues.expectStored(id());

@@ -87,10 +87,10 @@ public class PreparedQueueWrites implements CommitPart.Reader {
   /** A generated id is not looked up. If it is taken, the finish treats it as the intake does. */
   private record NewMessage(EnqueueCommand command, boolean hasChosenId) implements PendingWrite {
     @Override
-    public void announce(UnitOfWork work) {
+    public void declare(UnitOfWork work) {
       EnqueueCommand.Item item = command.items().get(0);
       if (hasChosenId || item.terms().replacement() != null || item.lastValue() != null) {
-        command.announce(work);
+        command.declare(work);
       } else {
         LockedQueues.of(work).expectReservation(item.queue(), item.terms().bytes());
       }
@@ -185,7 +185,7 @@ public class PreparedQueueWrites implements CommitPart.Reader {
     }
 
     @Override
-    public void announce(UnitOfWork work) {
+    public void declare(UnitOfWork work) {
       LockedQueues.of(work).expectSend(queue);
       LockedQueues.of(work).expectKey(queue.id(), terms.replacement());
       LockedQueues.of(work)
@@ -219,7 +219,7 @@ public class PreparedQueueWrites implements CommitPart.Reader {
     }
 
     @Override
-    public void announce(UnitOfWork work) {
+    public void declare(UnitOfWork work) {
       LockedQueues.of(work).expectPin(queue, key);
     }
 

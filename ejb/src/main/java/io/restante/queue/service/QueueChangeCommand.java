@@ -8,7 +8,7 @@ import java.util.function.Function;
 public record QueueChangeCommand<T>(QueueEntry queue, Function<LockedQueue, T> change)
     implements QueueCommand<T> {
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues.of(work).expect(queue);
   }
 

@@ -91,12 +91,12 @@ final class QueueReceiveBatch {
             queue.memory()::otherBody);
   }
 
-  /** Announces a receive of this transaction, before the first one runs. */
+  /** Declares a receive of this transaction, before the first one runs. */
   void expect(ReceiveRequest request) {
     plain.expect(request);
   }
 
-  /** Begins a receive that was announced. */
+  /** Begins a receive that was declared. */
   void begin(ReceiveRequest request) {
     plain.begin(request);
     blockedBySize = false;

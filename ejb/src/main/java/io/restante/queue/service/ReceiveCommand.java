@@ -173,7 +173,7 @@ public record ReceiveCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(queue);
     if (candidates == null) {

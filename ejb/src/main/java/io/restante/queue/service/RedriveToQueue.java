@@ -58,7 +58,7 @@ public final class RedriveToQueue {
     }
 
     @Override
-    public void announce(UnitOfWork work) {
+    public void declare(UnitOfWork work) {
       LockedQueues.of(work).expect(source);
       LockedQueues.of(work).expect(target);
     }

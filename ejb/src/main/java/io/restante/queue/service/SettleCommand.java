@@ -67,7 +67,7 @@ record SettleCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedQueues queues = LockedQueues.of(work);
     queues.expect(queue);
     queues.expectMessages(messages());

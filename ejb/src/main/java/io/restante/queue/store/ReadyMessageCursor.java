@@ -108,12 +108,12 @@ public final class ReadyMessageCursor {
     placed.next = placedFrom;
   }
 
-  /** Announces a receive. */
+  /** Declares a receive. */
   public void expect(ReceiveRequest request) {
     expected.add(request);
   }
 
-  /** Begins a receive that was announced, or cancels it. */
+  /** Begins a receive that was declared, or cancels it. */
   public void begin(ReceiveRequest request) {
     expected.remove(request);
   }
@@ -195,7 +195,7 @@ public final class ReadyMessageCursor {
     return unread.read.element().place() < placed.read.element().place() ? unread : placed;
   }
 
-  /** Returns what the present receive and the announced ones can get at most. */
+  /** Returns what the present receive and the declared ones can get at most. */
   public MessageVolume worthReading(MessageVolume wanted, MessageVolume room) {
     return expected.stream()
         .map(request -> new MessageVolume(request.maxMessages(), request.maxBytes()))

@@ -33,7 +33,7 @@ public final class InboxEntry {
     return id.collection();
   }
 
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedCollections.of(work).expect(id, MAX_RECEIPT_BYTES);
   }
 

@@ -41,8 +41,8 @@ final class LockedCollections implements UnitOfWorkParticipant {
   private final RecordStore records;
   private final UnitOfWork work;
   private final Map<Long, CollectionRow> collections = new HashMap<>();
-  private final Set<RecordKey> announced = new HashSet<>();
-  private final Map<Long, LongSummaryStatistics> announcedSizes = new HashMap<>();
+  private final Set<RecordKey> declared = new HashSet<>();
+  private final Map<Long, LongSummaryStatistics> declaredSizes = new HashMap<>();
   private final Map<RecordKey, RecordRow> present = new HashMap<>();
   private final Map<RecordKey, RecordStore.WithValue> written = new LinkedHashMap<>();
   private final Set<RecordKey> deleted = new HashSet<>();
@@ -76,14 +76,14 @@ final class LockedCollections implements UnitOfWorkParticipant {
   }
 
   /**
-   * Announces a record that a command needs.
+   * Declares a record that a command needs.
    *
    * @param valueBytes the size of the value that the command may write, or 0
    */
   void expect(RecordKey id, int valueBytes) {
-    announced.add(id);
+    declared.add(id);
     if (valueBytes > 0) {
-      announcedSizes
+      declaredSizes
           .computeIfAbsent(id.collectionId(), first -> new LongSummaryStatistics())
           .accept(id.key().length() + valueBytes);
     }
@@ -105,9 +105,9 @@ final class LockedCollections implements UnitOfWorkParticipant {
 
   @Override
   public void read() {
-    announcedSizes.keySet().retainAll(collections.keySet());
-    announcedSizes.forEach(this::makeRoom);
-    records.rows(announced).forEach(record -> present.put(record.id(), record));
+    declaredSizes.keySet().retainAll(collections.keySet());
+    declaredSizes.forEach(this::makeRoom);
+    records.rows(declared).forEach(record -> present.put(record.id(), record));
   }
 
   /** Makes room before the first command, because a command with a mark must not write. */
@@ -148,7 +148,7 @@ final class LockedCollections implements UnitOfWorkParticipant {
   }
 
   /**
-   * Returns an announced record, unless it has expired. A command calls this before it changes the
+   * Returns a declared record, unless it has expired. A command calls this before it changes the
    * record.
    *
    * @throws RestanteException NOT_FOUND if the collection was deleted; RECOVERY_REQUIRED if its

@@ -41,7 +41,7 @@ record RecordCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedCollections.of(work).expect(id, valueBytes());
   }
 

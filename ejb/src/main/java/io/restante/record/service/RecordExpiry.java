@@ -70,7 +70,7 @@ class RecordExpiry {
     }
 
     @Override
-    public void announce(UnitOfWork work) {}
+    public void declare(UnitOfWork work) {}
 
     @Override
     public Integer execute(UnitOfWork work) {

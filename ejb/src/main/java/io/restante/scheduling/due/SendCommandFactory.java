@@ -164,8 +164,8 @@ public class SendCommandFactory {
     }
 
     @Override
-    public void announce(UnitOfWork work) {
-      command.announce(work);
+    public void declare(UnitOfWork work) {
+      command.declare(work);
     }
 
     @Override

@@ -31,9 +31,9 @@ record DeadlineCommand(SagaRow planned, SagaItems items, DueReports reports)
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedSagas.of(work).expectDue(planned.id());
-    items.announce(work);
+    items.declare(work);
   }
 
   @Override

@@ -56,12 +56,12 @@ final class LockedSagas implements UnitOfWorkParticipant {
     return work.participant(ResourceKind.SAGA, LockedSagas.class);
   }
 
-  /** Announces a saga that is locked only if it is free. */
+  /** Declares a saga that is locked only if it is free. */
   void expectDue(long id) {
     due.add(id);
   }
 
-  /** Announces a saga that a request begins or changes. */
+  /** Declares a saga that a request begins or changes. */
   void expect(long id, long domainId) {
     domainIds.put(id, domainId);
   }
@@ -92,7 +92,7 @@ final class LockedSagas implements UnitOfWorkParticipant {
     return Optional.ofNullable(changed.getOrDefault(id, locked.get(id)));
   }
 
-  /** Returns the steps of an announced saga by their names. */
+  /** Returns the steps of a declared saga by their names. */
   Map<String, SagaPart> steps(long id) {
     return Stream.concat(
             storedSteps.getOrDefault(id, List.of()).stream(), written.values().stream())

@@ -42,9 +42,9 @@ record SagaCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedSagas.of(work).expect(id, domainId);
-    undo.announce(work);
+    undo.declare(work);
   }
 
   @Override

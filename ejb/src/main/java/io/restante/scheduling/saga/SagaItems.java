@@ -25,8 +25,8 @@ record SagaItems(List<Command<Boolean>> sends, RestanteException refusal) {
     return sends.stream().map(Command::size).reduce(Command.DEFAULT_SIZE, RequestSize::plus);
   }
 
-  void announce(UnitOfWork work) {
-    sends.forEach(send -> send.announce(work));
+  void declare(UnitOfWork work) {
+    sends.forEach(send -> send.declare(work));
   }
 
   /** Sends all items, or throws the first refusal. */

@@ -53,9 +53,9 @@ record DueSchedulesCommand(List<PlannedSchedule> schedules) implements Command<B
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     schedules.forEach(planned -> LockedSchedules.of(work).expectDue(planned.id()));
-    sends().forEach(send -> send.announce(work));
+    sends().forEach(send -> send.declare(work));
   }
 
   @Override

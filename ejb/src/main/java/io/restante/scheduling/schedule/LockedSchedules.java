@@ -70,7 +70,7 @@ final class LockedSchedules implements UnitOfWorkParticipant {
     return work.participant(ResourceKind.SCHEDULE, LockedSchedules.class);
   }
 
-  /** Announces a schedule that is locked only if it is free. */
+  /** Declares a schedule that is locked only if it is free. */
   void expectDue(long id) {
     due.add(id);
   }

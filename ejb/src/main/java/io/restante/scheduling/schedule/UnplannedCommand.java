@@ -30,8 +30,8 @@ record UnplannedCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
-    sends.values().forEach(send -> send.announce(work));
+  public void declare(UnitOfWork work) {
+    sends.values().forEach(send -> send.declare(work));
   }
 
   @Override

@@ -24,7 +24,7 @@ public record GroupChangeCommand<T>(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedGroups groups = LockedGroups.of(work);
     positions.forEach(position -> groups.expect(new UnfinishedEvent.Key(group.id(), position)));
   }

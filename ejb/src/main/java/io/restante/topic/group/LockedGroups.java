@@ -57,7 +57,7 @@ public final class LockedGroups implements UnitOfWorkParticipant {
     return work.participant(ResourceKind.GROUP, LockedGroups.class);
   }
 
-  /** Announces an unfinished event that a command changes. */
+  /** Declares an unfinished event that a command changes. */
   void expect(UnfinishedEvent.Key event) {
     expectedEvents.add(event);
   }

@@ -48,8 +48,8 @@ public class PreparedGroupWrites implements CommitPart.Reader {
 
   private record PendingAck(SettleEventsCommand command) implements PendingWrite {
     @Override
-    public void announce(UnitOfWork work) {
-      command.announce(work);
+    public void declare(UnitOfWork work) {
+      command.declare(work);
     }
 
     @Override
@@ -78,7 +78,7 @@ public class PreparedGroupWrites implements CommitPart.Reader {
     }
 
     @Override
-    public void announce(UnitOfWork work) {
+    public void declare(UnitOfWork work) {
       LockedGroups.of(work).expect(new UnfinishedEvent.Key(group.id(), position));
     }
 

@@ -97,7 +97,7 @@ record ReceiveEventsCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     key().ifPresent(LockedGroups.of(work).storedReceives()::expect);
   }
 

@@ -60,7 +60,7 @@ record SettleEventsCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     LockedGroups groups = LockedGroups.of(work);
     items.stream()
         .filter(item -> item.refusal() == null)

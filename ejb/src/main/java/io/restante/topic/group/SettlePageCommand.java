@@ -44,8 +44,8 @@ record SettlePageCommand(SettleEventsCommand deliveries, Optional<ReplayOptions<
   }
 
   @Override
-  public void announce(UnitOfWork work) {
-    deliveries.announce(work);
+  public void declare(UnitOfWork work) {
+    deliveries.declare(work);
   }
 
   @Override

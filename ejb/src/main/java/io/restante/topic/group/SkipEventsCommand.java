@@ -20,7 +20,7 @@ public record SkipEventsCommand(GroupEntry group, ExcludedEventRange excluded)
   }
 
   @Override
-  public void announce(UnitOfWork work) {}
+  public void declare(UnitOfWork work) {}
 
   @Override
   public Long execute(UnitOfWork work) {

@@ -47,7 +47,7 @@ public final class LockedTopics implements UnitOfWorkParticipant {
   private final EventEncryption encryption;
   private final UnitOfWork work;
   private final Map<Long, LockedTopic> topics = new TreeMap<>();
-  private final List<EventDraft> announced = new ArrayList<>();
+  private final List<EventDraft> declared = new ArrayList<>();
   private final List<EventDraft> prepared = new ArrayList<>();
   private final Map<EventId, StoredEvent> published = new HashMap<>();
   private final Map<EventId, Long> lastOfKeys = new HashMap<>();
@@ -77,12 +77,12 @@ public final class LockedTopics implements UnitOfWorkParticipant {
     return work.participant(ResourceKind.TOPIC, LockedTopics.class);
   }
 
-  /** Announces an event that a command will publish. */
+  /** Declares an event that a command will publish. */
   void expect(EventDraft event) {
-    announced.add(event);
+    declared.add(event);
   }
 
-  /** Announces an event that has its room already. */
+  /** Declares an event that has its room already. */
   void expectPrepared(EventDraft event) {
     prepared.add(event);
   }
@@ -112,7 +112,7 @@ public final class LockedTopics implements UnitOfWorkParticipant {
     }
     lastOfKeys.putAll(
         events.lastOfKeys(
-            announced.stream()
+            declared.stream()
                 .filter(event -> event.expected().keyPosition() != null)
                 .map(EventDraft::keyOfTopic)
                 .distinct()
@@ -121,7 +121,7 @@ public final class LockedTopics implements UnitOfWorkParticipant {
   }
 
   /**
-   * Finds the oldest events of a topic that may drop them, if the announced events do not fit. They
+   * Finds the oldest events of a topic that may drop them, if the declared events do not fit. They
    * are removed only if an event that is stored needs their room.
    */
   private void findDroppable(LockedTopic topic) {
@@ -131,7 +131,7 @@ public final class LockedTopics implements UnitOfWorkParticipant {
       return;
     }
     List<EventDraft> expected =
-        announced.stream().filter(event -> event.topic().id() == counters.topicId()).toList();
+        declared.stream().filter(event -> event.topic().id() == counters.topicId()).toList();
     MessageVolume reserved = topic.reservations().all();
     int number = expected.size() + (int) reserved.messages();
     long bytes = expected.stream().mapToLong(EventDraft::bytes).sum() + reserved.bytes();
@@ -156,7 +156,7 @@ public final class LockedTopics implements UnitOfWorkParticipant {
   }
 
   /**
-   * Reads the earlier events with the announced ids, unless this transaction has read them. The
+   * Reads the earlier events with the declared ids, unless this transaction has read them. The
    * first run of a batch reads them only if it must refuse an event. If it stores an event whose id
    * is taken, the insert fails, and the batch is repeated.
    */
@@ -168,7 +168,7 @@ public final class LockedTopics implements UnitOfWorkParticipant {
     knowsPublished = true;
     List<StoredEvent> earlier =
         events.published(
-            Stream.concat(announced.stream(), prepared.stream())
+            Stream.concat(declared.stream(), prepared.stream())
                 .map(EventDraft::id)
                 .distinct()
                 .toList());
@@ -193,7 +193,7 @@ public final class LockedTopics implements UnitOfWorkParticipant {
     return stored != null && encryption.isEquivalent(earlier, stored, event.body());
   }
 
-  /** Returns the position of the last retained event of an announced key, or 0 if there is none. */
+  /** Returns the position of the last retained event of a declared key, or 0 if there is none. */
   long lastOfKey(EventDraft event) {
     long last = Optional.ofNullable(lastOfKeys.get(event.keyOfTopic())).orElse(0L);
     return last < topics.get(event.topic().id()).counters().firstPosition() ? 0 : last;

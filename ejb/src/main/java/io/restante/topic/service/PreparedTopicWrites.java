@@ -69,7 +69,7 @@ public class PreparedTopicWrites implements CommitPart.Reader {
   /** A generated id is not looked up. If it is taken, the finish gives the event another one. */
   private record NewEvent(EventDraft event, boolean hasChosenId) implements PendingWrite {
     @Override
-    public void announce(UnitOfWork work) {
+    public void declare(UnitOfWork work) {
       LockedTopics.of(work).expect(event);
     }
 
@@ -124,7 +124,7 @@ public class PreparedTopicWrites implements CommitPart.Reader {
     }
 
     @Override
-    public void announce(UnitOfWork work) {
+    public void declare(UnitOfWork work) {
       LockedTopics.of(work).expectPrepared(event);
     }
 

@@ -54,7 +54,7 @@ record PublishCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
+  public void declare(UnitOfWork work) {
     drafts().forEach(LockedTopics.of(work)::expect);
   }
 

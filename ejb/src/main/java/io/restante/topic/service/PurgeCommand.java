@@ -19,7 +19,7 @@ record PurgeCommand(TopicEntry topic, TopicPurge purge, AuditEntry audit)
   }
 
   @Override
-  public void announce(UnitOfWork work) {}
+  public void declare(UnitOfWork work) {}
 
   @Override
   public Purged decide(UnitOfWork work) {

@@ -85,9 +85,9 @@ record AtomicCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
-    parts().forEach(part -> part.announce(work));
-    inbox.ifPresent(used -> used.entry().announce(work));
+  public void declare(UnitOfWork work) {
+    parts().forEach(part -> part.declare(work));
+    inbox.ifPresent(used -> used.entry().declare(work));
   }
 
   @Override

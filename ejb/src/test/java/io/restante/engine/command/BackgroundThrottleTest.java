@@ -40,7 +40,7 @@ class BackgroundThrottleTest {
     }
 
     @Override
-    public void announce(UnitOfWork work) {}
+    public void declare(UnitOfWork work) {}
 
     @Override
     public Long execute(UnitOfWork work) {

@@ -61,7 +61,7 @@ class DueBatchesTest {
     }
 
     @Override
-    public void announce(UnitOfWork work) {}
+    public void declare(UnitOfWork work) {}
 
     @Override
     public Boolean execute(UnitOfWork work) {

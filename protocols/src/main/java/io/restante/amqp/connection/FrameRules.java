@@ -56,7 +56,7 @@ final class FrameRules implements FrameHandler {
     /** The frames of the session are dropped from now on, up to its end frame. */
     void onSessionError(int channel, ErrorCondition error);
 
-    /** Announces the outcomes of a disposition frame in a transaction. */
+    /** Reports the outcomes of a disposition frame in a transaction. */
     void onOutcomes(Binary transaction, long deliveries);
   }
 
@@ -95,7 +95,7 @@ final class FrameRules implements FrameHandler {
     }
     ErrorCondition violation = check(body);
     if (violation == null) {
-      announce(body);
+      notifyListener(body);
       return engine.handleFrame(frame);
     }
     if (violation.getCondition().equals(SessionError.UNATTACHED_HANDLE)) {
@@ -117,7 +117,7 @@ final class FrameRules implements FrameHandler {
     return engine.isHandlingFrames();
   }
 
-  private void announce(FrameBody body) {
+  private void notifyListener(FrameBody body) {
     if (body instanceof Flow flow && flow.getEcho()) {
       echoes.add(lastChannel, flow.getHandle());
     } else if (body instanceof Disposition outcomes

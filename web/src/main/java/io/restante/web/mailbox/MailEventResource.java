@@ -41,7 +41,7 @@ public class MailEventResource {
   /** The time after which a client reconnects if its connection broke. */
   private static final long RETRY_MILLIS = 3_000;
 
-  /** The time between two notifications. Each announces all mail that arrived in this time. */
+  /** The time between two notifications. Each stands for all mail that arrived in this time. */
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   @Inject private MailWatchService watches;

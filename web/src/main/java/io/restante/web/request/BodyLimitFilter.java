@@ -34,9 +34,9 @@ public class BodyLimitFilter implements ContainerRequestFilter {
     SlowClients.requireBody();
     String length = request.getHeaderString(HttpHeaders.CONTENT_LENGTH);
     String encoding = request.getHeaderString(HttpHeaders.CONTENT_ENCODING);
-    long announced = length == null ? 0 : parse(length);
-    Limit limit = new Limit(route.getResourceMethod(), encoding == null ? announced : 0);
-    limit.accept(announced);
+    long statedSize = length == null ? 0 : parse(length);
+    Limit limit = new Limit(route.getResourceMethod(), encoding == null ? statedSize : 0);
+    limit.accept(statedSize);
     if (request.getEntityStream() != null) {
       InputStream body = new LimitedStream(request.getEntityStream(), limit);
       request.setEntityStream(
@@ -48,17 +48,17 @@ public class BodyLimitFilter implements ContainerRequestFilter {
 
   /** The limit of one request. A body of the usual size needs no look at its target. */
   private final class Limit implements LongConsumer {
-    private final long announced;
+    private final long statedSize;
     private final BodyLimit.Large kind;
     private long largest;
 
     /** A body up to this size needs no further check. */
     private long checked;
 
-    /** The announced size is 0 if it is unknown. */
-    Limit(Method route, long announced) {
+    /** The stated size is 0 if it is unknown. */
+    Limit(Method route, long statedSize) {
       BodyLimit declared = route.getAnnotation(BodyLimit.class);
-      this.announced = announced;
+      this.statedSize = statedSize;
       this.kind = declared == null ? BodyLimit.Large.NEVER : declared.large();
       this.largest = limitOf(route);
       this.checked = kind == BodyLimit.Large.IN_A_BATCH ? SlowClients.USUAL_BATCH : largest;
@@ -79,7 +79,7 @@ public class BodyLimitFilter implements ContainerRequestFilter {
       } else {
         require(bytes, largest, "");
       }
-      large.reserve(announced > 0 ? announced : largest);
+      large.reserve(statedSize > 0 ? statedSize : largest);
       checked = largest;
     }
   }

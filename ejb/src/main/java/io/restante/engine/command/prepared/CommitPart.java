@@ -22,8 +22,8 @@ public interface CommitPart {
     return this;
   }
 
-  /** Announces the rows that a finish or an abort needs. */
-  default void announce(UnitOfWork work) {}
+  /** Declares the rows that a finish or an abort needs. */
+  default void declare(UnitOfWork work) {}
 
   /** An acknowledgement. Its {@link #hold} pins the lease. */
   interface Pinned extends CommitPart {

@@ -57,8 +57,8 @@ public record EndCommitCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
-    commit.parts().forEach(part -> part.announce(work));
+  public void declare(UnitOfWork work) {
+    commit.parts().forEach(part -> part.declare(work));
     if (!isFirst || !work.mayInsertUnchecked()) {
       work.prepared().expectUncertain(commit.id());
     }

@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /** A send or an acknowledgement of an application, before it is prepared. */
 public interface PendingWrite {
-  /** Announces the rows that {@link #check} needs. */
-  void announce(UnitOfWork work);
+  /** Declares the rows that {@link #check} needs. */
+  void declare(UnitOfWork work);
 
   /**
    * Makes all checks of the usual command, and changes nothing. Returns nothing for a duplicate.

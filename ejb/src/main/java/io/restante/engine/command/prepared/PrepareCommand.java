@@ -54,8 +54,8 @@ public record PrepareCommand(
   }
 
   @Override
-  public void announce(UnitOfWork work) {
-    writes.forEach(write -> write.pending().announce(work));
+  public void declare(UnitOfWork work) {
+    writes.forEach(write -> write.pending().declare(work));
   }
 
   @Override
