@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Forwards whose target fails. The clock is stopped, so that each trial begins when the test allows
+ * Forwards whose target fails. The clock is stopped, so that each probe begins when the test allows
  * it.
  */
 @Tag("slow")
@@ -43,15 +43,15 @@ class BackOffIT extends ForwardCase {
     forward(source, target).expect(201);
     deleteQueue(target);
     source.enqueue("m1").expect(201);
-    awaitNextTrialAt(1);
+    awaitNextProbeAt(1);
     setClock(1);
-    awaitNextTrialAt(3);
+    awaitNextProbeAt(3);
     setClock(3);
-    awaitNextTrialAt(7);
+    awaitNextProbeAt(7);
     ResourceRows.of("queue", source.domain(), source.name())
         .change("UPDATE queue_forward SET failures = 64 WHERE queue_id = %d");
     setClock(7);
-    awaitNextTrialAt(307);
+    awaitNextProbeAt(307);
 
     target.put(Map.of()).expect(201);
     setClock(306);
@@ -111,7 +111,7 @@ class BackOffIT extends ForwardCase {
     forward(source, target).expect(201);
     deleteQueue(target);
     source.enqueue("m1").expect(201);
-    awaitNextTrialAt(1);
+    awaitNextProbeAt(1);
     assertThat(source.drain()).containsExactly("m1");
 
     setClock(1);
@@ -124,14 +124,14 @@ class BackOffIT extends ForwardCase {
     forward(source, target).expect(201);
     deleteQueue(target);
     source.enqueue("m1").expect(201);
-    awaitNextTrialAt(1);
+    awaitNextProbeAt(1);
     RestQueue.Given leased = source.take();
 
     setClock(2);
 
-    awaitNextTrialAt(2);
+    awaitNextProbeAt(2);
     source.result("release", leased);
-    awaitNextTrialAt(4);
+    awaitNextProbeAt(4);
   }
 
   @Test
@@ -150,7 +150,7 @@ class BackOffIT extends ForwardCase {
   }
 
   @Test
-  void wrongSettingParksOneBatchInATrialAndOneRedriveSendsItAgain() {
+  void wrongSettingParksOneBatchInAProbeAndOneRedriveSendsItAgain() {
     List<String> ids = ids("m", 251);
     target.enqueueAll(ids);
     source.enqueue("m0").expect(201);
@@ -159,7 +159,7 @@ class BackOffIT extends ForwardCase {
     source.enqueueAll(ids.subList(1, 251));
 
     setClock(1);
-    awaitNextTrialAt(3);
+    awaitNextProbeAt(3);
 
     assertThat(source.counter("deadLetterMessages")).isEqualTo(101);
     forward(source, target, Map.of("prefix", "paris.")).expect(200);
@@ -221,7 +221,7 @@ class BackOffIT extends ForwardCase {
     StoppedClock.at(start.plusSeconds(second));
   }
 
-  private void awaitNextTrialAt(int second) {
+  private void awaitNextProbeAt(int second) {
     eventually(
         () ->
             assertThat(failing(source).findValuesAsText("nextAt"))

@@ -85,7 +85,7 @@ class ForwardOnTwoNodesIT extends ForwardCase {
   }
 
   @Test
-  void oneOfTwoNodesThatFindATrialDueRunsIt() throws SQLException {
+  void oneOfTwoNodesThatFindAProbeDueRunsIt() throws SQLException {
     forward(source, target).expect(201);
     deleteQueue(target);
     try (Connection holder = nodes.openDatabase()) {
@@ -94,7 +94,7 @@ class ForwardOnTwoNodesIT extends ForwardCase {
       nodes.executeBesideTheNodes(BACK_OFF.formatted("2100-01-01", id));
       source.enqueueAll(ids("m", 300));
       holder.setAutoCommit(false);
-      // A node may begin the trial between the update and the lock.
+      // A node may begin the probe between the update and the lock.
       eventually(
           () -> {
             holder.rollback();
@@ -110,7 +110,7 @@ class ForwardOnTwoNodesIT extends ForwardCase {
       holder.setAutoCommit(true);
       eventually(() -> assertThat(select(holder, "SELECT failures" + row)).isEqualTo(65));
       assertThat(select(holder, "SELECT revision" + row))
-          .as("the revision after the begin and the result of one trial")
+          .as("the revision after the begin and the result of one probe")
           .isEqualTo(revision + 2);
     }
     target.put(Map.of()).expect(201);

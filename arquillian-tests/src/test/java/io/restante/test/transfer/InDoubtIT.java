@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Messages that a target could store twice. The clock is stopped, so that no trial runs during a
+ * Messages that a target could store twice. The clock is stopped, so that no probe runs during a
  * change.
  */
 @Tag("slow")

@@ -125,13 +125,13 @@ public class PushStore {
    * Begins a probe. Returns nothing if the push has changed since it was read: another node may
    * have been first.
    */
-  public Optional<StoredPush> beginTrial(StoredPush read) {
+  public Optional<StoredPush> beginProbe(StoredPush read) {
     Optional<Push> unchanged =
         lockAgain(read).filter(push -> push.backOff().revision() == read.backOff().revision());
     unchanged.ifPresent(
         push ->
             push.changeBackOff(
-                push.backOff().withTrialAt(clock.instant().plus(read.timeout().multipliedBy(2)))));
+                push.backOff().withProbeAt(clock.instant().plus(read.timeout().multipliedBy(2)))));
     return unchanged.map(read::with);
   }
 

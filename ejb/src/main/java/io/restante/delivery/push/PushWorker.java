@@ -229,7 +229,7 @@ final class PushWorker {
       if (unchanged.isEmpty() || !needsProbe(begun)) {
         return unchanged.map(read -> begun.with(read.row()));
       }
-      Optional<StoredPush> probe = node.store().beginTrial(begun);
+      Optional<StoredPush> probe = node.store().beginProbe(begun);
       probe.ifPresent(this::update);
       return probe;
     } catch (RuntimeException failure) {

@@ -70,7 +70,7 @@ class ForwardBatches {
   }
 
   private Optional<Forward> begin(Forward due) {
-    return due.backOff().isFailing() ? store.beginTrial(due) : Optional.of(due);
+    return due.backOff().isFailing() ? store.beginProbe(due) : Optional.of(due);
   }
 
   private Optional<Received> run(

@@ -81,21 +81,21 @@ public class ForwardStore {
    * Begins a probe. Returns nothing if the forward has changed since it was read: another node may
    * have been first.
    */
-  public Optional<Forward> beginTrial(Forward read) {
+  public Optional<Forward> beginProbe(Forward read) {
     Optional<Forward> unchanged =
         lockAgain(read)
             .filter(forward -> forward.backOff().revision() == read.backOff().revision());
     unchanged.ifPresent(
         forward ->
             forward.changeBackOff(
-                forward.backOff().withTrialAt(clock.instant().plus(PROBE_TIMEOUT))));
+                forward.backOff().withProbeAt(clock.instant().plus(PROBE_TIMEOUT))));
     return unchanged;
   }
 
   public void retry(long queueId) {
     lock(queueId)
         .ifPresent(
-            forward -> forward.changeBackOff(forward.backOff().withTrialAt(clock.instant())));
+            forward -> forward.changeBackOff(forward.backOff().withProbeAt(clock.instant())));
   }
 
   /** Stores the result of a batch. Logs the begin and the end of a back-off. */

@@ -64,7 +64,7 @@ public record BackOff(
    * Moves the next probe, if there is a back-off. A probe moves it behind its own end, so that no
    * other one begins.
    */
-  public BackOff withTrialAt(Instant time) {
+  public BackOff withProbeAt(Instant time) {
     return isFailing()
         ? new BackOff(revision + 1, acceptedAt, failingSince, failures, lastError, time)
         : this;
@@ -86,13 +86,13 @@ public record BackOff(
           isFailing()
               && report.retryAfter() != null
               && now.plus(waitAfter(report, 0)).isAfter(nextAt);
-      return extended ? next.withTrialAt(now.plus(waitAfter(report, 0))) : next;
+      return extended ? next.withProbeAt(now.plus(waitAfter(report, 0))) : next;
     }
     if (report.passed() && isFailing()) {
       next = next.ended();
     }
     // If the probe has decided nothing, the next one may begin.
-    return report.failure() == null ? next.withTrialAt(now) : next.afterFailure(report, now);
+    return report.failure() == null ? next.withProbeAt(now) : next.afterFailure(report, now);
   }
 
   /**

@@ -28,9 +28,9 @@ record PublishedRegistry(MeterRegistry registry, Tags tags) {
     if (!injected.getClass().getName().equals(VIEW)) {
       return new PublishedRegistry(injected, Tags.empty());
     }
-    Meter probe = injected.counter("restante_probe");
-    injected.remove(probe);
-    return new PublishedRegistry(parentOf(injected), Tags.of(probe.getId().getTags()));
+    Meter sample = injected.counter("restante_probe");
+    injected.remove(sample);
+    return new PublishedRegistry(parentOf(injected), Tags.of(sample.getId().getTags()));
   }
 
   /** Returns the registry of {@code /prometheus}, if the server has one. */

@@ -28,7 +28,7 @@ class CorrelationIdIndex {
   private static final int MAX_UNINDEXED = 16;
 
   private static final int HASH_BYTES = 16;
-  private static final String PROBE = "correlation probe";
+  private static final String FINGERPRINTED_TEXT = "correlation probe";
   private static final String UNREADABLE = "unreadable correlation ";
   private static final int PRUNE_BATCH_SIZE = 1_000;
   private static final int USUAL_PRUNE_BATCHES = 50;
@@ -92,9 +92,9 @@ class CorrelationIdIndex {
 
   private IndexState index(long queueId) {
     CorrelationStore.IndexEnd stored = store.end(queueId).orElse(null);
-    List<byte[]> probes = hashes(PROBE);
-    for (int key = 0; stored != null && key < probes.size(); key++) {
-      if (Arrays.equals(probes.get(key), stored.probe())) {
+    List<byte[]> fingerprints = hashes(FINGERPRINTED_TEXT);
+    for (int key = 0; stored != null && key < fingerprints.size(); key++) {
+      if (Arrays.equals(fingerprints.get(key), stored.keyFingerprint())) {
         return new IndexState(queueId, stored, key, stored.sequence());
       }
     }
@@ -117,7 +117,7 @@ class CorrelationIdIndex {
       }
     }
     CorrelationStore.IndexEnd end =
-        new CorrelationStore.IndexEnd(step.last(), hashes(PROBE).get(index.key()));
+        new CorrelationStore.IndexEnd(step.last(), hashes(FINGERPRINTED_TEXT).get(index.key()));
     retry.run(() -> store.extend(index.queueId(), index.stored(), end, hashes));
   }
 

@@ -87,9 +87,9 @@ public class CorrelationStore {
   /**
    * How far a queue has rows.
    *
-   * @param probe identifies the hashing key of the rows
+   * @param keyFingerprint identifies the hashing key of the rows. Its column is {@code probe}
    */
-  public record IndexEnd(long sequence, byte[] probe) {}
+  public record IndexEnd(long sequence, byte[] keyFingerprint) {}
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public Optional<IndexEnd> end(long queueId) {
@@ -106,11 +106,16 @@ public class CorrelationStore {
   public void extend(
       long queueId, IndexEnd before, IndexEnd after, Map<MessageKey, byte[]> hashes) {
     if (before == null) {
-      BEGIN.execute(entities, queueId, after.probe());
+      BEGIN.execute(entities, queueId, after.keyFingerprint());
     }
-    IndexEnd from = before == null ? new IndexEnd(0, after.probe()) : before;
+    IndexEnd from = before == null ? new IndexEnd(0, after.keyFingerprint()) : before;
     if (MOVE_END.execute(
-            entities, after.sequence(), after.probe(), queueId, from.sequence(), from.probe())
+            entities,
+            after.sequence(),
+            after.keyFingerprint(),
+            queueId,
+            from.sequence(),
+            from.keyFingerprint())
         == 1) {
       INSERT.run(entities, hashes.entrySet());
     }

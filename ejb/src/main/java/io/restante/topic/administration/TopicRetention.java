@@ -73,7 +73,7 @@ public class TopicRetention {
    * @param after the last id of the page before, or 0
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public List<Long> topicsWithPin(long after, int limit) {
+  public List<Long> topicsWithPinSeconds(long after, int limit) {
     return WITH_PIN.list(entities, ResultRow::number, after, limit);
   }
 

@@ -50,7 +50,7 @@ class TopicTasks {
   }
 
   @Produces
-  MaintenanceTask warn(PinExpiryWarnings warnings) {
+  MaintenanceTask warn(GroupRetentionWarnings warnings) {
     return MaintenanceTask.at("8/10", "warn of groups that may lose events", warnings::refresh)
         .alsoInAPause();
   }

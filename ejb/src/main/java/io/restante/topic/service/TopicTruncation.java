@@ -63,7 +63,9 @@ public class TopicTruncation {
   public Limit limit(TopicCounters topic, TopicSettings settings, long through) {
     return needUpTo(topic, through)
         .map(
-            need -> new Limit(Math.max(need.checkpoint(), unpinned(topic, settings)), need.group()))
+            need ->
+                new Limit(
+                    Math.max(need.checkpoint(), beyondPinSeconds(topic, settings)), need.group()))
         .filter(limit -> limit.through() < through)
         .orElse(new Limit(through, null));
   }
@@ -210,7 +212,7 @@ public class TopicTruncation {
   }
 
   /** Returns the position up to which events are older than {@code pinSeconds}. */
-  private long unpinned(TopicCounters topic, TopicSettings settings) {
+  private long beyondPinSeconds(TopicCounters topic, TopicSettings settings) {
     return settings.pinSeconds() == 0
         ? 0
         : events.publishedUntil(topic, clock.instant().minusSeconds(settings.pinSeconds()));

@@ -23,7 +23,7 @@ record MariaDbChoice(MariaDbPrograms programs, boolean embedded) {
   /** Returns the programs of the distribution, or prints why they cannot be used. */
   static Optional<MariaDbPrograms> embeddedIn(Distribution distribution) {
     try {
-      return Optional.of(probe(distribution));
+      return Optional.of(find(distribution));
     } catch (IllegalStateException e) {
       Output.say("The embedded MariaDB cannot be used: " + Output.reason(e));
       return Optional.empty();
@@ -31,7 +31,7 @@ record MariaDbChoice(MariaDbPrograms programs, boolean embedded) {
   }
 
   /** The platform alone is no proof: the programs also need glibc and other libraries. */
-  private static MariaDbPrograms probe(Distribution distribution) {
+  private static MariaDbPrograms find(Distribution distribution) {
     String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
     if (!platform.equals("Linux amd64")) {
       throw new IllegalStateException("it needs Linux on x86-64, but this is " + platform);

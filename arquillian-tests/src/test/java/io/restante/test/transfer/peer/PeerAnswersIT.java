@@ -45,7 +45,7 @@ class PeerAnswersIT extends PeerCase {
     assertThat(codeOfFirstBatch()).isEqualTo("CONNECTION_FAILED");
     Instant since = time("since");
 
-    // The clock moves only during a long back-off, so that it never expires the lease of a trial.
+    // The clock moves only during a long back-off, so that it never expires the lease of a probe.
     for (int status : List.of(502, 503, 504)) {
       proxy.always(Fault.answer(status, "").withHeader("Retry-After", "300"));
       if (status != 502) {

@@ -19,7 +19,7 @@ import org.jboss.logging.Logger;
  * lasts.
  */
 @ApplicationScoped
-class PinExpiryWarnings {
+class GroupRetentionWarnings {
 
   private static final Logger LOG =
       Logger.getLogger("io.restante.topic.administration.PinWarnings");
@@ -44,7 +44,7 @@ class PinExpiryWarnings {
     long after = 0;
     List<Long> topics;
     do {
-      topics = retention.topicsWithPin(after, TOPIC_PAGE_SIZE);
+      topics = retention.topicsWithPinSeconds(after, TOPIC_PAGE_SIZE);
       for (long topic : topics) {
         retention
             .groupAtRisk(topic)
