@@ -1,7 +1,7 @@
 package io.restante.delivery.deadletter;
 
 import io.restante.engine.command.Command;
-import io.restante.engine.route.DeadLetterRouting;
+import io.restante.engine.deadletter.DeadLetterRouting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

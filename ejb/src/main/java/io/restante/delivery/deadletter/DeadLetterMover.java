@@ -1,10 +1,10 @@
 package io.restante.delivery.deadletter;
 
 import io.restante.engine.command.ItemsCommand;
+import io.restante.engine.deadletter.DeadLetterRoute;
+import io.restante.engine.deadletter.DeadLetterRouteStore;
+import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.engine.resource.ResourceKind;
-import io.restante.engine.route.DeadLetterRoute;
-import io.restante.engine.route.DeadLetterRouteStore;
-import io.restante.engine.route.DeadLetterRouting;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.database.FailureLog;

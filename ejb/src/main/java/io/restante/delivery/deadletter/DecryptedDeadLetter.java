@@ -1,13 +1,13 @@
 package io.restante.delivery.deadletter;
 
 import io.restante.engine.body.MessageBody;
-import io.restante.engine.route.DeadLetterRouting;
+import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.identifier.Headers;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Subqueue;
-import io.restante.queue.route.DeadLetterCopies;
+import io.restante.queue.deadletter.DeadLetterCopies;
 import io.restante.topic.GroupAddress;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.restante.delivery.deadletter;
 
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
-import io.restante.engine.route.DeadLetterRoute;
-import io.restante.engine.route.DeadLetterRouteStore;
+import io.restante.engine.deadletter.DeadLetterRoute;
+import io.restante.engine.deadletter.DeadLetterRouteStore;
 import io.restante.error.RestanteException;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;

@@ -1,17 +1,17 @@
 package io.restante.delivery.deadletter;
 
 import io.restante.engine.command.Command;
+import io.restante.engine.deadletter.DeadLetterRoute;
+import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.engine.failure.FailureDetailStore;
-import io.restante.engine.route.DeadLetterRoute;
-import io.restante.engine.route.DeadLetterRouting;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
 import io.restante.queue.QueueState;
+import io.restante.queue.deadletter.DeadLetterCopies;
+import io.restante.queue.deadletter.QueueDeadLetterGuard;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.route.DeadLetterCopies;
-import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.service.QueueChangeCommand;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
@@ -62,7 +62,7 @@ class QueueDeadLetterReader {
 
     @Override
     public DeadLetterRouting.Source source() {
-      return QueueRoutes.source(entry);
+      return QueueDeadLetterGuard.source(entry);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.restante.delivery.deadletter;
 
-import io.restante.engine.route.DeadLetterRouteStore;
-import io.restante.engine.route.QueueOutlets;
+import io.restante.engine.deadletter.DeadLetterRouteStore;
+import io.restante.engine.deadletter.QueueOutlets;
 import io.restante.platform.database.SqlStatement;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.store.QueueEntry;

@@ -16,7 +16,7 @@ import io.restante.platform.database.MixedVersions;
 import io.restante.platform.keys.KeyRing;
 import io.restante.platform.list.ListChunks;
 import io.restante.queue.QueueAddress;
-import io.restante.queue.route.QueueRoutes;
+import io.restante.queue.deadletter.QueueDeadLetterGuard;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -40,7 +40,7 @@ public class PushAdministration {
   @Inject private PushSourceFactory sources;
   @Inject private PushClient client;
   @Inject private AccessControl access;
-  @Inject private QueueRoutes routes;
+  @Inject private QueueDeadLetterGuard routes;
   @Inject private DomainService domains;
   @Inject private AuditTrail audit;
   @Inject private MixedVersions versions;

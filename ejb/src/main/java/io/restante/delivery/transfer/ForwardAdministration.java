@@ -11,8 +11,8 @@ import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.deadletter.QueueDeadLetterGuard;
 import io.restante.queue.message.MessageTerms;
-import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import jakarta.ejb.Stateless;
@@ -29,7 +29,7 @@ public class ForwardAdministration {
   @Inject private QueueStore queues;
   @Inject private PeerRegistry peers;
   @Inject private AccessControl access;
-  @Inject private QueueRoutes routes;
+  @Inject private QueueDeadLetterGuard routes;
   @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;

@@ -5,7 +5,7 @@ import io.restante.platform.database.OldestEntryFinder;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.TimeIndex;
 import io.restante.platform.database.entity.EntityLookup;
-import io.restante.queue.route.DeadLetterCopies;
+import io.restante.queue.deadletter.DeadLetterCopies;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;

@@ -12,9 +12,9 @@ import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Ids;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.deadletter.QueueDeadLetterGuard;
 import io.restante.queue.message.MessageDetails;
 import io.restante.queue.message.QueueMessage;
-import io.restante.queue.route.QueueRoutes;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,7 +27,7 @@ import java.util.function.Function;
 @ApplicationScoped
 public class MessageChangeCommands {
   @Inject private AccessControl access;
-  @Inject private QueueRoutes routes;
+  @Inject private QueueDeadLetterGuard routes;
   @Inject private QueueReader reader;
   @Inject private ProtectedContent protectedContent;
   @Inject private QueueDirectory directory;

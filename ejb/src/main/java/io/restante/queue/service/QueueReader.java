@@ -1,7 +1,7 @@
 package io.restante.queue.service;
 
+import io.restante.engine.deadletter.DeadLetterRouteStore;
 import io.restante.engine.resource.DomainService;
-import io.restante.engine.route.DeadLetterRouteStore;
 import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;

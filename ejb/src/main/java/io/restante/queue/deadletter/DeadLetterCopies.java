@@ -1,4 +1,4 @@
-package io.restante.queue.route;
+package io.restante.queue.deadletter;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.engine.body.AmqpBodies;

@@ -1,4 +1,4 @@
-package io.restante.engine.route;
+package io.restante.engine.deadletter;
 
 import io.restante.access.Protection;
 import io.restante.queue.QueueAddress;

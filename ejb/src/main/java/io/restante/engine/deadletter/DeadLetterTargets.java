@@ -1,4 +1,4 @@
-package io.restante.engine.route;
+package io.restante.engine.deadletter;
 
 import io.restante.access.Protection;
 import io.restante.queue.QueueAddress;
@@ -8,7 +8,7 @@ import java.util.Optional;
  * Looks up whether a dead-letter queue or expiry queue exists, and which fields and headers it
  * protects. So {@link DeadLetterRouting} need not know how queues are stored.
  */
-public interface RouteTargets {
+public interface DeadLetterTargets {
   /** Returns the protection of a queue, or nothing if the queue does not exist. */
   Optional<Protection> protection(QueueAddress target);
 }

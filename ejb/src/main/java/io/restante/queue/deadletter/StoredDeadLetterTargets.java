@@ -1,7 +1,7 @@
-package io.restante.queue.route;
+package io.restante.queue.deadletter;
 
 import io.restante.access.Protection;
-import io.restante.engine.route.RouteTargets;
+import io.restante.engine.deadletter.DeadLetterTargets;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * queues, in the caller's transaction.
  */
 @ApplicationScoped
-class StoredRouteTargets implements RouteTargets {
+class StoredDeadLetterTargets implements DeadLetterTargets {
   @Inject private QueueStore queues;
 
   @Override

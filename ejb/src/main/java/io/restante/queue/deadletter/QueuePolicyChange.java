@@ -1,6 +1,6 @@
-package io.restante.queue.route;
+package io.restante.queue.deadletter;
 
-import io.restante.engine.route.DeadLetterRouting;
+import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.queue.OnExpiry;
 import io.restante.queue.QueuePolicy;
 import java.util.Objects;

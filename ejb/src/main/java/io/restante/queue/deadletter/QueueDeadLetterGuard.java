@@ -1,7 +1,7 @@
-package io.restante.queue.route;
+package io.restante.queue.deadletter;
 
 import io.restante.access.Caller;
-import io.restante.engine.route.DeadLetterRouting;
+import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.error.NotFoundException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
@@ -16,7 +16,7 @@ import jakarta.inject.Inject;
  * {@link DeadLetterRouting} has the reason for the check.
  */
 @ApplicationScoped
-public class QueueRoutes {
+public class QueueDeadLetterGuard {
   private static final String CHANGE = "This change";
 
   @Inject private DeadLetterRouting routes;

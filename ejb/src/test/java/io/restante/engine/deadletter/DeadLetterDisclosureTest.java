@@ -1,4 +1,4 @@
-package io.restante.engine.route;
+package io.restante.engine.deadletter;
 
 import static io.restante.access.Capability.PROTECTED_READ;
 import static io.restante.access.Capability.QUEUE_CONSUME;
@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The route of the queue {@code source} leads to the queue {@code target}. */
-class RouteDisclosureTest {
+class DeadLetterDisclosureTest {
   private static final Protection CARD = Protection.ofFields("/card");
   private static final QueueAddress SOURCE = queue("source");
   private static final QueueAddress TARGET = queue("target");
@@ -117,7 +117,7 @@ class RouteDisclosureTest {
   @Test
   void chainBeyondTheLimitCountsAsReadable() {
     QueueAddress end = TARGET;
-    for (int i = 1; i < RouteDisclosure.MAX_QUEUES; i++) {
+    for (int i = 1; i < DeadLetterDisclosure.MAX_QUEUES; i++) {
       routes(end, Protection.NONE, queue("q" + i));
       end = queue("q" + i);
     }
@@ -131,8 +131,8 @@ class RouteDisclosureTest {
     return disclosure().ofWaiting(TARGET);
   }
 
-  private RouteDisclosure disclosure() {
-    return new RouteDisclosure(
+  private DeadLetterDisclosure disclosure() {
+    return new DeadLetterDisclosure(
         new DeadLetterRouting.Source(ResourceKind.QUEUE.resource(1), SOURCE, SOURCE, ofSource),
         (capability, on) -> grants.contains(List.of(capability, on)),
         queue -> queues.getOrDefault(queue, QueueOutlets.NONE));

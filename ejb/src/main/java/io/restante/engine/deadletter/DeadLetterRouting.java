@@ -1,4 +1,4 @@
-package io.restante.engine.route;
+package io.restante.engine.deadletter;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
@@ -28,7 +28,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class DeadLetterRouting {
   @Inject private DeadLetterRouteStore store;
-  @Inject private RouteTargets targets;
+  @Inject private DeadLetterTargets targets;
   @Inject private QueueOutlets.Reader outlets;
   @Inject private AccessControl access;
   @Inject private MixedVersionGuard wide;
@@ -112,8 +112,9 @@ public class DeadLetterRouting {
     }
   }
 
-  private RouteDisclosure disclosure(Caller caller, Source source) {
-    return new RouteDisclosure(source, (wanted, on) -> access.allows(caller, wanted, on), outlets);
+  private DeadLetterDisclosure disclosure(Caller caller, Source source) {
+    return new DeadLetterDisclosure(
+        source, (wanted, on) -> access.allows(caller, wanted, on), outlets);
   }
 
   private static QueueAddress queue(Source source, String name) {

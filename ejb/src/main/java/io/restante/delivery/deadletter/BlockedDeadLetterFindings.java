@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Reports to the overview the routes that cannot move dead letters to their target. */
 @ApplicationScoped
-class BlockedRouteFindings implements OverviewPart {
+class BlockedDeadLetterFindings implements OverviewPart {
   private static final String GROUP = "CONCAT(r.name, '/groups/', g.name)";
 
   /** A mistyped name shows before the first dead letter. */

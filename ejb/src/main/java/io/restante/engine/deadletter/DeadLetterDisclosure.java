@@ -1,4 +1,4 @@
-package io.restante.engine.route;
+package io.restante.engine.deadletter;
 
 import io.restante.access.Capability;
 import io.restante.identifier.Address;
@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
  *
  * @param grants returns true if the caller has a capability on a resource
  */
-record RouteDisclosure(
+record DeadLetterDisclosure(
     DeadLetterRouting.Source source,
     BiPredicate<Capability, Address> grants,
     QueueOutlets.Reader outlets) {
