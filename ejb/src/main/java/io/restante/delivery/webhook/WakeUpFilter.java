@@ -2,10 +2,10 @@ package io.restante.delivery.webhook;
 
 import io.restante.delivery.webhook.WebhookStore.ServedMailbox;
 import io.restante.engine.outbox.DueOutboxEvent;
-import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxEventType;
 import io.restante.engine.outbox.OutboxFilter;
 import io.restante.mailbox.store.WakeUpStore;
-import io.restante.mailbox.store.WebhookEvents;
+import io.restante.mailbox.store.WebhookOutboxEvents;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -26,8 +26,8 @@ class WakeUpFilter implements OutboxFilter {
   @Inject private WakeUpStore mailboxes;
 
   @Override
-  public EventType type() {
-    return EventType.WEBHOOK;
+  public OutboxEventType type() {
+    return OutboxEventType.WEBHOOK;
   }
 
   @Override
@@ -40,7 +40,8 @@ class WakeUpFilter implements OutboxFilter {
       if (dueAt.isEmpty() || dueAt.get().isAfter(now)) {
         List<DueOutboxEvent> ended = byMailbox.get(served.mailbox().id());
         ended.forEach(event -> decision.needless().add(event.id()));
-        WebhookEvents later = served.events(ended.stream().allMatch(DueOutboxEvent::isBroadcast));
+        WebhookOutboxEvents later =
+            served.events(ended.stream().allMatch(DueOutboxEvent::isBroadcast));
         dueAt.ifPresent(time -> decision.replacements().add(later.waitingAgain(now, time)));
       }
     }

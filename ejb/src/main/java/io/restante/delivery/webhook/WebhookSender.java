@@ -6,7 +6,7 @@ import io.restante.delivery.webhook.WebhookLanes.Result;
 import io.restante.delivery.webhook.WebhookStore.ServedMailbox;
 import io.restante.engine.outbox.AttemptResult;
 import io.restante.engine.outbox.DueOutboxEvent;
-import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxEventType;
 import io.restante.engine.pipeline.ReadBatcher;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.platform.config.RateLimitedLog;
@@ -153,7 +153,7 @@ class WebhookSender implements WebhookLanes.Sender {
 
   @Override
   public void covered(long mailboxId, long eventId) {
-    end(AttemptResult.covered(EventType.WEBHOOK, mailboxId, eventId));
+    end(AttemptResult.covered(OutboxEventType.WEBHOOK, mailboxId, eventId));
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.restante.delivery.webhook;
 
 import io.restante.mailbox.store.WakeUpStore;
 import io.restante.mailbox.store.WakeUpStore.MailboxSnapshot;
-import io.restante.mailbox.store.WebhookEvents;
+import io.restante.mailbox.store.WebhookOutboxEvents;
 import io.restante.platform.database.BulkUpdate;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
@@ -89,8 +89,8 @@ class WebhookStore {
 
   /** A mailbox with its own webhook, or else that of its domain. */
   record ServedMailbox(MailboxSnapshot mailbox, StoredWebhook webhook) {
-    WebhookEvents events(boolean isBroadcast) {
-      return new WebhookEvents(mailbox.id(), webhook.delaySeconds(), isBroadcast);
+    WebhookOutboxEvents events(boolean isBroadcast) {
+      return new WebhookOutboxEvents(mailbox.id(), webhook.delaySeconds(), isBroadcast);
     }
   }
 

@@ -34,7 +34,7 @@ public final class AttemptResult {
    * Another event of the subject does the work. The subject is compared, because a restored
    * database gives the ids that a node remembers to other events.
    */
-  public static AttemptResult covered(EventType type, long subjectId, long eventId) {
+  public static AttemptResult covered(OutboxEventType type, long subjectId, long eventId) {
     return of(
         eventId,
         (event, now) -> {

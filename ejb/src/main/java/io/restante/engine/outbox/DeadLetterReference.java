@@ -59,7 +59,7 @@ public record DeadLetterReference(
   public OutboxIntent intent(Instant now) {
     JsonObjectBuilder detail = Json.createObjectBuilder();
     properties().forEach(detail::add);
-    return OutboxIntent.of(EventType.DEAD_LETTER, kind, id, detail.build().toString(), now);
+    return OutboxIntent.of(OutboxEventType.DEAD_LETTER, kind, id, detail.build().toString(), now);
   }
 
   /** Returns the properties of the message by name. Leaves out null values. */

@@ -6,7 +6,7 @@ package io.restante.engine.outbox;
  * @param subjectId the id of the subject, such as a mailbox
  * @param detail the JSON of the intent
  */
-public record DueOutboxEvent(long id, EventType type, long subjectId, String detail) {
+public record DueOutboxEvent(long id, OutboxEventType type, long subjectId, String detail) {
   public boolean isBroadcast() {
     return detail.equals(OutboxIntent.BROADCAST);
   }

@@ -59,7 +59,7 @@ public class Outbox {
       publishAfterCommit();
     }
     List<OutboxIntent> dead =
-        intents.stream().filter(intent -> intent.type() == EventType.DEAD_LETTER).toList();
+        intents.stream().filter(intent -> intent.type() == OutboxEventType.DEAD_LETTER).toList();
     if (!dead.isEmpty()) {
       transaction.registerInterposedSynchronization(
           new AfterCommitAction(() -> dead.forEach(Outbox::log)));

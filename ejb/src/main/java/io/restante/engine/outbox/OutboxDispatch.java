@@ -67,13 +67,13 @@ public class OutboxDispatch {
 
   /** Publishes one batch of each due class. Returns the size of the largest batch. */
   private int publishEachClass() {
-    Map<EventClass, Instant> due = events.due();
+    Map<OutboxEventClass, Instant> due = events.due();
     if (due.isEmpty()) {
       return 0;
     }
     int largest = 0;
     try (OutboxPublisher publisher = broker.open()) {
-      for (Map.Entry<EventClass, Instant> first : due.entrySet()) {
+      for (Map.Entry<OutboxEventClass, Instant> first : due.entrySet()) {
         if (gate.isRunning()) {
           largest = Math.max(largest, publish(publisher, first.getKey(), first.getValue()));
         }
@@ -82,7 +82,7 @@ public class OutboxDispatch {
     return largest;
   }
 
-  private int publish(OutboxPublisher publisher, EventClass due, Instant first) {
+  private int publish(OutboxPublisher publisher, OutboxEventClass due, Instant first) {
     OutboxService.Claim claim = retry.call(() -> events.claim(due, first, BoundedSweep.BATCH_SIZE));
     if (!claim.events().isEmpty()) {
       Set<Long> published = publisher.publish(claim.events());
@@ -90,7 +90,7 @@ public class OutboxDispatch {
       for (DueOutboxEvent event : claim.events()) {
         if (!published.contains(event.id())) {
           results.add(AttemptResult.returned(event.id()));
-        } else if (due == EventClass.DEAD_LETTER) {
+        } else if (due == OutboxEventClass.DEAD_LETTER) {
           results.add(AttemptResult.done(event.id()));
         }
       }

@@ -43,7 +43,7 @@ final class OutboxEvent {
   }
 
   private final long id;
-  private final EventType type;
+  private final OutboxEventType type;
   private final String subjectType;
   private final long subjectId;
   private final String detail;
@@ -75,7 +75,7 @@ final class OutboxEvent {
         new OutboxEvent(
             row.number(),
             new OutboxIntent(
-                EventType.valueOf(row.text()),
+                OutboxEventType.valueOf(row.text()),
                 row.text(),
                 row.number(),
                 row.text(),
@@ -188,7 +188,7 @@ final class OutboxEvent {
       attempts++;
     }
     coalesceKey = null;
-    if (type == EventType.DEAD_LETTER) {
+    if (type == OutboxEventType.DEAD_LETTER) {
       leaseUntil = now.plus(CLAIM_TIMEOUT);
     } else {
       state = State.PUBLISHED;
@@ -250,7 +250,7 @@ final class OutboxEvent {
   }
 
   private boolean countsOnlyCalls() {
-    return type == EventType.WEBHOOK;
+    return type == OutboxEventType.WEBHOOK;
   }
 
   /** Marks the event as done. An effect in the database is in the same transaction. */

@@ -14,7 +14,7 @@ public interface OutboxFilter {
    */
   record Decision(Set<Long> needless, List<OutboxIntent> replacements) {}
 
-  EventType type();
+  OutboxEventType type();
 
   /**
    * Decides in the transaction that has locked the events. All transactions that have relied on

@@ -37,7 +37,7 @@ public class OutboxGauge {
 
   @PostConstruct
   void publish() {
-    for (EventType type : EventType.values()) {
+    for (OutboxEventType type : OutboxEventType.values()) {
       for (OutboxEvent.State state : STATES) {
         publish(EVENTS, type, state.name());
         publish(OLDEST, type, state.name());
@@ -45,7 +45,7 @@ public class OutboxGauge {
     }
   }
 
-  private void publish(MetricDefinition metric, EventType type, String state) {
+  private void publish(MetricDefinition metric, OutboxEventType type, String state) {
     meters.gauge(metric, value(metric, type, state)::get, "type", type.name(), "state", state);
   }
 
@@ -60,7 +60,7 @@ public class OutboxGauge {
     }
   }
 
-  private AtomicLong value(MetricDefinition metric, EventType type, String state) {
+  private AtomicLong value(MetricDefinition metric, OutboxEventType type, String state) {
     return values.computeIfAbsent(
         metric.name() + ' ' + type + ' ' + state, key -> new AtomicLong());
   }

@@ -17,7 +17,7 @@ import java.time.Instant;
  *     lock, or be repeated after a duplicate key
  */
 public record OutboxIntent(
-    EventType type,
+    OutboxEventType type,
     String subjectType,
     long subjectId,
     String detail,
@@ -31,7 +31,7 @@ public record OutboxIntent(
 
   /** Returns an intent without a coalesce key, which is always stored. */
   public static OutboxIntent of(
-      EventType type, String subjectType, long subjectId, String detail, Instant at) {
+      OutboxEventType type, String subjectType, long subjectId, String detail, Instant at) {
     return new OutboxIntent(type, subjectType, subjectId, detail, at, at, null);
   }
 

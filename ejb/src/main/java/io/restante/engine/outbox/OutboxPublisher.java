@@ -55,7 +55,7 @@ final class OutboxPublisher implements AutoCloseable {
 
   private boolean send(List<DueOutboxEvent> events) {
     try {
-      if (events.get(0).type() == EventType.DEAD_LETTER) {
+      if (events.get(0).type() == OutboxEventType.DEAD_LETTER) {
         for (DueOutboxEvent event : events) {
           producer.send(queueOf(event), OutboxMessages.ofReference(context, event));
         }

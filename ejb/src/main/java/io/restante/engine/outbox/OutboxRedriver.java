@@ -14,7 +14,7 @@ class OutboxRedriver implements DeadLetterRedriver {
 
   @Override
   public boolean handles(String kind) {
-    return Stream.of(EventType.values())
+    return Stream.of(OutboxEventType.values())
         .flatMap(type -> type.kind().stream())
         .anyMatch(kind::equals);
   }

@@ -50,10 +50,10 @@ public class OutboxService {
 
   /** Returns the classes that may have due events, and the first due time of each. No locks. */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public Map<EventClass, Instant> due() {
+  public Map<OutboxEventClass, Instant> due() {
     Instant now = clock.instant();
-    Map<EventClass, Instant> due = new EnumMap<>(EventClass.class);
-    for (EventClass events : EventClass.values()) {
+    Map<OutboxEventClass, Instant> due = new EnumMap<>(OutboxEventClass.class);
+    for (OutboxEventClass events : OutboxEventClass.values()) {
       store.firstDue(events, now).ifPresent(first -> due.put(events, first));
     }
     return due;
@@ -63,7 +63,7 @@ public class OutboxService {
    * Claims due events, the oldest first. Several nodes get different ones. Claims no more than the
    * consumers can carry out before the events are taken back.
    */
-  public Claim claim(EventClass events, Instant first, int limit) {
+  public Claim claim(OutboxEventClass events, Instant first, int limit) {
     Instant now = clock.instant();
     int room = Math.min(limit, room(events, now));
     List<OutboxEvent> due = room > 0 ? store.lockDue(events, first, now, room) : List.of();
@@ -73,16 +73,16 @@ public class OutboxService {
     return new Claim(claimed.stream().map(OutboxEvent::due).toList(), due.size());
   }
 
-  private int room(EventClass events, Instant now) {
-    int limit = events == EventClass.BROADCAST ? MAX_PUBLISHED_FOR_BROADCAST : MAX_PUBLISHED;
+  private int room(OutboxEventClass events, Instant now) {
+    int limit = events == OutboxEventClass.BROADCAST ? MAX_PUBLISHED_FOR_BROADCAST : MAX_PUBLISHED;
     int room = limit - store.published(events.type(), now, limit);
-    return room == 0 && events == EventClass.BROADCAST
+    return room == 0 && events == OutboxEventClass.BROADCAST
         ? MIN_BROADCAST_SHARE - store.published(events, now, MIN_BROADCAST_SHARE)
         : room;
   }
 
   /** Ends the events that have nothing to do yet, and returns the others. */
-  private List<OutboxEvent> filter(EventType type, List<OutboxEvent> locked, Instant now) {
+  private List<OutboxEvent> filter(OutboxEventType type, List<OutboxEvent> locked, Instant now) {
     OutboxFilter filter =
         filters.stream().filter(each -> each.type() == type).findAny().orElse(null);
     if (filter == null || locked.isEmpty()) {
@@ -115,7 +115,7 @@ public class OutboxService {
   public int reconcile(int limit) {
     Instant now = clock.instant();
     List<OutboxEvent> late = new ArrayList<>();
-    for (EventType type : EventType.values()) {
+    for (OutboxEventType type : OutboxEventType.values()) {
       late.addAll(store.lockLate(type, now, limit - late.size()));
     }
     late.forEach(event -> event.aborted(OutboxEvent.NOT_HANDLED, now));

@@ -16,7 +16,7 @@ public record OutboxState(List<Count> counts, List<Dead> dead) {
    * @param state PENDING, PUBLISHED, DONE or DEAD
    * @param oldestCreatedAt when the oldest of them was stored
    */
-  public record Count(EventType type, String state, long count, Instant oldestCreatedAt) {}
+  public record Count(OutboxEventType type, String state, long count, Instant oldestCreatedAt) {}
 
   /**
    * A dead event.
@@ -24,5 +24,10 @@ public record OutboxState(List<Count> counts, List<Dead> dead) {
    * @param lastError the code of the error in the last attempt
    */
   public record Dead(
-      long id, EventType type, int attempts, String lastError, Instant createdAt, Instant diedAt) {}
+      long id,
+      OutboxEventType type,
+      int attempts,
+      String lastError,
+      Instant createdAt,
+      Instant diedAt) {}
 }

@@ -128,20 +128,21 @@ class OutboxStore {
             GROUP BY o.event_type, o.state
           """
               .formatted(
-                  Stream.of(EventType.values())
+                  Stream.of(OutboxEventType.values())
                       .map(type -> "'" + type + "'")
                       .collect(Collectors.joining(", "))));
 
   static final TimeIndex DONE = finished(OutboxEvent.State.DONE);
   private static final TimeIndex DEAD = finished(OutboxEvent.State.DEAD);
-  static final Map<EventType, TimeIndex> DUE_BY_TYPE =
-      Stream.of(EventType.values())
+  static final Map<OutboxEventType, TimeIndex> DUE_BY_TYPE =
+      Stream.of(OutboxEventType.values())
           .collect(
               Collectors.toMap(
                   type -> type, type -> TimeIndex.of("outbox", "outbox_due", "due_at", of(type))));
 
-  private static final Map<EventClass, TimeIndex> DUE_BY_CLASS =
-      Stream.of(EventClass.values()).collect(Collectors.toMap(each -> each, EventClass::dueTimes));
+  private static final Map<OutboxEventClass, TimeIndex> DUE_BY_CLASS =
+      Stream.of(OutboxEventClass.values())
+          .collect(Collectors.toMap(each -> each, OutboxEventClass::dueTimes));
 
   @PersistenceContext private EntityManager entities;
   @Inject private OldestEntryFinder oldestEntries;
@@ -212,12 +213,12 @@ class OutboxStore {
   }
 
   /** Returns since when the first event of a class is due or claimed. Takes no lock. */
-  Optional<Instant> firstDue(EventClass events, Instant now) {
+  Optional<Instant> firstDue(OutboxEventClass events, Instant now) {
     return oldestEntries.find(DUE_BY_CLASS.get(events), now);
   }
 
   /** Locks due events, except those that another transaction has locked or claimed. */
-  List<OutboxEvent> lockDue(EventClass events, Instant first, Instant now, int limit) {
+  List<OutboxEvent> lockDue(OutboxEventClass events, Instant first, Instant now, int limit) {
     return lockDue(events.condition(), OutboxEvent.State.PENDING, first, now, limit);
   }
 
@@ -234,7 +235,7 @@ class OutboxStore {
   }
 
   /** Locks published events that were not carried out in time, unless they are locked. */
-  List<OutboxEvent> lockLate(EventType type, Instant now, int limit) {
+  List<OutboxEvent> lockLate(OutboxEventType type, Instant now, int limit) {
     return oldestEntries
         .find(DUE_BY_TYPE.get(type), now)
         .map(first -> lockDue(of(type), OutboxEvent.State.PUBLISHED, first, now, limit))
@@ -251,12 +252,12 @@ class OutboxStore {
    * Returns how many events of a type are published, counted up to a limit. Leaves out those that
    * were not carried out in time.
    */
-  int published(EventType type, Instant now, int limit) {
+  int published(OutboxEventType type, Instant now, int limit) {
     return published(of(type), now, limit);
   }
 
   /** Does the same for a class. This costs more, because it reads the rows. */
-  int published(EventClass events, Instant now, int limit) {
+  int published(OutboxEventClass events, Instant now, int limit) {
     return published(events.condition(), now, limit);
   }
 
@@ -307,10 +308,10 @@ class OutboxStore {
 
   private static OutboxState.Count count(ResultRow row) throws SQLException {
     return new OutboxState.Count(
-        EventType.valueOf(row.text()), row.text(), row.number(), row.instant());
+        OutboxEventType.valueOf(row.text()), row.text(), row.number(), row.instant());
   }
 
-  private static String of(EventType type) {
+  private static String of(OutboxEventType type) {
     return "event_type = '" + type + "' AND ";
   }
 

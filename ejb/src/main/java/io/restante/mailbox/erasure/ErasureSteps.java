@@ -3,7 +3,7 @@ package io.restante.mailbox.erasure;
 import io.restante.access.service.PrincipalService;
 import io.restante.engine.idempotency.AnswerEraser;
 import io.restante.engine.idempotency.AnswerOwner;
-import io.restante.engine.outbox.DeadEventEraser;
+import io.restante.engine.outbox.DeadOutboxEventEraser;
 import io.restante.mailbox.service.MailboxService;
 import io.restante.mailbox.store.MailboxNames;
 import io.restante.platform.time.Deadline;
@@ -36,7 +36,7 @@ public class ErasureSteps {
   @Inject private ErasureStore store;
   @Inject private MailboxService mailboxes;
   @Inject private AnswerEraser answers;
-  @Inject private DeadEventEraser events;
+  @Inject private DeadOutboxEventEraser events;
   @Inject private PrincipalService principals;
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)

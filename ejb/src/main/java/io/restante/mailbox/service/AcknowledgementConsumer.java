@@ -33,7 +33,7 @@ public class AcknowledgementConsumer extends OutboxConsumer {
     for (DueOutboxEvent event : batch) {
       try {
         deliveries.add(
-            new DeliverAcknowledgementCommand(event.id(), AcknowledgementEvent.from(event)));
+            new DeliverAcknowledgementCommand(event.id(), AcknowledgementOutboxEvent.from(event)));
       } catch (RuntimeException damaged) {
         failures.add(event.id(), damaged);
       }

@@ -21,7 +21,7 @@ import java.util.List;
  *       submitted the envelope again, so it does not know the outcome.
  * </ul>
  */
-record DeliverAcknowledgementCommand(long eventId, AcknowledgementEvent acknowledgement)
+record DeliverAcknowledgementCommand(long eventId, AcknowledgementOutboxEvent acknowledgement)
     implements Command<Boolean> {
   @Override
   public Collection<ResourceId> resources() {

@@ -340,7 +340,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     boolean wanted = tombstone.acknowledgeTo() != null && mailbox.sendsAcknowledgements();
     if (wanted) {
       work.add(
-          new AcknowledgementEvent(
+          new AcknowledgementOutboxEvent(
                   tombstone.acknowledgeTo(),
                   mailbox.acknowledgerTo(tombstone.identity().sender()),
                   tombstone.identity().messageId())

@@ -266,7 +266,7 @@ public class Mailbox {
    * from inserting the same intent.
    */
   public OutboxIntent webhook(Instant now, boolean isBroadcast) {
-    return new WebhookEvents(id, webhookDelay, isBroadcast).afterSubmit(now);
+    return new WebhookOutboxEvents(id, webhookDelay, isBroadcast).afterSubmit(now);
   }
 
   public boolean sendsAcknowledgements() {

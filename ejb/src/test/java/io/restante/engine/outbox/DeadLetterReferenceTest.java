@@ -22,7 +22,7 @@ class DeadLetterReferenceTest {
     OutboxIntent intent = FULL.intent(SEEN);
 
     assertThat(DeadLetterReference.of(due(intent))).isEqualTo(FULL);
-    assertThat(intent.type()).isEqualTo(EventType.DEAD_LETTER);
+    assertThat(intent.type()).isEqualTo(OutboxEventType.DEAD_LETTER);
     assertThat(OutboxMessages.queue(due(intent))).isEqualTo("restante.dlq.ack");
   }
 

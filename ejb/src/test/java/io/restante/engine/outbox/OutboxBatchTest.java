@@ -31,7 +31,7 @@ class OutboxBatchTest {
 
   @Test
   void referenceToADeadLetterStaysPendingUntilTheBrokerHasIt() {
-    OutboxEvent reference = claimed(1, EventType.DEAD_LETTER);
+    OutboxEvent reference = claimed(1, OutboxEventType.DEAD_LETTER);
     assertThat(reference.state()).isEqualTo(OutboxEvent.State.PENDING);
 
     apply(List.of(reference), AttemptResult.done(1));
@@ -42,7 +42,9 @@ class OutboxBatchTest {
   @Test
   void oneFailureInABatchCostsTheOthersNoAttempt() {
     List<OutboxEvent> events =
-        LongStream.range(0, 500).mapToObj(id -> claimed(id, EventType.ACKNOWLEDGEMENT)).toList();
+        LongStream.range(0, 500)
+            .mapToObj(id -> claimed(id, OutboxEventType.ACKNOWLEDGEMENT))
+            .toList();
 
     apply(
         events,
@@ -58,7 +60,7 @@ class OutboxBatchTest {
 
   @Test
   void tenthFailureIsTheLast() {
-    OutboxEvent event = claimed(1, EventType.ACKNOWLEDGEMENT);
+    OutboxEvent event = claimed(1, OutboxEventType.ACKNOWLEDGEMENT);
     for (int attempt = 1; attempt < OutboxEvent.MAX_ATTEMPTS; attempt++) {
       apply(List.of(event), AttemptResult.aborted(1, "MAILBOX_FULL"));
       assertThat(event.availableAt()).isAfter(NOW);
@@ -71,8 +73,8 @@ class OutboxBatchTest {
   }
 
   @ParameterizedTest
-  @EnumSource(EventType.class)
-  void refusalOfTheBrokerCostsNoAttempt(EventType type) {
+  @EnumSource(OutboxEventType.class)
+  void refusalOfTheBrokerCostsNoAttempt(OutboxEventType type) {
     OutboxEvent event = claimed(1, type);
 
     apply(List.of(event), AttemptResult.returned(1));
@@ -83,8 +85,8 @@ class OutboxBatchTest {
 
   @Test
   void refusalThatTheConsumerHasOvertakenChangesNothing() {
-    OutboxEvent done = claimed(1, EventType.ACKNOWLEDGEMENT);
-    OutboxEvent failed = claimed(2, EventType.ACKNOWLEDGEMENT);
+    OutboxEvent done = claimed(1, OutboxEventType.ACKNOWLEDGEMENT);
+    OutboxEvent failed = claimed(2, OutboxEventType.ACKNOWLEDGEMENT);
     apply(List.of(done, failed), AttemptResult.done(1), AttemptResult.aborted(2, "MAILBOX_FULL"));
 
     apply(List.of(done, failed), AttemptResult.returned(1), AttemptResult.returned(2));
@@ -95,7 +97,7 @@ class OutboxBatchTest {
 
   @Test
   void resultsOfFinishedAndDeletedEventsAreIgnored() {
-    OutboxEvent event = claimed(1, EventType.WEBHOOK);
+    OutboxEvent event = claimed(1, OutboxEventType.WEBHOOK);
 
     ResultBatch batch =
         apply(
@@ -122,7 +124,7 @@ class OutboxBatchTest {
   @Test
   void eventsOfOneBatchMergeOnTheirKeyAndTheEarliestTimeCounts() {
     List<OutboxEvent> events =
-        LongStream.rangeClosed(1, 3).mapToObj(id -> claimed(id, EventType.WEBHOOK)).toList();
+        LongStream.rangeClosed(1, 3).mapToObj(id -> claimed(id, OutboxEventType.WEBHOOK)).toList();
 
     ResultBatch batch =
         apply(
@@ -138,7 +140,7 @@ class OutboxBatchTest {
 
   @Test
   void eventMergesWithOneThatWaitsInTheDatabase() {
-    OutboxEvent event = claimed(1, EventType.WEBHOOK);
+    OutboxEvent event = claimed(1, OutboxEventType.WEBHOOK);
     ResultBatch batch = new ResultBatch(List.of(event), Set.of(KEY), NOW);
 
     batch.apply(AttemptResult.backedOff(1, KEY, "HTTP_503", Duration.ZERO));
@@ -149,11 +151,11 @@ class OutboxBatchTest {
 
   @Test
   void copyOfAMessageReplacesAnEventOnlyOnce() {
-    OutboxIntent next = intent(EventType.WEBHOOK, "webhook:7:again");
+    OutboxIntent next = intent(OutboxEventType.WEBHOOK, "webhook:7:again");
 
     ResultBatch batch =
         apply(
-            List.of(claimed(1, EventType.WEBHOOK)),
+            List.of(claimed(1, OutboxEventType.WEBHOOK)),
             AttemptResult.replaced(1, next),
             AttemptResult.replaced(1, next));
 
@@ -162,15 +164,15 @@ class OutboxBatchTest {
 
   @Test
   void eventOfAnotherSubjectIsNotCovered() {
-    OutboxEvent event = claimed(1, EventType.WEBHOOK);
+    OutboxEvent event = claimed(1, OutboxEventType.WEBHOOK);
 
     apply(
         List.of(event),
-        AttemptResult.covered(EventType.WEBHOOK, 8, 1),
-        AttemptResult.covered(EventType.ACKNOWLEDGEMENT, 7, 1));
+        AttemptResult.covered(OutboxEventType.WEBHOOK, 8, 1),
+        AttemptResult.covered(OutboxEventType.ACKNOWLEDGEMENT, 7, 1));
     assertThat(event.isOpen()).isTrue();
 
-    apply(List.of(event), AttemptResult.covered(EventType.WEBHOOK, 7, 1));
+    apply(List.of(event), AttemptResult.covered(OutboxEventType.WEBHOOK, 7, 1));
     assertThat(event.isOpen()).isFalse();
   }
 
@@ -180,17 +182,17 @@ class OutboxBatchTest {
     return batch;
   }
 
-  private static OutboxEvent claimed(long id, EventType type) {
+  private static OutboxEvent claimed(long id, OutboxEventType type) {
     OutboxEvent event = new OutboxEvent(id, intent(type, null));
     event.claim(NOW);
     return event;
   }
 
   private static OutboxEvent waiting(long id, String key) {
-    return new OutboxEvent(id, intent(EventType.WEBHOOK, key));
+    return new OutboxEvent(id, intent(OutboxEventType.WEBHOOK, key));
   }
 
-  private static OutboxIntent intent(EventType type, String key) {
+  private static OutboxIntent intent(OutboxEventType type, String key) {
     return new OutboxIntent(type, "mailbox", 7, "{}", NOW, NOW, key);
   }
 }

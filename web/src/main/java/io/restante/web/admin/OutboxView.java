@@ -1,6 +1,6 @@
 package io.restante.web.admin;
 
-import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxEventType;
 import io.restante.engine.outbox.OutboxState;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ public record OutboxView(List<Count> counts, List<Dead> dead) {
 
   /** The number of events of a type in a state, and the time at which the oldest was created. */
   @Schema(name = "OutboxCount")
-  public record Count(EventType type, String state, long count, Instant oldestCreatedAt) {
+  public record Count(OutboxEventType type, String state, long count, Instant oldestCreatedAt) {
     static Count of(OutboxState.Count count) {
       return new Count(count.type(), count.state(), count.count(), count.oldestCreatedAt());
     }
@@ -31,7 +31,12 @@ public record OutboxView(List<Count> counts, List<Dead> dead) {
   /** An event that failed too often and is not retried. */
   @Schema(name = "DeadOutboxEvent")
   public record Dead(
-      long id, EventType type, int attempts, String lastError, Instant createdAt, Instant diedAt) {
+      long id,
+      OutboxEventType type,
+      int attempts,
+      String lastError,
+      Instant createdAt,
+      Instant diedAt) {
     static Dead of(OutboxState.Dead dead) {
       return new Dead(
           dead.id(),

@@ -20,7 +20,6 @@ public class OpenApiDocument implements OASFilter {
           Map.entry("Action", "MessageAction"),
           Map.entry("Affected", "AffectedEnvelopes"),
           Map.entry("Backfill", "BackfillRequest"),
-          Map.entry("EventType", "OutboxEventType"),
           Map.entry("Failing", "ForwardFailure"),
           Map.entry("KeyState", "EncryptionKey"),
           Map.entry("Lag", "GroupLag"),

@@ -63,7 +63,7 @@ final class EventStream implements OpenStreams.Member {
   private volatile long tokenExpirySecond;
 
   /** Null while events are written, because the id of a heartbeat must follow their ids. */
-  private ServerEvent heartbeat;
+  private ServerSentEvent heartbeat;
 
   /** The response ends only after a probe, which could otherwise read the next request. */
   private volatile CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
@@ -105,7 +105,7 @@ final class EventStream implements OpenStreams.Member {
         CompletableFuture.completedStage(greeting).thenCompose(this::unlessEnded);
     endIfFails(
         write(greeted, wanted.first())
-            .thenRunAsync(() -> await(ServerEvent.HEARTBEAT), services.executor()));
+            .thenRunAsync(() -> await(ServerSentEvent.HEARTBEAT), services.executor()));
   }
 
   void sendHeartbeatIfDue(long nanos, long interval) {
@@ -141,7 +141,7 @@ final class EventStream implements OpenStreams.Member {
   }
 
   private void send(Page page) {
-    ServerEvent next = page.heartbeat();
+    ServerSentEvent next = page.heartbeat();
     setHeartbeat(page.events().isEmpty() ? next : null);
     endIfFails(write(page.events()).thenRunAsync(() -> await(next), after(page.pause())));
   }
@@ -153,18 +153,18 @@ final class EventStream implements OpenStreams.Member {
     }
   }
 
-  private synchronized void setHeartbeat(ServerEvent next) {
+  private synchronized void setHeartbeat(ServerSentEvent next) {
     heartbeat = next;
   }
 
   /** Does not block. Completes when the connection has accepted the events. */
-  private CompletionStage<Void> write(List<ServerEvent> events) {
+  private CompletionStage<Void> write(List<ServerSentEvent> events) {
     return write(CompletableFuture.completedFuture(null), events);
   }
 
-  private CompletionStage<Void> write(CompletionStage<?> before, List<ServerEvent> events) {
+  private CompletionStage<Void> write(CompletionStage<?> before, List<ServerSentEvent> events) {
     CompletableFuture<?> written = before.toCompletableFuture();
-    for (ServerEvent event : events) {
+    for (ServerSentEvent event : events) {
       written = written.thenCompose(previous -> unlessEnded(() -> writeAndFlush(event)));
     }
     return written
@@ -180,7 +180,7 @@ final class EventStream implements OpenStreams.Member {
   }
 
   /** Takes the same lock as RESTEasy, which writes the greeting. */
-  private CompletionStage<?> writeAndFlush(ServerEvent event) {
+  private CompletionStage<?> writeAndFlush(ServerSentEvent event) {
     byte[] bytes = event.text().getBytes(StandardCharsets.UTF_8);
     synchronized (body) {
       return body.asyncWrite(bytes).thenCompose(written -> body.asyncFlush());
@@ -195,7 +195,7 @@ final class EventStream implements OpenStreams.Member {
   }
 
   /** Sends on the thread that has read the events, so that pages do not queue up in memory. */
-  private void await(ServerEvent next) {
+  private void await(ServerSentEvent next) {
     if (!presence.isOpen()) {
       end(StreamEnd.DISCONNECTED);
       return;
@@ -260,7 +260,7 @@ final class EventStream implements OpenStreams.Member {
       return CompletableFuture.completedFuture(null);
     }
     return CompletableFuture.completedFuture(last)
-        .thenCompose(view -> writeAndFlush(ServerEvent.named("end", view)))
+        .thenCompose(view -> writeAndFlush(ServerSentEvent.named("end", view)))
         .orTimeout(LAST_EVENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 

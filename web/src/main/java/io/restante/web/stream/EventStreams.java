@@ -71,7 +71,7 @@ public class EventStreams {
    * @param heartbeat is repeated after the events, until the next page
    * @param pause the time before the source is asked for the next page
    */
-  public record Page(List<ServerEvent> events, ServerEvent heartbeat, Duration pause) {}
+  public record Page(List<ServerSentEvent> events, ServerSentEvent heartbeat, Duration pause) {}
 
   /**
    * The stream that a client asks for.
@@ -85,7 +85,7 @@ public class EventStreams {
   public record Subscription(
       Record address,
       Source source,
-      List<ServerEvent> first,
+      List<ServerSentEvent> first,
       boolean replaces,
       boolean reportsEnd) {
     public Subscription(Record address, Source source) {

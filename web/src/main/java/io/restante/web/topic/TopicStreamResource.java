@@ -7,7 +7,7 @@ import io.restante.topic.stream.TopicWatches;
 import io.restante.web.call.TopicCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.stream.EventStreams;
-import io.restante.web.stream.ServerEvent;
+import io.restante.web.stream.ServerSentEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -106,11 +106,11 @@ public class TopicStreamResource {
   }
 
   private static EventStreams.Page page(TopicWatches.Step step) {
-    List<ServerEvent> events =
+    List<ServerSentEvent> events =
         step.events().stream()
-            .map(event -> ServerEvent.withId(event.position(), EventView.of(event)))
+            .map(event -> ServerSentEvent.withId(event.position(), EventView.of(event)))
             .toList();
     // With the id, a client resumes after the events that its filter has excluded.
-    return new EventStreams.Page(events, ServerEvent.heartbeat(step.position()), Duration.ZERO);
+    return new EventStreams.Page(events, ServerSentEvent.heartbeat(step.position()), Duration.ZERO);
   }
 }

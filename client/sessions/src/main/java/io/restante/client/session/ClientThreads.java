@@ -42,9 +42,9 @@ final class ClientThreads {
 
   /** Takes a null handler for an application that only reads pages. */
   ClientThreads(Parts parts, Sender sender, SecureMessageHandler handler) {
-    Events events = parts.events();
+    ListenerCalls listenerCalls = parts.listenerCalls();
     BiConsumer<String, Throwable> mailboxFailed =
-        (key, failure) -> events.report(listener -> listener.mailboxFailed(failure));
+        (key, failure) -> listenerCalls.report(listener -> listener.mailboxFailed(failure));
     this.parts = parts;
     this.handler = handler;
     this.sender = sender;
@@ -55,13 +55,15 @@ final class ClientThreads {
             "sender",
             MESSAGE_RETRIES,
             sender::step,
-            (peer, failure) -> events.report(listener -> listener.sendFailed(peer, failure)));
+            (peer, failure) ->
+                listenerCalls.report(listener -> listener.sendFailed(peer, failure)));
     this.handling =
         new StepLoop(
             "handler",
             MESSAGE_RETRIES,
             this::handleNext,
-            (peer, failure) -> events.report(listener -> listener.handlerFailed(peer, failure)));
+            (peer, failure) ->
+                listenerCalls.report(listener -> listener.handlerFailed(peer, failure)));
     this.receiving = new StepLoop("receiver", MAILBOX_RETRIES, key -> receivePage(), mailboxFailed);
     this.acknowledging =
         new StepLoop("acknowledger", MAILBOX_RETRIES, this::acknowledgeBatch, mailboxFailed);
@@ -107,7 +109,7 @@ final class ClientThreads {
     acknowledging.wake(MAILBOX);
     acknowledging.wake(SUPERSEDED);
     event.accept(notifySender);
-    parts.events().report(event);
+    parts.listenerCalls().report(event);
   }
 
   private Optional<Duration> handleNext(String peer) throws Exception {

@@ -80,7 +80,7 @@ final class Receiver {
   /** Leaves the envelope at the server. An acknowledgement would end the retries of its sender. */
   private Consumer<SessionListener> reject(PendingEnvelope envelope, Exception failure) {
     store.change(() -> markRead(envelope));
-    Events.warn("Envelope " + envelope.sequence() + " was rejected", failure);
+    ListenerCalls.warn("Envelope " + envelope.sequence() + " was rejected", failure);
     return listener -> listener.rejected(envelope.identity(), failure);
   }
 

@@ -55,7 +55,7 @@ final class Relay {
       mailboxes.acknowledgeSilently(ownMailbox(), envelopes);
       return true;
     } catch (RequestRejectedException refusal) {
-      Events.warn("Older copies of undecided messages stay in the mailbox", refusal);
+      ListenerCalls.warn("Older copies of undecided messages stay in the mailbox", refusal);
       return false;
     }
   }

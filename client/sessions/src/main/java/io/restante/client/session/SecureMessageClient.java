@@ -44,7 +44,7 @@ public final class SecureMessageClient implements AutoCloseable {
 
   private SecureMessageClient(Builder settings, SessionStore store) {
     Relay relay = new Relay(settings.client.transport(), settings.domain, store.state());
-    Parts parts = new Parts(store, settings.protocol, relay, new Events(settings.listener));
+    Parts parts = new Parts(store, settings.protocol, relay, new ListenerCalls(settings.listener));
     this.store = store;
     this.sender =
         new Sender(parts, new Sender.Settings(settings.sendLock, settings.retryIntervals));

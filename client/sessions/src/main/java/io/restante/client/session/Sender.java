@@ -25,14 +25,14 @@ final class Sender {
 
   private final SessionStore store;
   private final Relay relay;
-  private final Events events;
+  private final ListenerCalls listenerCalls;
   private final Encryptor encryptor;
   private final Settings settings;
 
   Sender(Parts parts, Settings settings) {
     this.store = parts.store();
     this.relay = parts.relay();
-    this.events = parts.events();
+    this.listenerCalls = parts.listenerCalls();
     this.encryptor = new Encryptor(store, parts.protocol());
     this.settings = settings;
   }
@@ -111,6 +111,6 @@ final class Sender {
       throw failure;
     }
     round.submitted();
-    events.report(listener -> listener.submitted(peer, envelope.id()));
+    listenerCalls.report(listener -> listener.submitted(peer, envelope.id()));
   }
 }

@@ -97,7 +97,7 @@ final class StepLoop {
           failures);
       if (failures == 1) {
         // The key may be the name of a device, which is personal.
-        Events.warn(thread.getName() + " has failed and will retry", failure);
+        ListenerCalls.warn(thread.getName() + " has failed and will retry", failure);
       }
       onFailure.accept(due.key(), failure);
     }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * the brokers. All other events have only ids, and end by themselves.
  */
 @ApplicationScoped
-public class DeadEventEraser {
+public class DeadOutboxEventEraser {
   private static final SqlStatement FIND =
       new SqlStatement(
           """

@@ -1,7 +1,7 @@
 package io.restante.mailbox.service;
 
 import io.restante.engine.outbox.DueOutboxEvent;
-import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxEventType;
 import io.restante.engine.outbox.OutboxIntent;
 import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.mailbox.store.Identity;
@@ -20,17 +20,17 @@ import java.time.Instant;
  * @param target the id of the mailbox that receives the acknowledgement
  * @param acknowledger the sender of the acknowledgement: see {@link Mailbox#acknowledgerTo}
  */
-record AcknowledgementEvent(long target, String acknowledger, String messageId) {
+record AcknowledgementOutboxEvent(long target, String acknowledger, String messageId) {
   private static final String ACKNOWLEDGER = "acknowledger";
   private static final String MESSAGE_ID = "messageId";
 
   /** The static methods of {@code Json} would search for the provider in each call. */
   private static final JsonProvider JSON = JsonProvider.provider();
 
-  static AcknowledgementEvent from(DueOutboxEvent event) {
+  static AcknowledgementOutboxEvent from(DueOutboxEvent event) {
     try (JsonReader reader = JSON.createReader(new StringReader(event.detail()))) {
       JsonObject detail = reader.readObject();
-      return new AcknowledgementEvent(
+      return new AcknowledgementOutboxEvent(
           event.subjectId(), detail.getString(ACKNOWLEDGER), detail.getString(MESSAGE_ID));
     }
   }
@@ -42,7 +42,7 @@ record AcknowledgementEvent(long target, String acknowledger, String messageId) 
             .add(MESSAGE_ID, messageId)
             .build();
     return OutboxIntent.of(
-        EventType.ACKNOWLEDGEMENT, MailboxNames.SUBJECT_TYPE, target, detail.toString(), now);
+        OutboxEventType.ACKNOWLEDGEMENT, MailboxNames.SUBJECT_TYPE, target, detail.toString(), now);
   }
 
   Identity identity() {

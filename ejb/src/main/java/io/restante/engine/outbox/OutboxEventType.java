@@ -3,7 +3,7 @@ package io.restante.engine.outbox;
 import java.util.Optional;
 
 /** The types of outbox events. The names are stored. */
-public enum EventType {
+public enum OutboxEventType {
   /** Tells a sender that its envelope was finalized. */
   ACKNOWLEDGEMENT("ack"),
 
@@ -15,7 +15,7 @@ public enum EventType {
 
   private final String kind;
 
-  EventType(String kind) {
+  OutboxEventType(String kind) {
     this.kind = kind;
   }
 

@@ -7,11 +7,11 @@ import java.time.Duration;
  * Events that the dispatcher claims together, the oldest first. The classes take turns, so a
  * backlog of one does not delay the others.
  */
-public enum EventClass {
-  ACKNOWLEDGEMENT(EventType.ACKNOWLEDGEMENT, ""),
-  WAKE_UP(EventType.WEBHOOK, "detail <> '" + OutboxIntent.BROADCAST + "' AND "),
-  BROADCAST(EventType.WEBHOOK, "detail = '" + OutboxIntent.BROADCAST + "' AND "),
-  DEAD_LETTER(EventType.DEAD_LETTER, "");
+public enum OutboxEventClass {
+  ACKNOWLEDGEMENT(OutboxEventType.ACKNOWLEDGEMENT, ""),
+  WAKE_UP(OutboxEventType.WEBHOOK, "detail <> '" + OutboxIntent.BROADCAST + "' AND "),
+  BROADCAST(OutboxEventType.WEBHOOK, "detail = '" + OutboxIntent.BROADCAST + "' AND "),
+  DEAD_LETTER(OutboxEventType.DEAD_LETTER, "");
 
   /**
    * No index separates the two classes of webhook events, so a search for wake-ups passes those of
@@ -20,15 +20,15 @@ public enum EventClass {
    */
   private static final Duration WAKE_UP_MARGIN = Duration.ofMillis(500);
 
-  private final EventType type;
+  private final OutboxEventType type;
   private final String condition;
 
-  EventClass(EventType type, String detailCondition) {
+  OutboxEventClass(OutboxEventType type, String detailCondition) {
     this.type = type;
     this.condition = "event_type = '" + type + "' AND " + detailCondition;
   }
 
-  EventType type() {
+  OutboxEventType type() {
     return type;
   }
 

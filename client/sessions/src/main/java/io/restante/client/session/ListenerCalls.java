@@ -5,7 +5,7 @@ import io.restante.client.session.store.StoreException;
 import java.util.function.Consumer;
 
 /** Calls the listener. If it fails, that is logged and changes nothing else. */
-record Events(SessionListener listener) {
+record ListenerCalls(SessionListener listener) {
   private static final System.Logger LOG = System.getLogger(SecureMessageClient.class.getName());
 
   void report(Consumer<SessionListener> event) {

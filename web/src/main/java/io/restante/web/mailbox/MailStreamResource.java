@@ -6,7 +6,7 @@ import io.restante.mailbox.service.MailWatchService;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.stream.EventStreams;
-import io.restante.web.stream.ServerEvent;
+import io.restante.web.stream.ServerSentEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -37,7 +37,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/v1/domains/{domain}/mailboxes/{mailbox}/events")
 @ApplicationScoped
 @Tag(name = "Webhooks")
-public class MailEventResource {
+public class MailStreamResource {
   /** The time after which a client reconnects if its connection broke. */
   private static final long RETRY_MILLIS = 3_000;
 
@@ -92,8 +92,8 @@ public class MailEventResource {
     return new EventStreams.Subscription(
         address,
         options.content
-            ? source(watches.envelopes(caller, address), MailEventResource::envelopes)
-            : source(watches.notifications(caller, address), MailEventResource::notification),
+            ? source(watches.envelopes(caller, address), MailStreamResource::envelopes)
+            : source(watches.notifications(caller, address), MailStreamResource::notification),
         options.content ? signal("start") : List.of(),
         options.replace,
         options.content || options.replace);
@@ -106,22 +106,22 @@ public class MailEventResource {
 
   private static EventStreams.Page notification(boolean hasNewMail) {
     return hasNewMail
-        ? new EventStreams.Page(signal("mail"), ServerEvent.HEARTBEAT, PAUSE)
-        : new EventStreams.Page(List.of(), ServerEvent.HEARTBEAT, Duration.ZERO);
+        ? new EventStreams.Page(signal("mail"), ServerSentEvent.HEARTBEAT, PAUSE)
+        : new EventStreams.Page(List.of(), ServerSentEvent.HEARTBEAT, Duration.ZERO);
   }
 
   /** Envelopes have no id, because a client that resumed after one could skip others (ADR 10). */
   private static EventStreams.Page envelopes(MailWatchService.Step step) {
-    List<ServerEvent> events =
+    List<ServerSentEvent> events =
         step.restarts()
             ? signal("start")
             : step.envelopes().stream()
-                .map(envelope -> ServerEvent.of(EnvelopeView.of(envelope)))
+                .map(envelope -> ServerSentEvent.of(EnvelopeView.of(envelope)))
                 .toList();
-    return new EventStreams.Page(events, ServerEvent.HEARTBEAT, Duration.ZERO);
+    return new EventStreams.Page(events, ServerSentEvent.HEARTBEAT, Duration.ZERO);
   }
 
-  private static List<ServerEvent> signal(String name) {
-    return List.of(ServerEvent.signal(name, RETRY_MILLIS));
+  private static List<ServerSentEvent> signal(String name) {
+    return List.of(ServerSentEvent.signal(name, RETRY_MILLIS));
   }
 }

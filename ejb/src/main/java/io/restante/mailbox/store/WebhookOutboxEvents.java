@@ -1,6 +1,6 @@
 package io.restante.mailbox.store;
 
-import io.restante.engine.outbox.EventType;
+import io.restante.engine.outbox.OutboxEventType;
 import io.restante.engine.outbox.OutboxIntent;
 import java.time.Instant;
 
@@ -13,7 +13,7 @@ import java.time.Instant;
  *
  * @param isBroadcast whether the events are of the second class, which must not delay the first
  */
-public record WebhookEvents(long mailboxId, int delaySeconds, boolean isBroadcast) {
+public record WebhookOutboxEvents(long mailboxId, int delaySeconds, boolean isBroadcast) {
   OutboxIntent afterSubmit(Instant now) {
     return intent(key(), now, now.plusSeconds(delaySeconds));
   }
@@ -35,7 +35,7 @@ public record WebhookEvents(long mailboxId, int delaySeconds, boolean isBroadcas
 
   private OutboxIntent intent(String key, Instant now, Instant dueAt) {
     return new OutboxIntent(
-        EventType.WEBHOOK,
+        OutboxEventType.WEBHOOK,
         MailboxNames.SUBJECT_TYPE,
         mailboxId,
         isBroadcast ? OutboxIntent.BROADCAST : "{}",

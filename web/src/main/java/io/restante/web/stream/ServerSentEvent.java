@@ -7,31 +7,31 @@ import java.nio.charset.StandardCharsets;
  * A server-sent event as the text that a client gets. RESTEasy would look up a writer for each
  * event, and copy its data byte by byte.
  */
-public record ServerEvent(String text) {
-  public static final ServerEvent HEARTBEAT = new ServerEvent(": \n\n");
+public record ServerSentEvent(String text) {
+  public static final ServerSentEvent HEARTBEAT = new ServerSentEvent(": \n\n");
 
   /**
    * Returns a heartbeat whose id a client remembers. It dispatches no event, as there is no data.
    */
-  public static ServerEvent heartbeat(long id) {
-    return new ServerEvent(": \nid: " + id + "\n\n");
+  public static ServerSentEvent heartbeat(long id) {
+    return new ServerSentEvent(": \nid: " + id + "\n\n");
   }
 
   /** Returns an event without content, which also sets the time after which a client reconnects. */
-  public static ServerEvent signal(String name, long retryMillis) {
-    return new ServerEvent("event: " + name + "\nretry: " + retryMillis + "\ndata: {}\n\n");
+  public static ServerSentEvent signal(String name, long retryMillis) {
+    return new ServerSentEvent("event: " + name + "\nretry: " + retryMillis + "\ndata: {}\n\n");
   }
 
-  public static ServerEvent of(Record view) {
-    return new ServerEvent(data(view));
+  public static ServerSentEvent of(Record view) {
+    return new ServerSentEvent(data(view));
   }
 
-  public static ServerEvent withId(long id, Record view) {
-    return new ServerEvent("id: " + id + "\n" + data(view));
+  public static ServerSentEvent withId(long id, Record view) {
+    return new ServerSentEvent("id: " + id + "\n" + data(view));
   }
 
-  static ServerEvent named(String name, Record view) {
-    return new ServerEvent("event: " + name + "\n" + data(view));
+  static ServerSentEvent named(String name, Record view) {
+    return new ServerSentEvent("event: " + name + "\n" + data(view));
   }
 
   /**
