@@ -5,7 +5,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 
 /** MariaDB's log of all statements. A test that starts it must {@link #stop} it. */
@@ -29,6 +33,25 @@ public final class GeneralLog {
   public static void startInTable(OwnServer server) throws SQLException {
     server.administerDatabase("TRUNCATE mysql.general_log");
     server.administerDatabase("SET GLOBAL log_output = 'TABLE', GLOBAL general_log = ON");
+  }
+
+  /** A statement that a connection has run. */
+  public record Entry(long connection, String sql) {}
+
+  /** Returns the statements that were logged in the table, in their order. */
+  public static List<Entry> inTable(OwnServer server) throws SQLException {
+    try (Connection database = server.openAsAdministrator(server.database());
+        Statement statement = database.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT thread_id, argument FROM mysql.general_log WHERE command_type <> 'Prepare'"
+                    + " AND argument NOT LIKE '%general_log%'")) {
+      List<Entry> entries = new ArrayList<>();
+      while (rows.next()) {
+        entries.add(new Entry(rows.getLong(1), rows.getString(2)));
+      }
+      return entries;
+    }
   }
 
   /** Also resets the name of the file, because MariaDB opens it even to log in the table. */

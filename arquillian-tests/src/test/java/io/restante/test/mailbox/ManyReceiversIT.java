@@ -316,10 +316,6 @@ class ManyReceiversIT {
   }
 
   private long statements(String part) throws SQLException {
-    return server.queryNumber(
-        "SELECT COUNT(*) FROM mysql.general_log WHERE command_type <> 'Prepare'"
-            + " AND argument NOT LIKE '%general_log%' AND argument LIKE '%"
-            + part
-            + "%'");
+    return GeneralLog.inTable(server).stream().filter(entry -> entry.sql().contains(part)).count();
   }
 }

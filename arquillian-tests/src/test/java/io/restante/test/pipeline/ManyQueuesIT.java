@@ -167,22 +167,17 @@ class ManyQueuesIT {
   private static List<String> transactionWith(String text) throws SQLException {
     Map<Long, List<String>> open = new HashMap<>();
     List<List<String>> all = new ArrayList<>();
-    try (Connection database = own.openAsAdministrator(own.database());
-        Statement statement = database.createStatement();
-        ResultSet rows =
-            statement.executeQuery(
-                "SELECT thread_id, argument FROM mysql.general_log WHERE command_type <> 'Prepare'")) {
-      while (rows.next()) {
-        String sql = rows.getString(2);
-        if (sql.equals("COMMIT") || sql.equals("ROLLBACK")) {
-          open.remove(rows.getLong(1));
-        } else if (sql.contains("queue_")) {
-          if (!open.containsKey(rows.getLong(1)) || sql.contains("FOR UPDATE")) {
-            open.put(rows.getLong(1), new ArrayList<>());
-            all.add(open.get(rows.getLong(1)));
-          }
-          open.get(rows.getLong(1)).add(sql);
+    for (GeneralLog.Entry entry : GeneralLog.inTable(own)) {
+      String sql = entry.sql();
+      long connection = entry.connection();
+      if (sql.equals("COMMIT") || sql.equals("ROLLBACK")) {
+        open.remove(connection);
+      } else if (sql.contains("queue_")) {
+        if (!open.containsKey(connection) || sql.contains("FOR UPDATE")) {
+          open.put(connection, new ArrayList<>());
+          all.add(open.get(connection));
         }
+        open.get(connection).add(sql);
       }
     }
     all.removeIf(statements -> statements.stream().noneMatch(sql -> sql.contains(text)));
