@@ -3,12 +3,14 @@ package io.restante.test.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,20 +61,16 @@ class ExecutableJarIT {
         directory.resolve("steps.sh"),
         "restantectl() { \"$JAVA\" -XX:TieredStopAtLevel=1 -jar \"$JAR\" \"$@\"; }\n"
             + String.join("\n", lines));
-    Path output = directory.resolve("output");
-    ProcessBuilder shell = new ProcessBuilder("bash", "steps.sh").directory(directory.toFile());
-    shell.environment().clear();
-    shell.environment().put("LANG", "C");
-    shell.environment().put("JAVA", System.getProperty("java.home") + "/bin/java");
-    shell.environment().put("JAR", System.getProperty("restante.ctl"));
-    Path errors = directory.resolve("errors");
-    Process steps = shell.redirectError(errors.toFile()).redirectOutput(output.toFile()).start();
-    try {
-      assertThat(steps.waitFor(2, TimeUnit.MINUTES)).isTrue();
-      assertThat(steps.exitValue()).as(Files.readString(errors)).isZero();
-    } finally {
-      steps.destroyForcibly();
-    }
-    return Files.readAllLines(output);
+    return Program.of("bash", "steps.sh")
+        .in(directory)
+        .changeVariables(Map::clear)
+        .variable("LANG", "C")
+        .variable("JAVA", Program.JDK.resolve("java").toString())
+        .variable("JAR", System.getProperty("restante.ctl"))
+        .errorsApart()
+        .limit(Duration.ofMinutes(2))
+        .run()
+        .lines()
+        .toList();
   }
 }

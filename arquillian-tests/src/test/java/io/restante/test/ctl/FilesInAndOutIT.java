@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.Program;
 import io.restante.test.queue.RestQueue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -170,24 +171,13 @@ class FilesInAndOutIT {
     return bytes;
   }
 
-  private void runWithASmallHeap(String arguments) throws Exception {
-    ProcessBuilder command =
-        new ProcessBuilder(
-            System.getProperty("java.home") + "/bin/java",
-            "-Xmx32m",
-            "-XX:TieredStopAtLevel=1",
-            "-jar",
-            System.getProperty("restante.ctl"));
-    command.command().addAll(List.of(arguments.split(" ", -1)));
-    command.environment().putAll(ctl.environment());
-    Path output = directory.resolve("output");
-    Process process =
-        command
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    assertThat(process.waitFor(10, TimeUnit.MINUTES)).isTrue();
-    assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+  private void runWithASmallHeap(String arguments) {
+    Program.java("-Xmx32m", "-jar", System.getProperty("restante.ctl"))
+        .arguments(arguments.split(" ", -1))
+        .variables(ctl.environment())
+        .in(directory)
+        .output(directory.resolve("output"))
+        .limit(Duration.ofMinutes(10))
+        .run();
   }
 }

@@ -3,6 +3,7 @@ package io.restante.test.decision;
 import static io.restante.test.jms.Application.patiently;
 
 import io.restante.server.Ports;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.List;
 final class PgBouncer implements AutoCloseable {
   private final int sessions;
   private final int port = Ports.free();
-  private final Process process;
+  private final Program process;
 
   PgBouncer(Path directory, ShopDatabase postgres, String database, int sessions)
       throws IOException {
@@ -43,11 +44,10 @@ final class PgBouncer implements AutoCloseable {
                     database,
                     port,
                     sessions,
-                    System.getProperty("user.name").equals("root") ? "user = postgres" : ""));
+                    Program.AS_ROOT ? "user = postgres" : ""));
     process =
-        new ProcessBuilder("/usr/sbin/pgbouncer", settings.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("pgbouncer.log").toFile())
+        Program.of("/usr/sbin/pgbouncer", settings.toString())
+            .output(directory.resolve("pgbouncer.log"))
             .start();
     patiently().ignoreExceptions().until(() -> !inEachSession("SELECT 1").isEmpty());
   }
@@ -79,6 +79,6 @@ final class PgBouncer implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.close();
   }
 }

@@ -1,10 +1,9 @@
 package io.restante.test.decision;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.restante.server.Directories;
 import io.restante.server.postgres.SystemPostgres;
 import io.restante.test.failover.Relay;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,13 +28,7 @@ final class PostgresPair implements AutoCloseable {
     primary.kill();
     standby.kill();
     Directories.delete(copy);
-    assertThat(
-            new ProcessBuilder("cp", "-a", original, copy.toString())
-                .start()
-                .onExit()
-                .join()
-                .exitValue())
-        .isZero();
+    Program.of("cp", "-a", original, copy.toString()).run();
     Files.setOwner(Files.createFile(copy.resolve("standby.signal")), Files.getOwner(copy));
     primary.start();
     column("CHECKPOINT");

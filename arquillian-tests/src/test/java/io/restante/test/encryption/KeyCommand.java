@@ -1,16 +1,14 @@
 package io.restante.test.encryption;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.restante.test.harness.Program;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -51,10 +49,7 @@ public final class KeyCommand {
     command.add("io.restante.keys.KeyFileCommand");
     command.add(file.toString());
     command.addAll(List.of(arguments));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue()).as(out).isZero();
+    String out = Program.of(command).limit(Duration.ofMinutes(1)).run();
     List<Long> keys = new ArrayList<>();
     for (String line : out.lines().filter(l -> l.startsWith(purpose + " ")).toList()) {
       long key = Long.parseLong(line.replaceAll("\\D", ""));

@@ -1,9 +1,10 @@
 package io.restante.test.failover;
 
-import static io.restante.test.failover.Program.patiently;
+import static io.restante.test.harness.Program.patiently;
 
 import io.restante.server.Ports;
 import io.restante.server.WildFlyServer;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -51,8 +52,7 @@ final class Balancer implements AutoCloseable {
           -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out certificate.pem
         cat certificate.pem key.pem > restante.pem
         """
-            .formatted(directory),
-        directory);
+            .formatted(directory));
     proxy = HaProxy.start(page.block(SECTION, 0) + moreSections, socket);
   }
 
@@ -94,8 +94,7 @@ final class Balancer implements AutoCloseable {
 
   private String run(int command, WildFlyServer node) {
     return Program.shell(
-        page.block("Rolling upgrade", command).replace("nodes/node1", "nodes/" + node.node()),
-        directory);
+        page.block("Rolling upgrade", command).replace("nodes/node1", "nodes/" + node.node()));
   }
 
   @Override

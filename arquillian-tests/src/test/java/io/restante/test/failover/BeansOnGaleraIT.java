@@ -1,6 +1,6 @@
 package io.restante.test.failover;
 
-import static io.restante.test.failover.Program.patiently;
+import static io.restante.test.harness.Program.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.OnOwnServer;

@@ -2,6 +2,7 @@ package io.restante.test.failover;
 
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import java.nio.file.Path;
 
 /** A shell in which MariaDB's programs reach one server, as they do for root on its machine. */
@@ -18,7 +19,6 @@ record DatabaseShell(OwnServer own, EmbeddedMariaDb server, Path directory) {
         mariadb-binlog() { command mariadb-binlog %<s "$@"; }
         %s
         """
-            .formatted(directory, login, commands),
-        directory);
+            .formatted(directory, login, commands));
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.driver.PrimaryDriver;
 import io.restante.test.durability.Clients;
 import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

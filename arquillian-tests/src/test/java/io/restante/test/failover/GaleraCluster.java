@@ -1,9 +1,10 @@
 package io.restante.test.failover;
 
-import static io.restante.test.failover.Program.patiently;
+import static io.restante.test.harness.Program.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.server.Ports;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -90,15 +91,15 @@ final class GaleraCluster implements AutoCloseable {
 
   /** Takes a server out of the proxy, as before its maintenance, and puts it back. */
   void takeOutDuring(GaleraServer server, Runnable maintenance) {
-    Program.shell(page.block("Failover", 1).replace("/g1 ", "/" + server.name() + " "), directory);
+    Program.shell(page.block("Failover", 1).replace("/g1 ", "/" + server.name() + " "));
     maintenance.run();
-    Program.shell(page.block("Failover", 2).replace("/g1 ", "/" + server.name() + " "), directory);
+    Program.shell(page.block("Failover", 2).replace("/g1 ", "/" + server.name() + " "));
     awaitAllUp();
   }
 
   /** Returns lines such as {@code g1,12,UP}. */
   private List<String> states() {
-    return Program.shell(page.block("Failover", 0), directory)
+    return Program.shell(page.block("Failover", 0))
         .lines()
         .filter(line -> line.matches("g\\d,.*"))
         .toList();

@@ -1,6 +1,7 @@
 package io.restante.test.failover;
 
 import io.restante.server.Ports;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -67,8 +68,7 @@ final class GaleraServer implements AutoCloseable {
     Program.shell(
         "mariadb-install-db --no-defaults --skip-name-resolve --skip-test-db --debug-no-sync"
             + " --innodb-log-file-size=16M --datadir='%s'".formatted(data)
-            + (Program.AS_ROOT ? " --user=root" : ""),
-        directory);
+            + (Program.AS_ROOT ? " --user=root" : ""));
     Path statements =
         Files.writeString(
             directory.resolve("init.sql"),
@@ -184,8 +184,10 @@ final class GaleraServer implements AutoCloseable {
     if (Program.AS_ROOT) {
       command.add("--user=root");
     }
-    ProcessBuilder server = new ProcessBuilder(command);
-    server.environment().merge("PATH", directory.toString(), (path, added) -> added + ":" + path);
-    program = new Program(server, Files.createTempFile(directory, "mariadb", ".log"));
+    program =
+        Program.of(command)
+            .firstOnPath(directory)
+            .output(Files.createTempFile(directory, "mariadb", ".log"))
+            .start();
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.test.failover;
 
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,9 @@ final class HaProxy {
         Program.AS_ROOT ? configuration : configuration.replace("  user haproxy\n", "");
     Path file = Files.writeString(Path.of(socket + ".cfg"), runnable);
     Program proxy =
-        new Program(
-            new ProcessBuilder("/usr/sbin/haproxy", "-db", "-f", file.toString()),
-            Path.of(socket + ".log"));
+        Program.of("/usr/sbin/haproxy", "-db", "-f", file.toString())
+            .output(Path.of(socket + ".log"))
+            .start();
     proxy.awaitThat(() -> Files.exists(socket));
     return proxy;
   }

@@ -1,6 +1,6 @@
 package io.restante.test.failover;
 
-import static io.restante.test.failover.Program.patiently;
+import static io.restante.test.harness.Program.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +13,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.mailbox.RestMailbox;
@@ -212,8 +213,7 @@ class HighAvailabilityIT {
     Program.shell(
         ("curl -sS --noproxy '*' --max-time 60 --interface 127.0.0.7 -H 'X-Forwarded-For: 127.0.0.9'"
                 + " -H 'Authorization: Bearer rst_wrong' %s/whoami")
-            .formatted(installation.balancer().baseUri()),
-        directory);
+            .formatted(installation.balancer().baseUri()));
 
     patiently()
         .until(

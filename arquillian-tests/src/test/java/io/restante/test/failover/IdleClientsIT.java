@@ -1,6 +1,6 @@
 package io.restante.test.failover;
 
-import static io.restante.test.failover.Program.patiently;
+import static io.restante.test.harness.Program.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +12,8 @@ import io.restante.server.Ports;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.Program;
+import io.restante.test.harness.ProgramBuilder;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
@@ -211,16 +213,16 @@ class IdleClientsIT {
   }
 
   private void streamInJavaScript(List<Route> routes, HttpClient.Version version) {
-    ProcessBuilder command =
-        new ProcessBuilder("node", "../example/messenger/test/idle-devices.mjs", version.name());
+    ProgramBuilder command =
+        Program.of("node", "../example/messenger/test/idle-devices.mjs", version.name());
     for (Route route : routes) {
       String name = "javascript-%s-%s".formatted(route.name(), version);
-      command.command().add(mailboxOf(name).name() + "=" + route.base());
+      command.arguments(mailboxOf(name).name() + "=" + route.base());
     }
-    command.environment().put("DOMAIN", domain.domain());
-    command.environment().put("TOKEN", principal.token());
-    command.environment().put("NODE_EXTRA_CA_CERTS", directory + "/certificate.pem");
-    scripts.add(closeLater(new Program(command, directory.resolve(version + ".log"))));
+    command.variable("DOMAIN", domain.domain());
+    command.variable("TOKEN", principal.token());
+    command.variable("NODE_EXTRA_CA_CERTS", directory + "/certificate.pem");
+    scripts.add(closeLater(command.output(directory.resolve(version + ".log")).start()));
   }
 
   /** Connects twice. The second client asks for no heartbeats, so the node sends it nothing. */

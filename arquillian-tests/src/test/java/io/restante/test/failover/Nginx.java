@@ -1,5 +1,6 @@
 package io.restante.test.failover;
 
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,9 +36,9 @@ final class Nginx {
             .formatted(page.block("nginx", 0));
     Path file = Files.writeString(directory.resolve("nginx.conf"), configuration);
     Program proxy =
-        new Program(
-            new ProcessBuilder("/usr/sbin/nginx", "-p", directory + "/", "-c", file.toString()),
-            directory.resolve("nginx.log"));
+        Program.of("/usr/sbin/nginx", "-p", directory + "/", "-c", file.toString())
+            .output(directory.resolve("nginx.log"))
+            .start();
     proxy.awaitThat(() -> Files.exists(directory.resolve("nginx.pid")));
     return proxy;
   }

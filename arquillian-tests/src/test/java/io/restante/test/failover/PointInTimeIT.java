@@ -1,6 +1,6 @@
 package io.restante.test.failover;
 
-import static io.restante.test.failover.Program.patiently;
+import static io.restante.test.harness.Program.patiently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.testkit.ModelProtocol;
 import java.nio.file.Path;
@@ -185,15 +186,15 @@ class PointInTimeIT {
   }
 
   private Program startScript(TestPrincipal principal, RestMailbox mailbox) {
-    ProcessBuilder command =
-        new ProcessBuilder(
+    return Program.of(
             "node",
             "../example/messenger/test/printing-device.mjs",
             own.baseUri(0).toString(),
             domain.domain(),
-            mailbox.name());
-    command.environment().put("TOKEN", principal.token());
-    return new Program(command, directory.resolve("device.log"));
+            mailbox.name())
+        .variable("TOKEN", principal.token())
+        .output(directory.resolve("device.log"))
+        .start();
   }
 
   private TestPrincipal device() {

@@ -6,6 +6,7 @@ import io.restante.client.RestanteClient;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package io.restante.test.failover;
 
-import static io.restante.test.failover.Program.patiently;
+import static io.restante.test.harness.Program.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.access.IdentityProvider;
@@ -9,6 +9,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.RestClient;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
@@ -147,7 +148,6 @@ class SeveralInstallationsIT {
                 System.getProperty("java.home"),
                 System.getProperty("restante.ctl"),
                 page.block(MOVE, 0),
-                commands),
-        directory);
+                commands));
   }
 }

@@ -2,11 +2,13 @@ package io.restante.test.failover;
 
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.server.Ports;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.RestClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
@@ -36,13 +38,9 @@ final class ZipNode implements AutoCloseable {
         mv restante-server-* zip
         openssl pkcs12 -export -inkey key.pem -in certificate.pem -passout pass:secret -out node.p12
         """
-            .formatted(directory, System.getProperty("restante.zip")),
-        directory);
+            .formatted(directory, System.getProperty("restante.zip")));
     database.start();
-    ProcessBuilder command =
-        new ProcessBuilder(directory.resolve("zip/bin/restante").toString(), "run");
-    Map<String, String> variables = command.environment();
-    variables.putAll(database.serverEnvironment());
+    Map<String, String> variables = new HashMap<>(database.serverEnvironment());
     variables.putAll(settings);
     variables.put("JAVA_HOME", System.getProperty("java.home"));
     variables.put("RESTANTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m");
@@ -59,7 +57,11 @@ final class ZipNode implements AutoCloseable {
     variables.put("RESTANTE_AMQP_WEBSOCKET", "true");
     variables.put("RESTANTE_AMQP_PORT", Integer.toString(amqpPort));
     variables.put("RESTANTE_AMQP_TLS_PORT", Integer.toString(amqpTlsPort));
-    launcher = new Program(command, directory.resolve("node.log"));
+    launcher =
+        Program.of(directory.resolve("zip/bin/restante").toString(), "run")
+            .variables(variables)
+            .output(directory.resolve("node.log"))
+            .start();
     launcher.awaitThat(() -> log().contains("started on node1"));
   }
 

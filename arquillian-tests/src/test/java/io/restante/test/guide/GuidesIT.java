@@ -7,15 +7,16 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -124,14 +125,7 @@ record GuidesIT(TestDomain domain) {
       String commands = examples.get(i).commands().replace("domains/main", path());
       script.append("{\n%s} > %s\n".formatted(commands, output(directory, i)));
     }
-    Path errors = directory.resolve("errors");
-    Process shell =
-        new ProcessBuilder("bash", "-c", script.toString())
-            .directory(directory.toFile())
-            .redirectError(errors.toFile())
-            .start();
-    assertThat(shell.waitFor(5, TimeUnit.MINUTES)).isTrue();
-    assertThat(shell.exitValue()).as(Files.readString(errors)).isZero();
+    Program.of("bash", "-c", script.toString()).in(directory).limit(Duration.ofMinutes(5)).run();
   }
 
   private String path() {

@@ -15,8 +15,8 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.RestClient;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
@@ -50,7 +49,7 @@ class MessengerIT {
   private static final String DOMAIN = "/domains/messenger";
   private static final String MARKUP = "<img src=x onerror=alert(1)> <b>Grüße</b> &amp;";
 
-  private final List<Process> processes = new ArrayList<>();
+  private final List<Program> processes = new ArrayList<>();
   private final List<String> complaints = new ArrayList<>();
   private OwnServer own;
   private RestClient admin;
@@ -102,7 +101,7 @@ class MessengerIT {
 
   @AfterAll
   void stop() {
-    processes.forEach(process -> process.destroyForcibly().onExit().join());
+    processes.forEach(Program::close);
     chromium.close();
   }
 
@@ -265,15 +264,17 @@ class MessengerIT {
     patiently().until(() -> pendingCount(mailbox) == 0);
   }
 
-  private Program node(Map<String, String> environment, String... arguments) throws IOException {
-    Path log = Files.createTempFile(data, "node", ".log");
-    ProcessBuilder command = new ProcessBuilder("node").directory(new File(".."));
-    command.command().addAll(List.of(arguments));
-    command.environment().put("BASE", own.baseUri(0).toString());
-    command.environment().putAll(environment);
-    Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    processes.add(process);
-    return new Program(process, log);
+  private Program node(Map<String, String> environment, String... arguments) {
+    Program node =
+        Program.of("node")
+            .arguments(arguments)
+            .in(Path.of(".."))
+            .variable("BASE", own.baseUri(0).toString())
+            .variables(environment)
+            .limit(Duration.ofMinutes(1))
+            .start();
+    processes.add(node);
+    return node;
   }
 
   private static String find(String pattern, String text) {
@@ -284,21 +285,5 @@ class MessengerIT {
 
   private static ConditionFactory patiently() {
     return await().pollInSameThread().atMost(Duration.ofMinutes(1));
-  }
-
-  private record Program(Process process, Path log) {
-    String awaitOutput(String text) throws IOException {
-      patiently().untilAsserted(() -> assertThat(Files.readString(log)).contains(text));
-      return Files.readString(log);
-    }
-
-    /** Closes the input of the program, and returns its output after it has ended. */
-    String awaitSuccess() throws IOException, InterruptedException {
-      process.getOutputStream().close();
-      boolean succeeded = process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;
-      String output = Files.readString(log);
-      assertThat(succeeded).as("The program has succeeded. It printed:%n%s", output).isTrue();
-      return output;
-    }
   }
 }

@@ -8,6 +8,7 @@ import io.restante.server.RunRestante;
 import io.restante.server.WildFlyServer;
 import io.restante.server.postgres.SystemPostgres;
 import io.restante.test.harness.InsideServer;
+import io.restante.test.harness.Program;
 import io.restante.test.jms.readme.Booking;
 import io.restante.test.jms.readme.Orders;
 import java.io.IOException;
@@ -20,9 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
@@ -62,7 +61,7 @@ class MoveGuideIT {
   private final Set<String> used = new HashSet<>();
   private final Path wildFly = Distribution.current().directory().resolve("wildfly");
   private SystemPostgres postgres;
-  private Process launcher;
+  private Program launcher;
 
   @BeforeEach
   void prepare() throws Exception {
@@ -108,10 +107,7 @@ class MoveGuideIT {
   @AfterEach
   void stop() {
     if (launcher != null) {
-      List<ProcessHandle> servers = launcher.descendants().toList();
-      launcher.destroyForcibly();
-      servers.forEach(ProcessHandle::destroyForcibly);
-      servers.forEach(server -> server.onExit().orTimeout(1, TimeUnit.MINUTES).join());
+      launcher.killWithChildren();
     }
     postgres.close();
   }
@@ -220,25 +216,20 @@ class MoveGuideIT {
                 "<property name='hibernate.hbm2ddl.auto' value='create-only'/><property name='hibernate.hbm2ddl.create_namespaces' value='true'/></properties>"));
   }
 
-  private String run(String script) throws Exception {
-    Process shell = start(block("export PATH") + block("cli()") + script, "command.log");
-    assertThat(shell.waitFor(5, TimeUnit.MINUTES)).as(script).isTrue();
-    assertThat(shell.exitValue()).as("%s%n%s", script, read("command.log")).isZero();
-    return read("command.log");
+  private String run(String script) throws IOException {
+    return start(block("export PATH") + block("cli()") + script, "command.log").awaitSuccess();
   }
 
-  private Process start(String script, String log) throws IOException {
-    ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script);
-    Map<String, String> variables = shell.environment();
-    variables.put("PATH", System.getProperty("java.home") + "/bin:" + variables.get("PATH"));
-    variables.put("PROJECT", Path.of("..").toRealPath().toString());
-    variables.put("STOCK", wildFly.toString());
-    variables.put("JBOSS_HOME", directory.resolve("own").toString());
-    variables.put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m");
-    return shell
-        .directory(directory.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(directory.resolve(log).toFile())
+  private Program start(String script, String log) throws IOException {
+    return Program.of("sh", "-ec", script)
+        .firstOnPath(Program.JDK)
+        .variable("PROJECT", Path.of("..").toRealPath().toString())
+        .variable("STOCK", wildFly.toString())
+        .variable("JBOSS_HOME", directory.resolve("own").toString())
+        .variable("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m")
+        .in(directory)
+        .output(directory.resolve(log))
+        .limit(Duration.ofMinutes(5))
         .start();
   }
 

@@ -8,6 +8,7 @@ import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.Soak;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
@@ -143,9 +144,10 @@ class StockWorkersIT {
             domain.grant("queue:enqueue", "queues/shipping"));
     String program = file.equals(JAVA) ? System.getProperty("java.home") + "/bin/java" : "python3";
     String url = own.baseUri(0) + "/domains/" + domain.domain();
-    ProcessBuilder command = new ProcessBuilder(program, "../docs/workers/" + file, url);
-    command.environment().put("RESTANTE_TOKEN", worker.token());
-    return new WorkerProcess(command, directory.resolve(file + ".log"));
+    return new WorkerProcess(
+        Program.of(program, "../docs/workers/" + file, url)
+            .variable("RESTANTE_TOKEN", worker.token())
+            .appendOutput(directory.resolve(file + ".log")));
   }
 
   private static ConditionFactory patiently() {

@@ -1,7 +1,5 @@
 package io.restante.test.harness;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.stream.Collectors;
 
 /** Freezes a server of the test with its child processes. Its connections stay open. */
@@ -24,13 +22,7 @@ public final class Freeze {
             .descendants()
             .map(child -> " " + child.pid())
             .collect(Collectors.joining());
-    try {
-      new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid + children)
-          .start()
-          .onExit()
-          .join();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    // A child may have ended since, so the exit code says nothing.
+    Program.of("sh", "-c", "kill -" + name + " " + pid + children).start().awaitEnd();
   }
 }

@@ -1,7 +1,6 @@
 package io.restante.test.jms;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +9,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.ServerLog;
 import io.restante.test.queue.RestQueue;
@@ -22,7 +22,6 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Queue;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -345,14 +344,7 @@ class LargeMessagesIT {
             "--data",
             body,
             own.baseUri(0) + path);
-    try {
-      Process process = new ProcessBuilder(curl).start();
-      String seconds = new String(process.getInputStream().readAllBytes(), UTF_8);
-      assertThat(process.onExit().join().exitValue()).as("the exit code of curl").isZero();
-      return Math.round(Double.parseDouble(seconds) * 1_000);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Math.round(Double.parseDouble(Program.of(curl).errorsApart().run()) * 1_000);
   }
 
   /** Without a prefetch, no client takes the message of another one. */

@@ -1,18 +1,16 @@
 package io.restante.test.jms;
 
 import static io.restante.test.jms.Application.patiently;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.harness.JmsServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnJmsServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.ServerLog;
 import io.restante.test.jms.portable.HastyAnnouncer;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,13 +161,10 @@ class RestartsIT {
   }
 
   private List<String> jcmd(String... arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());
-    command.add(Long.toString(own.node(0).pid()));
-    command.addAll(List.of(arguments));
-    try (InputStream output =
-        new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream()) {
-      return new String(output.readAllBytes(), UTF_8).lines().toList();
-    }
+    return Program.ofJdk("jcmd", Long.toString(own.node(0).pid()))
+        .arguments(arguments)
+        .run()
+        .lines()
+        .toList();
   }
 }

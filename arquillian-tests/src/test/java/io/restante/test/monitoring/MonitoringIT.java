@@ -15,6 +15,7 @@ import io.restante.test.harness.Management;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.OnExtendedServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.jms.Example;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -230,10 +230,7 @@ class MonitoringIT {
   @Test
   @Order(4)
   void eachQueryNamesMetricsThatExistAndEachPanelHasData() throws Exception {
-    Process check =
-        new ProcessBuilder("promtool", "check", "rules", Prometheus.RULES.toString())
-            .inheritIO()
-            .start();
+    Program check = Program.of("promtool", "check", "rules", Prometheus.RULES.toString()).start();
     List<String> ofBoard =
         new ObjectMapper()
                 .readTree(Path.of("../docs/monitoring/grafana.json").toFile())
@@ -251,7 +248,7 @@ class MonitoringIT {
     prometheus.data("/label/__name__/values").forEach(name -> existing.add(name.asText()));
     domain.admin().get("/none").expect(404);
 
-    assertThat(check.onExit().get(1, TimeUnit.MINUTES).exitValue()).isZero();
+    check.awaitSuccess();
     assertThat(rules.findValuesAsText("health")).hasSizeGreaterThan(20).containsOnly("ok");
     assertThat(
             Stream.concat(ofBoard.stream(), rules.findValuesAsText("query").stream())

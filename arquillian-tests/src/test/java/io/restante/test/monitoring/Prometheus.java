@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.server.Ports;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.RestClient;
-import io.restante.test.harness.StopAtExit;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -22,7 +22,7 @@ final class Prometheus implements AutoCloseable {
   static final Path RULES = Path.of("../docs/monitoring/alerts.yml");
   static final Path VERSION_3 = Path.of("../.ci/target/prometheus-3/usr/bin/prometheus");
 
-  private final Process process;
+  private final Program process;
   private final RestClient api;
 
   /**
@@ -77,15 +77,13 @@ final class Prometheus implements AutoCloseable {
         Files.readString(RULES).replaceAll("for: \\d+[mh]", "for: 0s"));
     int port = Ports.free();
     process =
-        new ProcessBuilder(
+        Program.of(
                 program,
                 "--config.file=" + configuration,
                 "--storage.tsdb.path=" + directory.resolve("data"),
                 "--web.listen-address=127.0.0.1:" + port)
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("prometheus.log").toFile())
+            .output(directory.resolve("prometheus.log"))
             .start();
-    StopAtExit.register(this::close);
     api = RestClient.at(URI.create("http://127.0.0.1:" + port + "/api/v1"));
   }
 
@@ -106,6 +104,6 @@ final class Prometheus implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.close();
   }
 }

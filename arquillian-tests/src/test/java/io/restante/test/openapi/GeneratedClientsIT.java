@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.access.ApiDocument;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,23 +95,13 @@ class GeneratedClientsIT {
   }
 
   /** Runs a command that must succeed. Returns its output. */
-  private String run(String... command) throws IOException, InterruptedException {
-    Path log = Files.createTempFile(directory, "output", ".log");
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
-    builder.environment().put("RESTANTE_ORIGIN", "http://" + TestServer.rootUri().getAuthority());
-    builder.environment().put("RESTANTE_DOMAIN", domain.domain());
-    builder.environment().put("RESTANTE_TOKEN", TestServer.adminToken());
-    Process process = builder.start();
-    try {
-      assertThat(process.waitFor(5, TimeUnit.MINUTES)).as("end of %s", command[0]).isTrue();
-      assertThat(process.exitValue()).as(Files.readString(log)).isZero();
-      return Files.readString(log);
-    } finally {
-      process.destroyForcibly();
-    }
+  private String run(String... command) {
+    return Program.of(command)
+        .in(directory)
+        .variable("RESTANTE_ORIGIN", "http://" + TestServer.rootUri().getAuthority())
+        .variable("RESTANTE_DOMAIN", domain.domain())
+        .variable("RESTANTE_TOKEN", TestServer.adminToken())
+        .limit(Duration.ofMinutes(5))
+        .run();
   }
 }

@@ -1,7 +1,6 @@
 package io.restante.test.operator;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import com.microsoft.playwright.Page;
 import io.restante.test.contract.ResourceRows;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.webhook.WebhookReceiver;
@@ -269,10 +269,10 @@ class QueueActionsIT extends BrowserCase {
         .shows("No queue that you may see forwards");
   }
 
-  private static String run(String command) throws Exception {
-    ProcessBuilder shell =
-        new ProcessBuilder("sh", "-c", command).redirectError(ProcessBuilder.Redirect.DISCARD);
-    shell.environment().put("TOKEN", TestServer.adminToken());
-    return new String(shell.start().getInputStream().readAllBytes(), UTF_8);
+  private static String run(String command) {
+    return Program.of("sh", "-c", command)
+        .variable("TOKEN", TestServer.adminToken())
+        .errorsApart()
+        .run();
   }
 }

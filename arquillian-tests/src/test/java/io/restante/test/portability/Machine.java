@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.server.Ports;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.StopAtExit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -112,11 +113,7 @@ final class Machine implements AutoCloseable {
 
   /** Runs a script that must succeed, and returns its output. */
   String run(String script) {
-    Process shell = start(script, "command.log");
-    patiently().alias(script).atMost(LIMIT).until(() -> !shell.isAlive());
-    String output = read("command.log");
-    assertThat(shell.exitValue()).as("%s%n%s", script, output).isZero();
-    return output;
+    return start(script, "command.log").awaitSuccess();
   }
 
   /** Runs lines of {@code jboss-cli.sh} that must succeed, and returns their output. */
@@ -131,18 +128,13 @@ final class Machine implements AutoCloseable {
             .formatted(commands, LIMIT.toMillis()));
   }
 
-  Process start(String script, String log) {
-    ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script);
-    shell.environment().putAll(environment);
-    try {
-      return shell
-          .directory(directory.toFile())
-          .redirectErrorStream(true)
-          .redirectOutput(directory.resolve(log).toFile())
-          .start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  Program start(String script, String log) {
+    return Program.of("sh", "-ec", script)
+        .variables(environment)
+        .in(directory)
+        .output(directory.resolve(log))
+        .limit(LIMIT)
+        .start();
   }
 
   String read(String file) {

@@ -7,6 +7,7 @@ import io.restante.server.Ports;
 import io.restante.test.failover.Page;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.queue.RestQueue;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -42,7 +43,7 @@ class ManagedDomainIT {
 
   @AutoClose private static Machine machine;
   private static Page page;
-  private static Process host;
+  private static Program host;
   private static Server one;
   private static Server two;
   private static String original;

@@ -12,6 +12,7 @@ import io.restante.test.client.request.TopicScenarios;
 import io.restante.test.failover.Page;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.RestClient;
 import io.restante.test.jms.Application;
 import io.restante.test.queue.RestQueue;
@@ -48,7 +49,7 @@ class OldestWildFlyIT {
   @AutoClose private static Machine machine;
   private static Node node;
   private static Page page;
-  private static Process server;
+  private static Program server;
   private static String original;
 
   @BeforeAll

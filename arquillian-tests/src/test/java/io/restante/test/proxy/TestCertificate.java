@@ -1,10 +1,8 @@
 package io.restante.test.proxy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,10 +45,7 @@ public record TestCertificate(Path keystore, Path pem) {
     command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-alias", ALIAS, "-startdate", start));
     command.addAll(List.of("-dname", "CN=" + host, "-ext", "SAN=dns:" + host));
     command.addAll(List.of("-keystore", "key.p12", "-storepass", PASSWORD));
-    Process keytool =
-        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
-    String output = new String(keytool.getInputStream().readAllBytes(), UTF_8);
-    assertThat(keytool.waitFor()).as(output).isZero();
+    Program.of(command).in(directory).run();
 
     TestCertificate created =
         new TestCertificate(directory.resolve("key.p12"), directory.resolve("certificate.pem"));

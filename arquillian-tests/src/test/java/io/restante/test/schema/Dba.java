@@ -1,15 +1,12 @@
 package io.restante.test.schema;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import io.restante.test.ctl.Ctl;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /** A database administrator, who gives the output of restantectl to Debian's {@code mariadb}. */
 public record Dba(int port, String user, String password, Path directory) {
@@ -28,25 +25,17 @@ public record Dba(int port, String user, String password, Path directory) {
   }
 
   private String run(int exitCode, String command, String... clientOptions) {
-    ProcessBuilder client =
-        new ProcessBuilder(
-            "mariadb", "--no-defaults", "-h127.0.0.1", "-P" + port, "-u" + user, "-Drestante");
-    client.command().addAll(List.of(clientOptions));
-    client.environment().put("MYSQL_PWD", password);
     try {
       Path sql = Files.createTempFile(directory, "schema", ".sql");
-      Path log = Files.createTempFile(directory, "schema", ".log");
       Files.writeString(sql, Ctl.in(directory).ok(command));
-      client.redirectInput(sql.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
-      Process process = client.start();
-      try {
-        await().atMost(Duration.ofMinutes(3)).until(() -> !process.isAlive());
-      } finally {
-        process.destroyForcibly();
-      }
-      String output = Files.readString(log);
-      assertThat(process.exitValue()).as("%s", output).isEqualTo(exitCode);
-      return output;
+      return Program.of("mariadb", "--no-defaults", "-h127.0.0.1", "-P" + port, "-u" + user)
+          .arguments("-Drestante")
+          .arguments(clientOptions)
+          .variable("MYSQL_PWD", password)
+          .input(sql)
+          .limit(Duration.ofMinutes(3))
+          .start()
+          .awaitExit(exitCode);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -3,11 +3,9 @@ package io.restante.test.schema;
 import io.restante.platform.database.migration.MigrationRunner;
 import io.restante.platform.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
-import java.io.File;
-import java.io.IOException;
+import io.restante.test.harness.Program;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Map;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /** A process that migrates the database like a starting node, and that a test can kill. */
@@ -21,24 +19,12 @@ final class MigratingProcess {
         .apply(KeyRing.at(Path.of(System.getenv("KEY_FILE"))));
   }
 
-  static Process start(EmbeddedMariaDb database, Path keyFile, File output) throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin/java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            MigratingProcess.class.getName());
-    builder
-        .environment()
-        .putAll(
-            Map.of(
-                "DB_URL",
-                database.jdbcUrl(),
-                "DB_PASSWORD",
-                database.password(),
-                "KEY_FILE",
-                keyFile.toString()));
-    return builder.redirectErrorStream(true).redirectOutput(output).start();
+  static Program start(EmbeddedMariaDb database, Path keyFile) {
+    return Program.java(MigratingProcess.class)
+        .variable("DB_URL", database.jdbcUrl())
+        .variable("DB_PASSWORD", database.password())
+        .variable("KEY_FILE", keyFile.toString())
+        .start();
   }
 
   static MariaDbDataSource dataSource(String url, String user, String password)

@@ -8,6 +8,7 @@ import io.restante.platform.database.migration.MigrationRunner;
 import io.restante.platform.keys.KeyRing;
 import io.restante.server.EmbeddedMariaDb;
 import io.restante.test.harness.OnOwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.Together;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,11 +119,10 @@ class MigrationsIT {
         Statement statement = other.createStatement()) {
       other.setAutoCommit(false);
       statement.executeQuery("SELECT id FROM domain FOR UPDATE").close();
-      Process node =
-          MigratingProcess.start(database, keyFile(), directory.resolve("node.log").toFile());
+      Program node = MigratingProcess.start(database, keyFile());
       awaitStatement("%INSERT IGNORE INTO domain%", node);
-      node.destroyForcibly();
-      assertThat(node.waitFor()).as("exit code of a killed process").isEqualTo(137);
+      node.close();
+      assertThat(node.awaitEnd()).as("exit code of a killed process").isEqualTo(137);
     }
 
     assertThat(apply()).isEqualTo(newest);
@@ -171,7 +171,7 @@ class MigrationsIT {
     assertThat(query("SELECT COUNT(*) FROM domain")).isEqualTo("1");
   }
 
-  private static void awaitStatement(String pattern, Process node) {
+  private static void awaitStatement(String pattern, Program node) {
     await()
         .atMost(LIMIT)
         .failFast("node ended", () -> !node.isAlive())

@@ -2,13 +2,14 @@ package io.restante.test.amqp.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.harness.Program;
 import io.restante.test.harness.TestServer;
 import io.restante.test.queue.RestQueue.Given;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,24 +94,15 @@ class ScriptExamplesIT {
         .contains(Files.readString(program));
     Path modules = directory.resolve("node_modules");
     Files.createSymbolicLink(modules, ROOT.resolve(".ci/lint/node_modules"));
-    Path log = directory.resolve("output.log");
-    ProcessBuilder command =
-        new ProcessBuilder(
-                client.interpreter,
-                program.toString(),
-                client.url(),
-                shop.orders.path(),
-                shop.shipping.path())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
-    command.environment().put("RESTANTE_TOKEN", shop.token);
-    Process process = command.start();
     try {
-      boolean ended = process.waitFor(1, TimeUnit.MINUTES);
-      assertThat(ended).as("%s has ended. It printed:%n%s", client, Files.readString(log)).isTrue();
-      return new Result(process.exitValue(), Files.readString(log));
+      Program script =
+          Program.of(client.interpreter, program.toString(), client.url())
+              .arguments(shop.orders.path(), shop.shipping.path())
+              .variable("RESTANTE_TOKEN", shop.token)
+              .limit(Duration.ofMinutes(1))
+              .start();
+      return new Result(script.awaitEnd(), script.output());
     } finally {
-      process.destroyForcibly();
       Files.delete(modules);
     }
   }

@@ -1,14 +1,9 @@
 package io.restante.test.client.example;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
+import io.restante.test.harness.Program;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +17,7 @@ class FirstStepsIT {
 
   @Test
   @Tag("thorough")
-  void compilesWithoutWarningsAndReceivesItsMessage(@TempDir Path classes) throws IOException {
+  void compilesWithoutWarningsAndReceivesItsMessage(@TempDir Path classes) {
     RestClient admin = RestClient.as(TestServer.adminToken());
     String version = admin.get("/whoami").text("version");
     String classPath =
@@ -31,45 +26,20 @@ class FirstStepsIT {
             classes.toString(),
             "../client/core/target/restante-client-" + version + ".jar",
             "../api/target/restante-api-" + version + ".jar");
-    Path output = classes.resolve("output");
+    Program.ofJdk(
+            "javac", "-Xlint:all", "-Werror", "-cp", classPath, "-d", classes.toString(), SOURCE)
+        .run();
 
-    Process compiler =
-        start(
-            output,
-            tool("javac"),
-            "-Xlint:all",
-            "-Werror",
-            "-cp",
-            classPath,
-            "-d",
-            classes.toString(),
-            SOURCE);
-    assertThat(compiler.onExit()).succeedsWithin(Duration.ofMinutes(2));
-    assertThat(compiler.exitValue()).as(Files.readString(output)).isZero();
-
-    Process program = start(output, tool("java"), "-cp", classPath, FirstSteps.class.getName());
-    try {
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .untilAsserted(() -> assertThat(output).content(UTF_8).contains("{\"item\":\"lamp\"}"));
-      program.getOutputStream().close();
-      assertThat(program.onExit()).succeedsWithin(Duration.ofMinutes(1));
-      assertThat(program.exitValue()).isZero();
-    } finally {
-      program.destroyForcibly();
+    try (Program program =
+        Program.java("-cp", classPath, FirstSteps.class.getName())
+            .variable("RESTANTE_URL", TestServer.baseUri().toString())
+            .variable("RESTANTE_TOKEN", TestServer.adminToken())
+            .limit(Duration.ofMinutes(1))
+            .start()) {
+      program.awaitOutput("{\"item\":\"lamp\"}");
+      program.awaitSuccess();
     }
     // Without force, this succeeds only if the message was acknowledged.
     admin.delete("/domains/main/queues/first-steps").expect(204);
-  }
-
-  private static String tool(String name) {
-    return Path.of(System.getProperty("java.home"), "bin", name).toString();
-  }
-
-  private static Process start(Path output, String... command) throws IOException {
-    ProcessBuilder process = new ProcessBuilder(command);
-    process.environment().put("RESTANTE_URL", TestServer.baseUri().toString());
-    process.environment().put("RESTANTE_TOKEN", TestServer.adminToken());
-    return process.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
 }

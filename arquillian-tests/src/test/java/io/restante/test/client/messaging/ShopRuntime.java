@@ -1,13 +1,12 @@
 package io.restante.test.client.messaging;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.restante.client.RestanteClient;
 import io.restante.messaging.RestanteConnector;
 import io.restante.queue.QueueAddress;
 import io.restante.test.client.messaging.shop.Billing;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,8 +14,8 @@ import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -66,24 +65,15 @@ enum ShopRuntime {
       settings.setProperty("quarkus.datasource.password", server.database().password());
       Path log = server.node(0).serverLog().resolveSibling("quarkus.log");
       Path file = Files.writeString(log.resolveSibling("quarkus.properties"), text(settings));
-      Process shop =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-XX:TieredStopAtLevel=1",
+      Program shop =
+          Program.java(
                   "-Dquarkus.config.locations=" + file.toUri(),
                   "-jar",
                   "../client/messaging/quarkus-shop/target/quarkus-app/quarkus-run.jar")
-              .redirectErrorStream(true)
-              .redirectOutput(log.toFile())
+              .output(log)
+              .limit(Duration.ofMinutes(2))
               .start();
-      return () -> {
-        try {
-          shop.destroy();
-          assertThat(shop.waitFor(2, TimeUnit.MINUTES)).as("Quarkus has stopped").isTrue();
-        } finally {
-          shop.destroyForcibly();
-        }
-      };
+      return shop::stop;
     }
   };
 

@@ -10,6 +10,7 @@ import io.restante.client.outbox.Outbox;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class Application implements AutoCloseable {
   private final TestDomain domain = TestDomain.newDomain(server.admin(0));
   private final RestQueue queue = RestQueue.named(domain, SendingProcess.TARGET);
   private final RestTopic topic = RestTopic.named(domain, SendingProcess.TARGET);
-  private final List<Process> processes = new ArrayList<>();
+  private final List<Program> processes = new ArrayList<>();
   private final ApplicationDatabase database;
   private final Path output;
   private final Path errors;
@@ -45,26 +46,15 @@ final class Application implements AutoCloseable {
 
   void startProcess() throws IOException {
     String name = String.valueOf(processes.size());
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin/java").toString(),
-            "-Xmx128m",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            SendingProcess.class.getName(),
-            name,
-            server.baseUri(0).toString(),
-            domain.domain());
-    builder
-        .environment()
-        .putAll(Map.of("TOKEN", server.adminToken(), "DATABASE", database.location()));
-    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-    builder.redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
-    Process process = builder.start();
+    Program process =
+        Program.java(SendingProcess.class, "-Xmx128m")
+            .arguments(name, server.baseUri(0).toString(), domain.domain())
+            .variables(Map.of("TOKEN", server.adminToken(), "DATABASE", database.location()))
+            .appendOutput(output)
+            .errors(errors)
+            .start();
     processes.add(process);
-    eventually().until(() -> printed("started").contains(name) || !process.isAlive());
-    assertThat(process.isAlive()).as("%s", Files.readString(errors)).isTrue();
+    process.awaitThat(() -> printed("started").contains(name));
   }
 
   /** Waits for further lines of this kind, and returns the value of the last one. */
@@ -77,7 +67,7 @@ final class Application implements AutoCloseable {
   /** Kills the process that is sending, after a random number of its requests. */
   void killSender() throws IOException {
     String sender = awaitMore("transferred", ThreadLocalRandom.current().nextInt(1, 40));
-    kill(processes.get(Integer.parseInt(sender)));
+    processes.get(Integer.parseInt(sender)).close();
   }
 
   int confirmed() throws IOException {
@@ -108,7 +98,7 @@ final class Application implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.forEach(Application::kill);
+    processes.forEach(Program::close);
   }
 
   private void assertOnceInOrder(List<String> stored, List<String> confirmed) {
@@ -129,9 +119,5 @@ final class Application implements AutoCloseable {
     return texts.stream()
         .filter(text -> text.startsWith(prefix))
         .map(text -> text.substring(prefix.length()));
-  }
-
-  private static void kill(Process process) {
-    process.destroyForcibly().onExit().join();
   }
 }

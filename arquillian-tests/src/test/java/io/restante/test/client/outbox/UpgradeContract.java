@@ -17,6 +17,7 @@ import io.restante.queue.Delivery;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.Program;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import io.restante.topic.EventDetails;
@@ -168,11 +169,6 @@ abstract class UpgradeContract extends OutboxCase {
 
   /** Runs a tool that prints a dump. */
   static void print(Path file, String... command) throws Exception {
-    Process tool =
-        new ProcessBuilder(command)
-            .redirectOutput(file.toFile())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    assertThat(tool.waitFor()).as("exit code of %s", command[0]).isZero();
+    Program.of(command).output(file).errorsApart().run();
   }
 }

@@ -3,10 +3,9 @@ package io.restante.test.client.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.session.key.RotationPhase;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.Soak;
 import io.restante.test.harness.TestServer;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,41 +69,30 @@ class KilledChatIT {
     Device.await().until(() -> victim.chat.resumeRotation(256) == RotationPhase.STABLE);
   }
 
-  private void runAndKill(int run) throws IOException, InterruptedException {
-    Path output = directory.resolve(run + ".out");
-    Path errors = directory.resolve(run + ".err");
-    ProcessBuilder command =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-Xmx128m",
-            ChatProcess.class.getName(),
-            TestServer.baseUri().toString(),
-            peer.mailbox.domain(),
-            peer.id(),
-            Integer.toString(run * ChatProcess.MESSAGES));
-    command.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    command.environment().put("RESTANTE_TOKEN", victim.principal.token());
+  private void runAndKill(int run) {
     // A whole run prints at least four lines for each message.
     int lines = ThreadLocalRandom.current().nextInt(2, 3 * ChatProcess.MESSAGES);
-    Process process =
-        command
-            .directory(directory.toFile())
-            .redirectOutput(output.toFile())
-            .redirectError(errors.toFile())
+    Program chat =
+        Program.java(ChatProcess.class, "-Xmx128m")
+            .arguments(
+                TestServer.baseUri().toString(),
+                peer.mailbox.domain(),
+                peer.id(),
+                Integer.toString(run * ChatProcess.MESSAGES))
+            .variable("RESTANTE_TOKEN", victim.principal.token())
+            .in(directory)
+            .errorsApart()
             .start();
-    try {
+    try (chat) {
       Device.await()
           .until(
               () ->
-                  !process.isAlive()
-                      || (Files.readString(output).contains("sent ")
-                          && Files.readAllLines(output).size() >= lines));
-      assertThat(process.isAlive()).as("%s", Files.readString(errors)).isTrue();
-    } finally {
-      process.destroyForcibly().waitFor();
+                  !chat.isAlive()
+                      || (chat.output().contains("sent ")
+                          && chat.output().lines().count() >= lines));
+      chat.requireAlive();
     }
-    String printed = Files.readString(output);
+    String printed = chat.output();
     steps.addAll(printed.substring(0, printed.lastIndexOf('\n') + 1).lines().toList());
   }
 

@@ -1,12 +1,12 @@
 package io.restante.test.client.worker;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.client.worker.Worker;
+import io.restante.test.harness.Program;
 import io.restante.test.proxy.Fault;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
@@ -73,10 +73,9 @@ class LeaseRenewalIT extends WorkerCase {
   void handlersOutlastTenLeasesWithBusyThreadsAndAClockThatIsAnHourOff() throws IOException {
     queue.enqueueAll(ids(2 * SlowWorkerProcess.HANDLERS));
     for (int hours : List.of(-1, 1)) {
-      Process process = SlowWorkerProcess.start(address(queue), hours);
-      open(process::destroyForcibly);
-      eventually(() -> assertThat(process.getInputStream().available()).isPositive());
-      Instant itsTime = Instant.parse(process.inputReader(UTF_8).readLine());
+      Program process = SlowWorkerProcess.start(address(queue), hours);
+      open(process);
+      Instant itsTime = Instant.parse(process.awaitOutput("\n").lines().findFirst().orElseThrow());
       assertThat(Duration.between(Instant.now(), itsTime))
           .isCloseTo(Duration.ofHours(hours), Duration.ofMinutes(5));
     }

@@ -2,9 +2,9 @@ package io.restante.test.client.worker;
 
 import io.restante.client.RestanteClient;
 import io.restante.queue.QueueAddress;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.TestServer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -21,27 +21,20 @@ public final class SlowWorkerProcess {
   private SlowWorkerProcess() {}
 
   /** Starts the process, which first prints its time. */
-  static Process start(QueueAddress queue, int hoursOff) throws IOException {
-    ProcessBuilder java =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + HANDLERS,
-            "-cp",
-            System.getProperty("java.class.path"),
-            SlowWorkerProcess.class.getName(),
-            TestServer.baseUri().toString(),
-            queue.domain(),
-            queue.queue());
-    java.environment()
-        .putAll(
+  static Program start(QueueAddress queue, int hoursOff) {
+    return Program.java(
+            SlowWorkerProcess.class,
+            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + HANDLERS)
+        .arguments(TestServer.baseUri().toString(), queue.domain(), queue.queue())
+        .variables(
             Map.of(
                 "RESTANTE_TOKEN", TestServer.adminToken(),
                 "LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1",
                 "FAKETIME", "%+dh".formatted(hoursOff),
                 "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-                "FAKETIME_FORCE_MONOTONIC_FIX", "0"));
-    return java.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+                "FAKETIME_FORCE_MONOTONIC_FIX", "0"))
+        .errorsApart()
+        .start();
   }
 
   public static void main(String[] arguments) throws IOException {

@@ -8,6 +8,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Management;
+import io.restante.test.harness.Program;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
@@ -20,7 +21,6 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.transaction.UserTransaction;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -183,8 +183,6 @@ class Format1ApplicationIT {
     try (Stream<Path> sources = Files.list(SOURCES)) {
       sources.map(Path::toString).forEach(command::add);
     }
-    Process compiler = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(compiler.waitFor()).as("%s", output).isZero();
+    Program.of(command).run();
   }
 }

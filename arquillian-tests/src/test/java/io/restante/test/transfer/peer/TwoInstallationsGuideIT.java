@@ -1,12 +1,12 @@
 package io.restante.test.transfer.peer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.server.WildFlyServer;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,16 +100,9 @@ class TwoInstallationsGuideIT {
         commands
             .replace("/etc/restante", directory.toString())
             .replace("berlin.example", "localhost");
-    ProcessBuilder builder =
-        new ProcessBuilder("bash", "-euo", "pipefail", "-c", script).redirectErrorStream(true);
-    builder.environment().putAll(variables);
-    builder
-        .environment()
-        .put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
-    Process shell = builder.start();
-    shell.getOutputStream().close();
-    String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
-    assertThat(shell.waitFor()).as("%s%n%s", script, output).isZero();
-    return output;
+    return Program.of("bash", "-euo", "pipefail", "-c", script)
+        .variables(variables)
+        .firstOnPath(Program.JDK)
+        .run();
   }
 }
