@@ -18,17 +18,27 @@ public final class ReleasedBuild {
   private ReleasedBuild() {}
 
   /**
-   * Returns the EAR. It is built once, and stays in {@code target} because a release never changes.
-   * Skips the test in a checkout that lacks the commit.
+   * Returns the EAR. A release never changes, so all checkouts of a user share one build of it.
+   * Skips the test if the EAR must be built and the checkout lacks the commit.
    */
   public static Path ear(Baseline release, Path scratch) throws IOException {
-    Path kept = Files.createDirectories(Path.of("target", "released")).resolve(release + ".ear");
+    Path kept = Files.createDirectories(cache()).resolve(release.commit() + ".ear");
     if (!Files.exists(kept)) {
-      Path draft = kept.resolveSibling("draft.ear");
-      Files.copy(build(release, scratch), draft, StandardCopyOption.REPLACE_EXISTING);
-      Files.move(draft, kept);
+      Path built = build(release, scratch);
+      // Another checkout may build the same release at this time.
+      Path draft = Files.createTempFile(cache(), "draft", ".ear");
+      Files.copy(built, draft, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(draft, kept, StandardCopyOption.ATOMIC_MOVE);
     }
     return kept;
+  }
+
+  /** The script {@code .ci/released-zip} uses the same directory. */
+  private static Path cache() {
+    String given = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+    Path caches =
+        given.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(given);
+    return caches.resolve("restante-releases");
   }
 
   private static Path build(Baseline release, Path directory) throws IOException {
