@@ -1,20 +1,27 @@
-"""Usage: .ci/run [all | core | soak | SUITE | SLICE]...
+"""Usage: .ci/run [--two-at-once] [all | core | soak | SUITE | SLICE]...
 
 Without an argument, runs the core and then the suites that fit into the budget.
 "core" is ./mvnw verify with the checks, the linters, and the suite "guarantees".
 "all" runs the core and all suites. "soak" runs all slices of the soak, which takes hours.
+--two-at-once runs the named suites in this checkout and a temporary copy, with their logs in .ci/target/logs.
 """
 
+import shutil
 import sys
+import tempfile
 from collections.abc import Callable, Sequence
 from functools import partial
+from pathlib import Path
 
 from budget import Budget, in_order
+from lanes import run_in_lanes
 from steps import StepFailed, Steps
 from suites import Catalog, Suite, git
 
 # About the commits of one change.
 RECENT_COMMITS = 20
+
+TWO_AT_ONCE = "--two-at-once"
 
 
 class Run:
@@ -43,13 +50,17 @@ class Run:
                     f"{max(0, budget.minutes - elapsed):.1f} were left. Run it with .ci/run {suite.name}"
                 )
 
-    def named(self, with_core: bool, suites: Sequence[Suite]) -> None:
+    def named(self, with_core: bool, suites: Sequence[Suite], two_at_once: bool) -> None:
         if with_core:
             self._core()
         else:
             self._steps.install_packages()
+        shared = [suite for suite in suites if two_at_once and not suite.alone]
+        if shared:
+            self._two_at_once(shared)
         for suite in suites:
-            self._suite(suite)
+            if suite not in shared:
+                self._suite(suite)
 
     def print_summary(self) -> None:
         self._steps.report_tests()
@@ -63,6 +74,20 @@ class Run:
         self._timed("linters", self._steps.lint)
         guarantees = self._suite(catalog.guarantees)
         return Budget(catalog.budget_minutes, verify / catalog.verify_minutes, guarantees / catalog.guarantees.minutes)
+
+    def _two_at_once(self, suites: Sequence[Suite]) -> None:
+        """After a failure, the copy stays with the data and logs of its servers."""
+        directory = Path(tempfile.mkdtemp(prefix="restante-ci-"))
+        print(f"[ci] The second checkout is {directory}.")
+        second = self._steps.in_copy(directory)
+        try:
+            run_in_lanes(suites, [partial(self._suite_with_log, steps) for steps in (self._steps, second)])
+        finally:
+            second.report_tests()
+        shutil.rmtree(directory)
+
+    def _suite_with_log(self, steps: Steps, suite: Suite) -> float:
+        return self._timed(suite.name, partial(steps.suite_with_log, suite))
 
     def _suite(self, suite: Suite) -> float:
         return self._timed(suite.name, partial(self._steps.suite, suite))
@@ -85,6 +110,12 @@ class Run:
 
 
 def main(arguments: Sequence[str]) -> int:
+    two_at_once = TWO_AT_ONCE in arguments
+    arguments = [argument for argument in arguments if argument != TWO_AT_ONCE]
+    if two_at_once and not arguments:
+        print(f"{TWO_AT_ONCE} needs the names of suites, or all.", file=sys.stderr)
+        return 2
+
     catalog = Catalog.read()
     suites = [catalog.guarantees, *catalog.suites, *catalog.slices]
     choices: dict[str, Sequence[Suite]] = {suite.name: [suite] for suite in suites}
@@ -101,7 +132,7 @@ def main(arguments: Sequence[str]) -> int:
     try:
         if arguments:
             with_core = "core" in arguments or "all" in arguments
-            run.named(with_core, [suite for argument in arguments for suite in choices[argument]])
+            run.named(with_core, [suite for argument in arguments for suite in choices[argument]], two_at_once)
         else:
             run.within_budget()
     except StepFailed as failure:

@@ -1,16 +1,21 @@
 """The commands of a run of .ci/run."""
 
+import copy
 import os
 import subprocess
 import time
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
+from pathlib import Path
+from typing import IO
 
 from suites import ROOT, Catalog, Suite, TestClass, find_tests
 
 # The compiler then looks only for sources that are newer than their classes. By default, it compiles each module again
 # that depends on a jar which Maven has packed again.
 REUSE_BUILD = "-Dmaven.compiler.useIncrementalCompilation=false -Denforcer.skip"
+
+FAILURE_LINES = 150
 
 
 class StepFailed(Exception):
@@ -22,6 +27,8 @@ class Steps:
 
     def __init__(self, catalog: Catalog) -> None:
         self._catalog = catalog
+        self._checkout = ROOT
+        self._output: IO[str] | None = None
         self._began = time.monotonic()
         self._began_at = datetime.now(UTC)
         # The variable CI activates the profile "checks", which only the first build needs.
@@ -29,6 +36,14 @@ class Steps:
 
     def elapsed_minutes(self) -> float:
         return (time.monotonic() - self._began) / 60
+
+    def in_copy(self, directory: Path) -> "Steps":
+        """Copies the checkout with all that it has built. Two builds in one checkout would overwrite their files."""
+        self._run(["cp", "-a", f"{self._checkout}/.", str(directory)])
+        steps = copy.copy(self)
+        steps._checkout = directory
+        steps._environment = dict(self._environment)
+        return steps
 
     def install_packages(self) -> None:
         self._run([".ci/install-packages"])
@@ -64,20 +79,37 @@ class Steps:
         self._reuse_build()
         # Maven accepts that a module has none of the named tests, so a wrong name would pass unseen.
         expected = [test for test in tests if suite.is_soak or test.has_slow_tests()]
-        missing = [test.name for test in expected if not _has_reports(test, began)]
+        missing = [test.name for test in expected if not _has_reports(self._checkout, test, began)]
         if missing:
             raise StepFailed(f"The suite {suite.name} did not run {', '.join(missing)}.")
 
+    def suite_with_log(self, suite: Suite) -> None:
+        """Runs a suite whose output goes to a file. Prints the end of the file after a failure."""
+        log = ROOT / f".ci/target/logs/{suite.name}.log"
+        log.parent.mkdir(parents=True, exist_ok=True)
+        with log.open("w") as output:
+            self._output = output
+            try:
+                self.suite(suite)
+            except StepFailed as failure:
+                print(*log.read_text(errors="replace").splitlines()[-FAILURE_LINES:], sep="\n")
+                raise StepFailed(f"{failure} The log is {log}, and the checkout {self._checkout}.") from failure
+            finally:
+                self._output = None
+
     def report_tests(self) -> None:
         """Prints the slowest, skipped, repeated and failed tests of all steps."""
-        subprocess.run(["java", ".ci/TestReport.java", ".", self._began_at.isoformat()], cwd=ROOT, check=False)
+        command = ["java", ".ci/TestReport.java", ".", self._began_at.isoformat()]
+        subprocess.run(command, cwd=self._checkout, check=False)
 
     def _reuse_build(self) -> None:
         self._environment["MAVEN_ARGS"] = f"{os.environ.get('MAVEN_ARGS', '')} {REUSE_BUILD}"
 
     def _run(self, command: Sequence[str], variables: Mapping[str, str] | None = None) -> None:
         environment = {**self._environment, **(variables or {})}
-        status = subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode
+        status = subprocess.run(
+            command, cwd=self._checkout, env=environment, stdout=self._output, stderr=self._output, check=False
+        ).returncode
         if status != 0:
             raise StepFailed(f"{command[0]} ended with the status {status}.")
 
@@ -95,6 +127,7 @@ def maven_command(suite: Suite, tests: Sequence[TestClass]) -> list[str]:
     ]
 
 
-def _has_reports(test: TestClass, since: float) -> bool:
+def _has_reports(checkout: Path, test: TestClass, since: float) -> bool:
     pattern = f"target/failsafe-reports/TEST-{test.full_name}[-$]*.xml"
-    return all(any(file.stat().st_mtime >= since for file in (ROOT / module).glob(pattern)) for module in test.modules)
+    reports = [(checkout / module).glob(pattern) for module in test.modules]
+    return all(any(file.stat().st_mtime >= since for file in of_module) for of_module in reports)

@@ -63,6 +63,7 @@ class Suite:
     watches: Sequence[str] = ()
     before: Sequence[str] = ()
     maven: Sequence[str] = ()
+    alone: bool = False
     is_soak: bool = False
 
     def names(self, test: TestClass) -> bool:
