@@ -40,7 +40,7 @@ public class PushAdministration {
   @Inject private PushSourceFactory sources;
   @Inject private PushClient client;
   @Inject private AccessControl access;
-  @Inject private QueueDeadLetterGuard routes;
+  @Inject private QueueDeadLetterGuard deadLetterGuard;
   @Inject private DomainService domains;
   @Inject private AuditTrail audit;
   @Inject private MixedVersions versions;
@@ -139,7 +139,7 @@ public class PushAdministration {
     requireManager(caller, address);
     Push push = store.lockOf(sources.of(address).lock()).orElseThrow(() -> none(address));
     if (address instanceof QueueAddress queue) {
-      routes.requireForDelay(caller, queue, "The deletion of the push");
+      deadLetterGuard.requireForDelay(caller, queue, "The deletion of the push");
     }
     store.delete(push);
     audit.record(AuditEntry.of(caller.principalId(), "push.delete").on(address));

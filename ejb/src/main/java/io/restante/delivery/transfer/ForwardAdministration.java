@@ -29,7 +29,7 @@ public class ForwardAdministration {
   @Inject private QueueStore queues;
   @Inject private PeerRegistry peers;
   @Inject private AccessControl access;
-  @Inject private QueueDeadLetterGuard routes;
+  @Inject private QueueDeadLetterGuard deadLetterGuard;
   @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -87,7 +87,7 @@ public class ForwardAdministration {
         store
             .lock(requireOperator(caller, address).id())
             .orElseThrow(() -> NotFoundException.without("queue", "forward"));
-    routes.requireForDelay(caller, address, "The deletion of the forward");
+    deadLetterGuard.requireForDelay(caller, address, "The deletion of the forward");
     store.delete(forward);
     audit.record(entry(caller, "forward.delete", address));
   }

@@ -64,7 +64,7 @@ public class QueueAdministration {
   @Inject private SubqueueBulkStore subqueues;
   @Inject private MixedVersionGuard wide;
   @Inject private DeadLetterRouting routes;
-  @Inject private QueueDeadLetterGuard queueRoutes;
+  @Inject private QueueDeadLetterGuard deadLetterGuard;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
@@ -114,7 +114,7 @@ public class QueueAdministration {
           address,
           queue,
           policy.apply(earlier.toBuilder().deadLetterQueue(null).expiryQueue(null).build()));
-      queueRoutes.requireForChange(
+      deadLetterGuard.requireForChange(
           caller,
           source(address, queue),
           new QueuePolicyChange(earlier, queue.policy()),
@@ -206,7 +206,7 @@ public class QueueAdministration {
         address,
         "queue.pause",
         queue -> {
-          queueRoutes.requireForDelay(caller, address, "A pause");
+          deadLetterGuard.requireForDelay(caller, address, "A pause");
           queue.pause(clock.instant());
         });
   }

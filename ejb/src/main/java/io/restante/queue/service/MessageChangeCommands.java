@@ -27,7 +27,7 @@ import java.util.function.Function;
 @ApplicationScoped
 public class MessageChangeCommands {
   @Inject private AccessControl access;
-  @Inject private QueueDeadLetterGuard routes;
+  @Inject private QueueDeadLetterGuard deadLetterGuard;
   @Inject private QueueReader reader;
   @Inject private ProtectedContent protectedContent;
   @Inject private QueueDirectory directory;
@@ -42,7 +42,7 @@ public class MessageChangeCommands {
           requireRedriverOf(
               caller, change.queue(), isDelayed ? directory::requireCurrent : directory::require);
       if (isDelayed) {
-        routes.requireForDelay(caller, queue, reader.policy(queue), "A delayed redrive");
+        deadLetterGuard.requireForDelay(caller, queue, reader.policy(queue), "A delayed redrive");
       }
     } else {
       access.require(caller, change.action().capability(), change.queue());
