@@ -16,7 +16,6 @@ import java.util.UUID;
 final class GaleraCluster implements AutoCloseable {
 
   private final Page page;
-  private final Path directory;
   private final Path socket;
   private final List<GaleraServer> servers = new ArrayList<>();
   private final int port = Ports.free();
@@ -24,7 +23,6 @@ final class GaleraCluster implements AutoCloseable {
 
   GaleraCluster(Page page, Path directory) throws IOException {
     this.page = page;
-    this.directory = directory;
     socket = directory.resolve("galera.sock");
     String password = UUID.randomUUID().toString();
     for (String name : List.of("g1", "g2", "g3")) {
