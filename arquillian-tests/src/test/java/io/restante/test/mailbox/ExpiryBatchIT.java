@@ -37,7 +37,7 @@ class ExpiryBatchIT {
           TIMER,
           () -> {
             List.of(locked, large, small).forEach(this::expire);
-            Timers.trigger(TIMER);
+            Timers.triggerForBackdatedRows(TIMER);
           });
 
       assertThat(List.of(locked, large, small)).map(this::stored).containsExactly(600L, 0L, 0L);

@@ -57,7 +57,7 @@ class DueWorkIT {
           assertThat(findings(domain.principalWith("admin").client())).isEmpty();
         });
 
-    Timers.trigger(TASK);
+    Timers.triggerForBackdatedRows(TASK);
     Timers.trigger(MEASURE);
 
     assertThat(age()).isLessThan(60);

@@ -4,6 +4,7 @@ import static io.restante.test.harness.Management.operation;
 
 import io.restante.test.harness.Management;
 import io.restante.test.harness.TestServer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -30,6 +31,15 @@ public final class Timers {
   /** Runs a task of the shared server now. Returns when it is done. */
   public static void trigger(String task) {
     trigger(TestServer.management(), task);
+  }
+
+  /**
+   * Runs a task of the shared server for rows whose times a test has moved back. A search begins
+   * near the last one, so on a busy machine the task would find them only up to a minute later.
+   */
+  public static void triggerForBackdatedRows(String task) {
+    TestServer.passTime(Duration.ofMinutes(1));
+    trigger(task);
   }
 
   /** Runs a task of another server now. Returns when it is done. */
