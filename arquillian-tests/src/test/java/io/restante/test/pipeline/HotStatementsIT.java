@@ -397,6 +397,8 @@ class HotStatementsIT {
                   List.of(
                       () -> pair.get(0).receiveAsync(Map.of()),
                       () -> pair.get(1).receiveAsync(Map.of())));
+      // A queue that is alone in its batch reads its timers with other statements.
+      competing.receive(Map.of()).expect(200);
       ManyQueuesIT.LOCKING_TASKS.stream()
           .filter(task -> !OF_ALL_RESOURCES.contains(task))
           .forEach(task -> Timers.activate(management, task));
