@@ -5,7 +5,7 @@
 
   <groupId>io.restante</groupId>
   <artifactId>restante</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Restante</name>
   <description>Durable messaging for Jakarta EE: one EAR on WildFly that holds envelopes until each is finalized.</description>
@@ -830,7 +830,8 @@
       </modules>
       <properties>
         <phase.checks>package</phase.checks>
-        <restante.baselines>${maven.multiModuleProjectDirectory}/compatibility</restante.baselines>
+        <!-- .ci/released-jars builds this folder. Without it, japicmp only warns. -->
+        <restante.released>${maven.multiModuleProjectDirectory}/.ci/target/released/92a6bbc2</restante.released>
         <!-- The tests with the tag "thorough" run too. -->
         <restante.test.excluded>slow,system,soak</restante.test.excluded>
       </properties>
@@ -888,18 +889,17 @@
               <skipXmlReport>true</skipXmlReport>
               <parameter>
                 <onlyModified>true</onlyModified>
+                <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                 <excludes>
                   <exclude>io.restante.shaded</exclude>
-                  <!-- japicmp takes an element of an annotation for an abstract method, although it has a default. -->
-                  <exclude>io.restante.inbox.guard.InboxGuarded#datasource()</exclude>
                 </excludes>
               </parameter>
             </configuration>
             <executions>
               <execution>
-                <id>e6e9647f</id>
+                <id>last-release</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>cmp</goal>
@@ -907,7 +907,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${restante.baselines}/e6e9647f/jars/${project.artifactId}.jar</path>
+                      <path>${restante.released}/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                   <parameter>
@@ -919,7 +919,7 @@
               </execution>
               <!-- The module of the server and the EAR may be of different releases. -->
               <execution>
-                <id>915ec8f3-spi</id>
+                <id>last-release-spi</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>cmp</goal>
@@ -927,51 +927,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${restante.baselines}/915ec8f3/jars/${project.artifactId}.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includeModules>
-                      <includeModule>restante-adapter</includeModule>
-                    </includeModules>
-                    <includes>
-                      <include>io.restante.jms.spi</include>
-                    </includes>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>bc8a6412-spi</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${restante.baselines}/bc8a6412/jars/${project.artifactId}.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includeModules>
-                      <includeModule>restante-adapter</includeModule>
-                    </includeModules>
-                    <includes>
-                      <include>io.restante.jms.spi</include>
-                    </includes>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>e6e9647f-spi</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${restante.baselines}/e6e9647f/jars/${project.artifactId}.jar</path>
+                      <path>${restante.released}/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                   <parameter>

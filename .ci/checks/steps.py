@@ -58,6 +58,7 @@ class Steps:
             log.open("w") as output,
             subprocess.Popen([".ci/install-packages"], cwd=ROOT, stdout=output, stderr=output) as installation,
         ):
+            self._run([".ci/released-jars"])
             # The suite of the release builds Javadoc, the jars of sources and the list of libraries.
             self._run(["./mvnw", "-B", "verify", "-Dphase.checks=none"], {"CI": "true", "MAVEN_OPTS": options})
         if installation.returncode != 0:

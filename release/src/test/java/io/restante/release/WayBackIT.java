@@ -25,7 +25,7 @@ class WayBackIT {
   private boolean hasApplication;
 
   @ParameterizedTest
-  @CsvSource({"3, 448516b9", "4, 915ec8f3", "5, bc8a6412", "6, e6e9647f"})
+  @CsvSource({"3, 448516b9", "4, 915ec8f3", "5, bc8a6412", "6, e6e9647f", "7, 92a6bbc2"})
   void messagesAndApplicationOutlastAnUpgradeAndTheWayBack(int release, String commit)
       throws Exception {
     Path zip = Release.PROJECT.resolve(".ci/target/released/" + commit + ".zip");
@@ -43,7 +43,7 @@ class WayBackIT {
       serve(Release.VERSION, "restantectl send orders '\"desk\"'");
 
       assertThat(machine.start(DOWNGRADE + release).awaitExit(2)).contains("as the user restante");
-      assertThat(machine.start(DOWNGRADE + "2").awaitExit(2)).contains("3, 4, 5 or 6");
+      assertThat(machine.start(DOWNGRADE + "2").awaitExit(2)).contains("3 to 7");
       machine.run("RELEASE=%d VERSION=%s\n%s".formatted(release, earlier, page.script("Go back")));
       assertThat(serve(earlier, "restantectl receive orders; restantectl receive orders"))
           .contains("lamp", "desk");

@@ -1,76 +1,42 @@
 package io.restante.test.compatibility;
 
 import io.restante.test.harness.Program;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 
-/** Builds the EAR of a release from the history of git. */
+/**
+ * Finds the binaries of a release. {@code .ci/released-jars} builds them once from the history of
+ * git. A test is skipped if they must be built and the checkout lacks the commit.
+ */
 public final class ReleasedBuild {
-  private static final Path REPOSITORY = Path.of("..");
+  private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
   private ReleasedBuild() {}
 
+  public static Path ear(Baseline release) {
+    return built(release).resolve("restante.ear");
+  }
+
   /**
-   * Returns the EAR. A release never changes, so all checkouts of a user share one build of it.
-   * Skips the test if the EAR must be built and the checkout lacks the commit.
+   * Returns the path of a jar such as {@code restante-api.jar}, or of {@code ra.xml}. The file does
+   * not exist if the release has none of this name.
    */
-  public static Path ear(Baseline release, Path scratch) throws IOException {
-    Path kept = Files.createDirectories(cache()).resolve(release.commit() + ".ear");
-    if (!Files.exists(kept)) {
-      Path built = build(release, scratch);
-      // Another checkout may build the same release at this time.
-      Path draft = Files.createTempFile(cache(), "draft", ".ear");
-      Files.copy(built, draft, StandardCopyOption.REPLACE_EXISTING);
-      Files.move(draft, kept, StandardCopyOption.ATOMIC_MOVE);
+  public static Path file(Baseline release, String name) {
+    return Files.exists(release.file("jars"))
+        ? release.file(name.endsWith(".jar") ? "jars/" + name : name)
+        : built(release).resolve(name);
+  }
+
+  private static synchronized Path built(Baseline release) {
+    Path folder = REPOSITORY.resolve(".ci/target/released/" + release.commit());
+    if (!Files.exists(folder)) {
+      String script = REPOSITORY.resolve(".ci/released-jars").toString();
+      String output = Program.of(script, release.commit()).limit(LIMIT).run();
+      Assumptions.assumeTrue(Files.exists(folder), output);
     }
-    return kept;
-  }
-
-  /** The script {@code .ci/released-zip} uses the same directory. */
-  private static Path cache() {
-    String given = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-    Path caches =
-        given.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(given);
-    return caches.resolve("restante-releases");
-  }
-
-  private static Path build(Baseline release, Path directory) throws IOException {
-
-    Path sources = directory.resolve("sources.tar");
-    Assumptions.assumeTrue(
-        Program.of("git", "archive", "--output=" + sources, release.commit())
-                .in(REPOSITORY)
-                .start()
-                .awaitEnd()
-            == 0,
-        "This checkout lacks the commit "
-            + release
-            + ". Fetch the whole history to run this test.");
-    Program.of("tar", "-xf", sources.toString()).in(directory).run();
-
-    // Error Prone changes no class, and would take most of the time.
-    Path pom = directory.resolve("pom.xml");
-    Files.writeString(
-        pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne[^<]*</arg>", ""));
-    Program.of("./mvnw", "-B", "package", "-pl", "ear", "-am")
-        .arguments("-Dmaven.test.skip", "-Dskip.checks", "-Dcyclonedx.skip")
-        .in(directory)
-        .changeVariables(ReleasedBuild::leaveThisBuild)
-        .limit(LIMIT)
-        .run();
-    return directory.resolve("ear/target/restante.ear");
-  }
-
-  private static void leaveThisBuild(Map<String, String> variables) {
-    // The variables of this build would name its directory.
-    variables.keySet().removeAll(List.of("MAVEN_PROJECTBASEDIR", "MAVEN_CMD_LINE_ARGS"));
-    variables.merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (given, added) -> given + " " + added);
+    return folder;
   }
 }

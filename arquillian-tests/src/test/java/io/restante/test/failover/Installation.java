@@ -33,8 +33,8 @@ final class Installation implements AutoCloseable {
 
   Installation(Path directory) throws IOException, InterruptedException {
     this.directory = directory;
-    Path released = build(Baseline.FORMAT_2);
-    previousRelease = build(Baseline.PREVIOUS);
+    Path released = ReleasedBuild.ear(Baseline.FORMAT_2);
+    previousRelease = ReleasedBuild.ear(Baseline.PREVIOUS);
     galera = new GaleraCluster(page, directory);
     // The second node has the form of a URL that lists the Galera servers.
     String sequential = galera.url().replace("//", "sequential://") + "?galeraAllowedState=4";
@@ -50,10 +50,6 @@ final class Installation implements AutoCloseable {
     own = builder.build();
     List<Integer> ports = List.of(own.node(0).httpPort(), own.node(1).httpPort());
     balancer = new Balancer(page, directory, ports, "");
-  }
-
-  private Path build(Baseline release) throws IOException, InterruptedException {
-    return ReleasedBuild.ear(release, Files.createDirectory(directory.resolve(release.commit())));
   }
 
   /** The release creates its schema before Galera is on, because it cannot do so later. */

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -51,8 +50,6 @@ class RollingUpgradesIT {
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private static Path directory;
-
-  private static final Map<String, Path> RELEASES = new HashMap<>();
 
   private static Page page;
   private static GaleraCluster galera;
@@ -91,9 +88,16 @@ class RollingUpgradesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"4842a87, 015", "448516b9, 024", "915ec8f3, 029", "bc8a6412, 034", "e6e9647f, 040"})
+  @CsvSource({
+    "4842a87, 015",
+    "448516b9, 024",
+    "915ec8f3, 029",
+    "bc8a6412, 034",
+    "e6e9647f, 040",
+    "92a6bbc2, 044"
+  })
   void noAnsweredWriteIsLost(String commit, String lastMigration) throws Exception {
-    Path release = release(commit);
+    Path release = ReleasedBuild.ear(new Baseline(commit));
     for (int round = 1; round <= ROUNDS; round++) {
       install(release, lastMigration);
       System.out.printf("Upgrade %d from %s: %d steps%n", round, commit, upgrade());
@@ -102,7 +106,7 @@ class RollingUpgradesIT {
 
   @Test
   void beansWithAnXaDatasourceLoseNothingAndThenCommitOnce() throws Exception {
-    install(release("915ec8f3"), "029");
+    install(ReleasedBuild.ear(new Baseline("915ec8f3")), "029");
     try (ShopDatabase postgres = ShopDatabase.postgres(true);
         Host earlier = Host.of(own, EARLIER);
         Host later = Host.of(own, LATER)) {
@@ -151,16 +155,6 @@ class RollingUpgradesIT {
 
   private static void awaitPath(Host host, RestQueue source, String path) {
     patiently().until(() -> host.bean(source.name()).path("lastCommit").asText().equals(path));
-  }
-
-  private static Path release(String commit) throws Exception {
-    if (!RELEASES.containsKey(commit)) {
-      RELEASES.put(
-          commit,
-          ReleasedBuild.ear(
-              new Baseline(commit), Files.createDirectory(directory.resolve(commit))));
-    }
-    return RELEASES.get(commit);
   }
 
   /** The first release cannot create its schema on Galera, so one session leaves the cluster. */

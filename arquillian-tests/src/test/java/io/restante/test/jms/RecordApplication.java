@@ -38,7 +38,7 @@ class RecordApplication {
         .setManifest(new StringAsset("Dependencies: io.restante.jms\n"))
         .as(ZipExporter.class)
         .exportTo(release.file(ARCHIVE).toFile(), true);
-    Path ear = Files.copy(ReleasedBuild.ear(release, scratch), scratch.resolve("restante.ear"));
+    Path ear = Files.copy(ReleasedBuild.ear(release), scratch.resolve("restante.ear"));
     try (OwnServer own = ReleasedModulesIT.serverOf(release, modules).ear(0, ear).start();
         Management server = own.management(0)) {
       Files.write(

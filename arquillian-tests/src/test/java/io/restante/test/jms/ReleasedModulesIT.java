@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.server.Distribution;
 import io.restante.server.WildFlyHome;
 import io.restante.test.compatibility.Baseline;
+import io.restante.test.compatibility.ReleasedBuild;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
 import java.io.IOException;
@@ -23,7 +24,7 @@ class ReleasedModulesIT {
 
   static Stream<Baseline> releases() throws IOException {
     return Baseline.all().stream()
-        .filter(release -> Files.exists(release.file("jars/restante-adapter.jar")));
+        .filter(release -> Files.exists(release.file(ReleasedApplicationsIT.ARCHIVE)));
   }
 
   @ParameterizedTest
@@ -61,10 +62,7 @@ class ReleasedModulesIT {
     try (Stream<Path> files = Files.walk(installed.resolve("io/restante"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path copy = modules.resolve(installed.relativize(file));
-        Path released =
-            file.endsWith("ra.xml")
-                ? release.file("ra.xml")
-                : release.file("jars").resolve(file.getFileName());
+        Path released = ReleasedBuild.file(release, file.getFileName().toString());
         Files.createDirectories(copy.getParent());
         Files.copy(Files.exists(released) ? released : file, copy);
       }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Release 6 has one message for each event, and this build has one for each batch. */
@@ -21,9 +20,8 @@ class FollowUpBesideReleaseIT {
   private static final List<String> QUEUES = List.of("restante.ack", "restante.webhook");
 
   @Test
-  void workIsDoneBesideTheReleaseAndAfterAChangeInEachDirection(@TempDir Path directory)
-      throws Exception {
-    Path release = ReleasedBuild.ear(new Baseline("e6e9647f"), directory);
+  void workIsDoneBesideTheReleaseAndAfterAChangeInEachDirection() throws Exception {
+    Path release = ReleasedBuild.ear(new Baseline("e6e9647f"));
     try (OwnServer own =
             OwnServer.builder()
                 .nodes(2)

@@ -92,7 +92,7 @@ class PrintedSchemaIT {
   void upgradeOfThePreviousReleaseEqualsThatOfANode() throws Exception {
     restore(Baseline.PREVIOUS);
 
-    dba.applies("schema --from 040");
+    dba.applies("schema --from 044");
 
     assertIsMigrated();
   }

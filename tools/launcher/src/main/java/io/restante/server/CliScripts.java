@@ -121,7 +121,7 @@ final class CliScripts {
   /** Returns the scripts after which the zip of an earlier release can load the configuration. */
   static List<String> backTo(String release) {
     return switch (release) {
-      case "5", "6" -> List.of();
+      case "5", "6", "7" -> List.of();
       case "4" -> List.of(LOCAL_JMS + "-undo", "back-to-release-4");
       case "3" ->
           Stream.concat(
@@ -130,7 +130,7 @@ final class CliScripts {
               .toList();
       default ->
           throw new IllegalArgumentException(
-              "--to needs the number of an earlier release with a server zip: 3, 4, 5 or 6");
+              "--to needs the number of an earlier release with a server zip: 3 to 7");
     };
   }
 

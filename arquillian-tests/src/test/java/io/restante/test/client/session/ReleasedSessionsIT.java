@@ -4,6 +4,7 @@ import static io.restante.test.client.session.Device.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.compatibility.Baseline;
+import io.restante.test.compatibility.ReleasedBuild;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.TestServer;
 import java.io.File;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @SuppressWarnings("try") // The resource is the running client, which the tests call by its field.
 class ReleasedSessionsIT {
   static final List<String> RELEASES =
-      List.of("4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f");
+      List.of("4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f", "92a6bbc2");
 
   @TempDir Path directory;
   @AutoClose private final Devices devices = new Devices();
@@ -94,7 +95,8 @@ class ReleasedSessionsIT {
   private AutoCloseable start(String release) throws Exception {
     List<URL> classPath = new ArrayList<>();
     for (String jar : List.of("api", "client", "sessions")) {
-      classPath.add(new Baseline(release).file("jars/restante-" + jar + ".jar").toUri().toURL());
+      classPath.add(
+          ReleasedBuild.file(new Baseline(release), "restante-" + jar + ".jar").toUri().toURL());
     }
     File tests = InsideServer.jarOf(ReleasedChat.class);
     classPath.add(tests.toURI().toURL());

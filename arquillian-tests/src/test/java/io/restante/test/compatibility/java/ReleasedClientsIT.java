@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.test.compatibility.Baseline;
+import io.restante.test.compatibility.ReleasedBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
@@ -46,7 +47,7 @@ class ReleasedClientsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f"})
+  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f", "92a6bbc2"})
   void eachClientUsesAQueueWithExpiryMovesAndReplacement(String release) throws Exception {
     TestDomain domain = TestDomain.newDomain();
     RestQueue queue = RestQueue.named(domain, "orders");
@@ -75,7 +76,7 @@ class ReleasedClientsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f"})
+  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f", "92a6bbc2"})
   void eachClientListsDevicesAndKeepsTheGrantsOfASignUpService(String release) throws Exception {
     TestDomain domain = TestDomain.newDomain();
     TestPrincipal signUp =
@@ -101,8 +102,8 @@ class ReleasedClientsIT {
   private static List<String> run(Baseline release, Class<?> type, List<String> arguments)
       throws Exception {
     URL[] classPath = {
-      release.file("jars/restante-api.jar").toUri().toURL(),
-      release.file("jars/restante-client.jar").toUri().toURL(),
+      ReleasedBuild.file(release, "restante-api.jar").toUri().toURL(),
+      ReleasedBuild.file(release, "restante-client.jar").toUri().toURL(),
       ClientProgram.class.getProtectionDomain().getCodeSource().getLocation()
     };
     try (URLClassLoader jars =

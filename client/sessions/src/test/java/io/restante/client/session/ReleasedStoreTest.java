@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Opens the stores that released clients have written with {@link StoreFixture}. */
 class ReleasedStoreTest extends OfflineCase {
   @ParameterizedTest
-  @ValueSource(strings = "4842a87")
+  @ValueSource(strings = {"4842a87", "92a6bbc2"})
   void readsAllThatAReleasedClientHasStored(String release) throws Exception {
     openCopy(Path.of("..", "..", "compatibility", release, "client"));
 

@@ -19,7 +19,7 @@ import java.util.UUID;
  *
  * <pre>
  * java -Dorg.sqlite.tmpdir=client/sessions/target \
- *   -cp "compatibility/RELEASE/jars/*:client/sessions/target/test-classes:SQLITE_JDBC_JAR" \
+ *   -cp ".ci/target/released/RELEASE/*:client/sessions/target/test-classes:SQLITE_JDBC_JAR" \
  *   io.restante.client.session.StoreFixture compatibility/RELEASE/client
  * </pre>
  */
