@@ -30,6 +30,15 @@ CREATE TABLE `access_token` (
   CONSTRAINT `access_token_principal` FOREIGN KEY (`principal`) REFERENCES `principal` (`id`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `admitted_build` (
+  `last_migration` int(11) NOT NULL,
+  `version` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `heartbeats` bigint(20) DEFAULT NULL,
+  `silent_since` datetime(3) DEFAULT NULL,
+  `checked_at` datetime(3) DEFAULT NULL,
+  PRIMARY KEY (`last_migration`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `amqp_client` (
   `client_hash` binary(32) NOT NULL,
   `node_instance` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
@@ -374,7 +383,9 @@ CREATE TABLE `node` (
   `checks` text DEFAULT NULL,
   `checked_at` datetime(3) DEFAULT NULL,
   `consumers` mediumtext DEFAULT NULL,
-  PRIMARY KEY (`name`)
+  PRIMARY KEY (`name`),
+  KEY `this_build_is_too_old_for_the_database` (`schema_version`),
+  CONSTRAINT `this_build_is_too_old_for_the_database` FOREIGN KEY (`schema_version`) REFERENCES `admitted_build` (`last_migration`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `outbox` (

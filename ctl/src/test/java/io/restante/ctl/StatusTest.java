@@ -59,6 +59,28 @@ class StatusTest extends StubbedNodeCase {
         .doesNotContain("webhook");
   }
 
+  @Test
+  void administratorSeesUntilWhenTheWayBackIsOpen() {
+    JsonObject open =
+        JsonObject.of("earlierVersion", "0.7.0").with("completesAt", "2030-01-01T10:00:00Z");
+
+    assertThat(statusWith(open)).contains("go back to version 0.7.0 until 2030-01-01T10:00:00Z.");
+    assertThat(statusWith(open.with("earlierNodes", List.of("a", "b"))))
+        .contains("until an hour after the last heartbeat of a, b.");
+    assertThat(statusWith(JsonObject.of("complete", true))).contains("Only a backup leads back");
+  }
+
+  private String statusWith(JsonObject upgrade) {
+    JsonObject administrator =
+        JsonObject.of(
+            "grants",
+            List.of(
+                JsonObject.of("capability", "admin").with("domain", "*").with("resource", "*")));
+    answers.addAll(
+        List.of(JsonObject.EMPTY, administrator, IDLE, JsonObject.of("upgrade", upgrade)));
+    return restantectl("status", 0);
+  }
+
   private String status(String dispatch, JsonObject overview) {
     answers.addAll(List.of(JsonObject.EMPTY, JsonObject.of("dispatch", dispatch), overview));
     return restantectl("status", 0);

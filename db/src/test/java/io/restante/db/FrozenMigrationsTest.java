@@ -19,6 +19,9 @@ class FrozenMigrationsTest {
   private static final Path ROOT = Path.of("..");
   private static final Path HASHES = ROOT.resolve("compatibility/migrations.sha256");
 
+  /** This file changes no schema, so each release may have its own. */
+  private static final String QUERY = "db/src/main/resources/db/older-nodes.sql";
+
   @Test
   void eachMigrationIsListedAndUnchanged() throws IOException, NoSuchAlgorithmException {
     List<String> present = new ArrayList<>();
@@ -26,7 +29,7 @@ class FrozenMigrationsTest {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module))) {
         for (Path file : files.toList()) {
           String name = ROOT.relativize(file).toString().replace('\\', '/');
-          if (name.matches(".*/src/main/resources/.*\\.sql")) {
+          if (name.matches(".*/src/main/resources/.*\\.sql") && !name.equals(QUERY)) {
             present.add(sha256(file) + "  " + name);
           }
         }

@@ -70,11 +70,16 @@ class MigrationFilesTest {
   /** The first 15 migrations are those of one release, which no earlier node runs beside. */
   @Test
   void laterMigrationsOnlyAdd() throws IOException {
-    List<Path> later = migrations().stream().skip(15).toList();
+    List<Path> later = migrations().stream().skip(15).filter(file -> !barsBuilds(file)).toList();
     assertThat(later).isNotEmpty();
     for (Path file : later) {
       assertThat(AddingStatements.others(Files.readString(file))).as(file.toString()).isEmpty();
     }
+  }
+
+  /** This migration breaks old nodes on purpose. {@code RollingUpgradesIT} shows which ones. */
+  private static boolean barsBuilds(Path file) {
+    return file.endsWith("V045__create_admitted_build.sql");
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.restante.node;
 
 import io.restante.installation.RestoreDetector;
+import io.restante.installation.upgrade.UpgradeService;
 import io.restante.platform.database.MixedVersions;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.job.MaintenanceTask;
@@ -22,6 +23,7 @@ public class NodeReporter {
   @Inject private NodeRegistry registry;
   @Inject private MixedVersions versions;
   @Inject private RestoreDetector restores;
+  @Inject private UpgradeService upgrade;
   @Inject private TransactionRetry retry;
 
   /** Null until the first report. */
@@ -41,6 +43,7 @@ public class NodeReporter {
     versions.update(registry.earlierBuilds());
     restores.beat();
     registry.forgetOthers();
+    retry.run(upgrade::completeIfDue);
   }
 
   /** Returns a sentence for each conflict with another node that the last report found. */

@@ -4,10 +4,13 @@ import io.restante.access.service.AdministratorBootstrap;
 import io.restante.engine.encryption.EncryptionKeys;
 import io.restante.engine.notification.NotificationThreads;
 import io.restante.installation.RestoreDetector;
+import io.restante.installation.upgrade.UpgradeService;
 import io.restante.mailbox.device.DeviceMailboxGuard;
 import io.restante.platform.change.ChangePoller;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.StartupGate;
+import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.migration.OlderNodesException;
 import io.restante.platform.database.migration.SchemaMigration;
 import io.restante.platform.job.MaintenanceTimers;
 import io.restante.platform.job.NamedThreads;
@@ -24,6 +27,7 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,9 +36,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 
 /**
- * Starts the application: prepares the schema, checks the encryption keys, creates the first
- * administrator, reports to the other nodes, looks for a restore, and starts the timers. Until
- * then, requests and session beans are refused ({@link StartupGate}).
+ * Starts the application: prepares the schema, admits this build, checks the encryption keys,
+ * creates the first administrator, reports to the other nodes, looks for a restore, and starts the
+ * timers. Until then, requests and session beans are refused ({@link StartupGate}).
  *
  * <p>The database may come up later than the server, and a migration may take longer than WildFly
  * allows for a deployment. The deployment succeeds in both cases, and a thread completes the start.
@@ -65,6 +69,8 @@ public class NodeStart {
   @Inject private ThisNode node;
   @Inject private StartProblems problems;
   @Inject private SchemaMigration schema;
+  @Inject private UpgradeService upgrade;
+  @Inject private TransactionRetry retry;
   @Inject private EncryptionKeys keys;
   @Inject private AdministratorBootstrap administrator;
   @Inject private RestoreDetector restores;
@@ -94,6 +100,8 @@ public class NodeStart {
       return;
     } catch (TimeoutException e) {
       LOG.info("The schema is still being changed. The node starts when this is done.");
+    } catch (OlderNodesException e) {
+      LOG.warnf("The node waits to start. %s", e.getMessage());
     } catch (RuntimeException failure) {
       if (!DatabaseErrors.mayPass(failure)) {
         LOG.errorf("The node does not start. %s", problems.describe(failure));
@@ -167,6 +175,7 @@ public class NodeStart {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("The start was interrupted.", e);
     }
+    requireAdmission();
     keys.requireAll();
     keys.confirm();
     administrator.makeAdministrator();
@@ -184,5 +193,15 @@ public class NodeStart {
         node.name(),
         start.duration().toSeconds());
     restores.logWaitingState();
+  }
+
+  private void requireAdmission() {
+    Optional<String> needed = retry.call(() -> upgrade.admit(node.version()));
+    if (needed.isPresent()) {
+      throw new IllegalStateException(
+          ("This database needs Restante %s or later, and this build is %s. Deploy that version, or"
+                  + " restore a backup from before its upgrade.")
+              .formatted(needed.get(), node.version()));
+    }
   }
 }

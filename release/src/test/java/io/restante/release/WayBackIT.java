@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Installs the zip of a release, upgrades it and goes back, with the commands of
- * docs/operations/install.md. If the release has an adapter, an MDB stays deployed all the time.
+ * Installs the zip of the last release, upgrades it and goes back, with the commands of
+ * docs/operations/install.md. An MDB stays deployed all the time.
  */
 @Tag("system")
 class WayBackIT {
@@ -22,15 +21,14 @@ class WayBackIT {
   @TempDir Path directory;
   private DebianMachine machine;
   private Page page;
-  private boolean hasApplication;
 
-  @ParameterizedTest
-  @CsvSource({"3, 448516b9", "4, 915ec8f3", "5, bc8a6412", "6, e6e9647f", "7, 92a6bbc2"})
-  void messagesAndApplicationOutlastAnUpgradeAndTheWayBack(int release, String commit)
-      throws Exception {
+  @Test
+  void messagesAndApplicationOutlastAnUpgradeAndTheWayBack() throws Exception {
+    int release = 7;
+    String commit = "92a6bbc2";
     Path zip = Release.PROJECT.resolve(".ci/target/released/" + commit + ".zip");
     assumeTrue(Files.exists(zip), "Run .ci/released-zip " + commit + " first.");
-    String earlier = release < 6 ? "0.1.0-SNAPSHOT" : "0.%d.0".formatted(release);
+    String earlier = "0.%d.0".formatted(release);
     page = Page.read("install.md");
     machine = DebianMachine.boot(directory);
     try {
@@ -43,7 +41,7 @@ class WayBackIT {
       serve(Release.VERSION, "restantectl send orders '\"desk\"'");
 
       assertThat(machine.start(DOWNGRADE + release).awaitExit(2)).contains("as the user restante");
-      assertThat(machine.start(DOWNGRADE + "2").awaitExit(2)).contains("3 to 7");
+      assertThat(machine.start(DOWNGRADE + "6").awaitExit(2)).contains("Only a backup");
       machine.run("RELEASE=%d VERSION=%s\n%s".formatted(release, earlier, page.script("Go back")));
       assertThat(serve(earlier, "restantectl receive orders; restantectl receive orders"))
           .contains("lamp", "desk");
@@ -60,12 +58,9 @@ class WayBackIT {
     machine.run(page.script("1. Create the database"));
     machine.run(page.script("2. Unpack the zip and create the server's user"));
     machine.run(page.commands("3. Set the environment").get(0));
-    hasApplication = Files.exists(application);
-    if (hasApplication) {
-      String deployments = "/var/lib/restante/wildfly/deployments";
-      machine.run("runuser -u restante -- mkdir -p " + deployments);
-      Files.copy(application, machine.file(deployments + "/application.war"));
-    }
+    String deployments = "/var/lib/restante/wildfly/deployments";
+    machine.run("runuser -u restante -- mkdir -p " + deployments);
+    Files.copy(application, machine.file(deployments + "/application.war"));
   }
 
   /** Starts the node, checks it and its application, runs a script, and stops the node. */
@@ -73,10 +68,8 @@ class WayBackIT {
     Command node = machine.start("exec " + page.commands("5. Start").get(1));
     node.awaitOutput("WFLYSRV0051");
     assertThat(machine.run(page.script("6. Check"))).contains(version);
-    if (hasApplication) {
-      assertThat(machine.run("curl -sS http://localhost:8080/application/beanReplies"))
-          .isEqualTo("[reply to delivery 1]");
-    }
+    assertThat(machine.run("curl -sS http://localhost:8080/application/beanReplies"))
+        .isEqualTo("[reply to delivery 1]");
     String output = machine.run(script);
     assertThat(node.output()).doesNotContain(" ERROR ");
     node.terminate();

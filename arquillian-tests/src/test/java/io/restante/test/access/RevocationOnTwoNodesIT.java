@@ -191,7 +191,7 @@ class RevocationOnTwoNodesIT {
     RestClient client = onOtherNode(principal);
     own.executeBesideTheNodes(
         "INSERT INTO node (name, instance, version_instance, schema_version, encryption_key, seen_at)"
-            + " SELECT 'earlier', 'i1', 'i1', 35, MAX(encryption_key), MAX(seen_at) FROM node");
+            + " SELECT 'earlier', 'i1', NULL, NULL, MAX(encryption_key), MAX(seen_at) FROM node");
     try {
       disableBySql(principal);
 

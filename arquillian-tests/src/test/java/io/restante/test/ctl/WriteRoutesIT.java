@@ -288,6 +288,7 @@ class WriteRoutesIT {
             "resume installation",
             "restored --yes",
             "feature enable queue-intake --yes",
+            "upgrade complete --yes",
             "artemis move ExpiryQueue",
             "outbox retry 17",
             "commit finish 17 --yes",

@@ -64,7 +64,6 @@ class HighAvailabilityIT {
   /** Other tests run beside this one, and may make each pause several times as long. */
   private static final Duration CALL_TIMEOUT = Duration.ofMinutes(3);
 
-  private static final String ENABLE_INTAKE = "/admin/features/queue-intake/enable";
   private static final int CONFLICTS = 10;
   private static final int LARGE = 250_000;
   private static final int BATCH = 100;
@@ -110,7 +109,6 @@ class HighAvailabilityIT {
       awaitProgressAfter("the start");
 
       upgradeOneNodeAfterTheOther();
-      switchTheIntakeOn();
       killTheWriterAndBringItBack();
       cutTheWriterOff();
       moveTheWrites();
@@ -123,15 +121,10 @@ class HighAvailabilityIT {
     assertThat(own.admin(0).get("/admin/dispatch").text("state")).isEqualTo("RUNNING");
   }
 
-  /**
-   * Both nodes begin with the earliest release that allows a rolling upgrade. The second node
-   * passes through the previous release, so that each of the two runs beside this build.
-   */
   private void upgradeOneNodeAfterTheOther() throws IOException {
     String oldSchema = check(1, "schema");
     upgrade(0, Installation.THIS_BUILD);
     patiently().until(() -> check(0, "nodes").equals("1 with an earlier build"));
-    own.admin(0).post(ENABLE_INTAKE, Map.of()).expect(503);
     steps.deployOn(0);
     awaitProgressAfter("the upgrade of the first node");
 
@@ -142,23 +135,12 @@ class HighAvailabilityIT {
       awaitWritesAt(node);
     }
 
-    upgrade(1, installation.previousRelease());
-    awaitProgressAfter("a start of the previous release beside this build");
-    patiently().until(() -> check(0, "nodes").equals("1 with an earlier build"));
-    awaitWritesAt(1);
-
     upgrade(1, Installation.THIS_BUILD);
     awaitProgressAfter("the upgrade of the second node");
     awaitWritesAt(1);
-  }
-
-  private void switchTheIntakeOn() {
     steps.deployOn(1);
     awaitProgressAfter("the deployment of the second application");
-    assertThat(steps.writes(true)).isPositive();
-    assertThat(steps.writes(false)).isZero();
-    patiently().until(() -> own.admin(0).post(ENABLE_INTAKE, Map.of()).status() == 204);
-    patiently().until(() -> steps.writes(false) > 0);
+    own.admin(0).post("/admin/upgrade/complete", null).expect(204);
   }
 
   private void upgrade(int node, Path ear) throws IOException {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Properties;
 import org.jboss.dmr.ModelNode;
 
-/** All that the page sets up: HAProxy, two nodes of the first release of format 2, and Galera. */
+/** All that the page sets up: HAProxy, two nodes of the last release, and Galera. */
 final class Installation implements AutoCloseable {
 
   static final Path THIS_BUILD = Path.of(System.getProperty("restante.ear"));
@@ -25,7 +25,6 @@ final class Installation implements AutoCloseable {
   private static final int NODES = 2;
 
   private final Path directory;
-  private final Path previousRelease;
   private final Page page = new Page();
   private final GaleraCluster galera;
   private final OwnServer own;
@@ -33,8 +32,7 @@ final class Installation implements AutoCloseable {
 
   Installation(Path directory) throws IOException, InterruptedException {
     this.directory = directory;
-    Path released = ReleasedBuild.ear(Baseline.FORMAT_2);
-    previousRelease = ReleasedBuild.ear(Baseline.PREVIOUS);
+    Path released = ReleasedBuild.ear(Baseline.PREVIOUS);
     galera = new GaleraCluster(page, directory);
     // The second node has the form of a URL that lists the Galera servers.
     String sequential = galera.url().replace("//", "sequential://") + "?galeraAllowedState=4";
@@ -52,7 +50,7 @@ final class Installation implements AutoCloseable {
     balancer = new Balancer(page, directory, ports, "");
   }
 
-  /** The release creates its schema before Galera is on, because it cannot do so later. */
+  /** Begins with one MariaDB, and then turns it into a cluster. */
   void start() throws IOException, SQLException {
     galera.startSingleServer(own.database().password());
     galera.addShop();
@@ -67,10 +65,6 @@ final class Installation implements AutoCloseable {
     galera.addServers();
     nodes.forEach(WildFlyServer::awaitReady);
     awaitNodes();
-  }
-
-  Path previousRelease() {
-    return previousRelease;
   }
 
   OwnServer own() {

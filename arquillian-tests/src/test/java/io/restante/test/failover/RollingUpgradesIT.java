@@ -2,6 +2,7 @@ package io.restante.test.failover;
 
 import static io.restante.test.jms.Application.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.compatibility.ReleasedBuild;
@@ -23,6 +24,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterAll;
@@ -36,9 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * This build migrates the schema of a release on Galera, while a node of this release is under full
+ * This build migrates the schema of release 7 on Galera, while a node of this release is under full
  * load. That node has a driver which does not notice each abort, so the migrations must cause none.
- * Then this build takes over the load, and replaces the release.
+ * The database keeps older releases out, and release 7 too once the upgrade is complete.
  */
 @OnOwnServer
 @Isolated
@@ -46,6 +49,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RollingUpgradesIT {
   private static final int EARLIER = 0;
   private static final int LATER = 1;
+  private static final String COMPLETE = "/admin/upgrade/complete";
+  private static final String TOO_OLD = "this_build_is_too_old_for_the_database";
+  private static final String LAST_MIGRATION =
+      "SELECT MAX(version) FROM restante.flyway_schema_history";
   private static final int ROUNDS = Integer.getInteger("restante.test.upgrades", Soak.size(1, 10));
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -87,26 +94,56 @@ class RollingUpgradesIT {
     galera.close();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "4842a87, 015",
-    "448516b9, 024",
-    "915ec8f3, 029",
-    "bc8a6412, 034",
-    "e6e9647f, 040",
-    "92a6bbc2, 044"
-  })
-  void noAnsweredWriteIsLost(String commit, String lastMigration) throws Exception {
-    Path release = ReleasedBuild.ear(new Baseline(commit));
+  @Test
+  void release7IsUpgradedAndGoesBackUntilTheUpgradeIsComplete() throws Exception {
+    Path release = ReleasedBuild.ear(Baseline.PREVIOUS);
     for (int round = 1; round <= ROUNDS; round++) {
-      install(release, lastMigration);
-      System.out.printf("Upgrade %d from %s: %d steps%n", round, commit, upgrade());
+      install(release, "044");
+      System.out.printf("Upgrade %d: %d steps%n", round, upgradeAndGoBack(release));
     }
+
+    own.undeploy(EARLIER);
+    own.admin(LATER).post(COMPLETE, null).expect(204);
+
+    requireRefused(release, TOO_OLD);
+    execute("INSERT INTO restante.admitted_build (last_migration, version) VALUES (999, '0.9.0')");
+    own.undeploy(LATER);
+    execute("DELETE FROM restante.admitted_build WHERE last_migration < 999");
+    requireRefused(Installation.THIS_BUILD, "This database needs Restante 0.9.0 or later");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"448516b9, 024", "e6e9647f, 040"})
+  void olderReleaseStopsFirstAndCannotStartAgain(String commit, String lastMigration)
+      throws Exception {
+    Path release = ReleasedBuild.ear(new Baseline(commit));
+    install(release, lastMigration);
+    RestQueue queue = RestQueue.named(own.admin(EARLIER), "main", "orders");
+    queue.put(Map.of()).expect(201);
+    Path log = own.node(LATER).serverLog();
+    int logged = Files.readString(log).length();
+
+    CompletableFuture<Void> start =
+        CompletableFuture.runAsync(() -> own.deploy(LATER, Installation.THIS_BUILD));
+
+    patiently()
+        .until(
+            () -> Files.readString(log).substring(logged),
+            text -> text.contains("still run: " + own.node(EARLIER).node() + "."));
+    queue.enqueue("stored").expect(201);
+    assertThat(galera.servers().get(0).value(LAST_MIGRATION)).isEqualTo(lastMigration);
+
+    own.undeploy(EARLIER);
+    start.join();
+
+    assertThat(RestQueue.named(own.admin(LATER), "main", "orders").drain())
+        .containsExactly("stored");
+    requireRefused(release, TOO_OLD);
   }
 
   @Test
-  void beansWithAnXaDatasourceLoseNothingAndThenCommitOnce() throws Exception {
-    install(ReleasedBuild.ear(new Baseline("915ec8f3")), "029");
+  void beansWithAnXaDatasourceLoseNothingWhileTheFeaturesAreSwitchedOn() throws Exception {
+    install(ReleasedBuild.ear(Baseline.PREVIOUS), "044");
     try (ShopDatabase postgres = ShopDatabase.postgres(true);
         Host earlier = Host.of(own, EARLIER);
         Host later = Host.of(own, LATER)) {
@@ -117,23 +154,18 @@ class RollingUpgradesIT {
         postgres.addTo(host, "ShopXa");
         new Ledger(host, Map.of(source.name(), 4));
       }
-      String enable = "/admin/features/prepared-commits/enable";
       List<String> texts = new ArrayList<>();
       List<Runnable> steps =
           List.of(
+              () -> awaitPath(earlier, source, "TWO_PHASES"),
               () -> own.deploy(LATER, Installation.THIS_BUILD),
-              () -> {
-                later.admin().post(enable, null).expect(503);
-                awaitPath(later, source, "TWO_PHASES");
-              },
+              () ->
+                  List.of(earlier, later)
+                      .forEach(host -> awaitPath(host, source, "OWN_DATASOURCE")),
               () -> {
                 own.undeploy(EARLIER);
                 own.deploy(EARLIER, Installation.THIS_BUILD);
-              },
-              () -> patiently().until(() -> later.admin().post(enable, null).status() == 204),
-              () ->
-                  List.of(earlier, later)
-                      .forEach(host -> awaitPath(host, source, "OWN_DATASOURCE")));
+              });
 
       for (Runnable step : steps) {
         while (source.counter("storedMessages") < 1_200) {
@@ -157,7 +189,28 @@ class RollingUpgradesIT {
     patiently().until(() -> host.bean(source.name()).path("lastCommit").asText().equals(path));
   }
 
-  /** The first release cannot create its schema on Galera, so one session leaves the cluster. */
+  /** A build either fails its deployment, or waits without serving. */
+  private static void requireRefused(Path ear, String cause) throws IOException {
+    Path log = own.node(EARLIER).serverLog();
+    int logged = Files.readString(log).length();
+
+    if (catchThrowable(() -> own.deployWithoutWaiting(EARLIER, ear)) == null) {
+      own.admin(EARLIER).get("/domains").expect(503);
+    }
+
+    patiently().until(() -> Files.readString(log).substring(logged).contains(cause));
+    own.undeploy(EARLIER);
+    assertThat(Files.readString(log).substring(logged)).doesNotContain(" started on ");
+  }
+
+  private static void execute(String sql) throws SQLException {
+    galera.servers().get(0).execute(sql);
+  }
+
+  /**
+   * Installs a release with all features off, as after an upgrade from release 2. Flyway alone
+   * cannot create the schema on Galera, so its session leaves the cluster.
+   */
   private static void install(Path release, String lastMigration) throws IOException, SQLException {
     for (int node : List.of(EARLIER, LATER)) {
       own.undeploy(node);
@@ -173,15 +226,23 @@ class RollingUpgradesIT {
         .load()
         .migrate();
     server.execute(page.block("An existing database", 0));
+    server.execute("DELETE FROM restante.feature");
     own.deploy(EARLIER, release);
   }
 
-  private static long upgrade() throws IOException {
+  private static long upgradeAndGoBack(Path release) throws IOException {
+    List<String> refused = new CopyOnWriteArrayList<>();
     try (Relay balancer = new Relay()) {
       balancer.redirect(own.node(EARLIER).httpPort());
       RestClient entrance =
           RestClient.at(URI.create("http://" + balancer.address() + "/restante/v1"))
-              .withToken(own.adminToken());
+              .withToken(own.adminToken())
+              .observedBy(
+                  call -> {
+                    if (call.reply().status() >= 500) {
+                      refused.add(call.reply().toString());
+                    }
+                  });
       Book batches = new BatchBook(TestDomain.newDomain(own.admin(EARLIER)));
       try (Books books = new Books(own, List.of(entrance), batches)) {
         books.withoutPauses();
@@ -190,6 +251,7 @@ class RollingUpgradesIT {
 
         own.deploy(LATER, Installation.THIS_BUILD);
         books.awaitProgress();
+        own.admin(LATER).post(COMPLETE, null).expect(503);
 
         balancer.redirect(own.node(LATER).httpPort());
         balancer.cut();
@@ -198,9 +260,16 @@ class RollingUpgradesIT {
             () -> {
               own.undeploy(EARLIER);
               own.deploy(EARLIER, Installation.THIS_BUILD);
+              own.undeploy(EARLIER);
+              own.deploy(EARLIER, release);
             });
 
+        balancer.redirect(own.node(EARLIER).httpPort());
+        balancer.cut();
+        books.awaitProgress();
+
         books.verify();
+        assertThat(refused).isEmpty();
         return books.steps();
       }
     }

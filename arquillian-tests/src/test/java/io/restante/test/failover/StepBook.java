@@ -50,13 +50,6 @@ final class StepBook implements Book, AutoCloseable {
     return this;
   }
 
-  /**
-   * Returns how many sends and acknowledgements have taken the lock of their queue, or have not.
-   */
-  long writes(boolean locked) {
-    return applications.stream().mapToLong(application -> application.writes(locked)).sum();
-  }
-
   @Override
   public void step(RestClient node) {
     if (!applications.isEmpty()) {
@@ -85,7 +78,9 @@ final class StepBook implements Book, AutoCloseable {
               answer(source.caller());
               return source.counter("storedMessages") == 0;
             });
-    assertThat(writes(false)).as("writes without a lock").isPositive();
+    assertThat(applications.stream().mapToLong(each -> each.writes(false)).sum())
+        .as("writes without a lock")
+        .isPositive();
     assertThat(Application.rows(database, source.name())).containsExactlyInAnyOrderElementsOf(sent);
     assertThat(Steps.takeAll(replies)).containsExactlyInAnyOrderElementsOf(sent);
   }

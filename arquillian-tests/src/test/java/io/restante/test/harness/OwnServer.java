@@ -193,6 +193,12 @@ public final class OwnServer implements AutoCloseable {
 
   /** Deploys an EAR on a node that has none, and waits until the node is ready. */
   public void deploy(int index, Path ear) {
+    deployWithoutWaiting(index, ear);
+    node(index).awaitReady();
+  }
+
+  /** Does the same for an EAR that may never become ready. */
+  public void deployWithoutWaiting(int index, Path ear) {
     ModelNode add = Management.operation("add", "deployment", EAR);
     ModelNode content = add.get("content").add();
     content.get("path").set(ear.toAbsolutePath().toString());
@@ -201,7 +207,6 @@ public final class OwnServer implements AutoCloseable {
     try (Management management = management(index)) {
       management.execute(add);
     }
-    node(index).awaitReady();
   }
 
   /** Removes the EAR of a node, if it has one. */

@@ -76,15 +76,6 @@ final class FollowUpBooks implements AutoCloseable {
         .until(() -> gateway.calls().size() > earlierCalls);
   }
 
-  void awaitPublished() {
-    await()
-        .atMost(LIMIT)
-        .until(
-            () ->
-                receipts.count("PUBLISHED") == RECEIPTS
-                    && events("state = 'PUBLISHED'") == DEVICES);
-  }
-
   /** Lets the time pass after which the reconciler takes back the events that were lost. */
   void verifyAfterTimeouts() throws SQLException {
     await()

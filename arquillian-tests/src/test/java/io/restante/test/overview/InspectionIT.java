@@ -220,7 +220,8 @@ record InspectionIT(TestDomain domain) {
     String silent = TestDomain.unique("node");
     Rows.change(
         "INSERT INTO node (name, instance, version_instance, schema_version, encryption_key, seen_at)"
-            + " VALUES (?, 'i1', 'i1', 999, 1, UTC_TIMESTAMP(3) - INTERVAL 1 HOUR)",
+            + " SELECT ?, 'i1', 'i1', MAX(last_migration), 1, UTC_TIMESTAMP(3) - INTERVAL 1 HOUR"
+            + " FROM admitted_build",
         silent);
     try {
       await()

@@ -59,6 +59,7 @@ public final class AdministrationCalls {
           new Sample("GET", "/restante/v1/metrics", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/features", ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/features/{feature}/enable", ADMINISTRATOR, null),
+          new Sample("POST", "/restante/v1/admin/upgrade/complete", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/nodes", ADMINISTRATOR, null),
           new Sample("GET", CONNECTIONS, ADMINISTRATOR, null),
           new Sample("DELETE", CLOSE.template(), ADMINISTRATOR, null),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.restante.client.database.Sql;
 import io.restante.platform.database.migration.MigrationRunner;
+import io.restante.platform.database.migration.OlderNodesException;
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.compatibility.fixture.Fixture;
 import io.restante.test.harness.OnOwnServer;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The SQL of {@code restantectl schema} has the result of a node's migration. No WildFly runs. */
 @OnOwnServer
@@ -78,14 +80,14 @@ class PrintedSchemaIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"4842a87, 15", "448516b9, 24", "915ec8f3, 0", "bc8a6412, 034"})
+  @CsvSource({"4842a87, 15", "448516b9, 24", "915ec8f3, 0", "bc8a6412, 034", "e6e9647f, 40"})
   void upgradeEqualsThatOfANode(String release, String from) throws Exception {
     restore(new Baseline(release));
 
     dba.applies("schema --from " + from);
 
     assertIsMigrated();
-    assertThat(column(FEATURES)).doesNotContain("change-notifications");
+    assertThat(column(FEATURES)).isEqualTo(features);
   }
 
   @Test
@@ -95,6 +97,50 @@ class PrintedSchemaIT {
     dba.applies("schema --from 044");
 
     assertIsMigrated();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"4842a87", "448516b9", "e6e9647f"})
+  void nothingChangesBesideANodeBeforeRelease7(String release) throws Exception {
+    restore(new Baseline(release));
+    own.administerDatabase("UPDATE node SET seen_at = UTC_TIMESTAMP(3) + INTERVAL 5 MINUTE");
+    List<Object> before = state();
+    String refusal = "older than release 7, and still run: node1.";
+
+    assertThat(dba.failsWith("schema")).contains(refusal);
+    assertThatThrownBy(() -> migrationsOf("administrator").apply(null))
+        .isInstanceOf(OlderNodesException.class)
+        .hasMessageContaining(refusal);
+
+    assertThat(state()).isEqualTo(before);
+  }
+
+  @Test
+  void nodeThatHasReportedItsStopDelaysNothing() throws Exception {
+    restore(AT_MIGRATION_34);
+    own.administerDatabase("UPDATE node SET seen_at = UTC_TIMESTAMP(3), status = 'STOPPED'");
+
+    dba.applies("schema");
+
+    assertIsMigrated();
+  }
+
+  @Test
+  void olderNodeThatStartsAfterTheCheckStopsTheMigration() throws Exception {
+    restore(AT_MIGRATION_34);
+    own.administerDatabase(
+        """
+        CREATE TRIGGER late_node AFTER INSERT ON flyway_schema_history FOR EACH ROW
+        IF NEW.version = '044' THEN UPDATE node SET seen_at = UTC_TIMESTAMP(3); END IF
+        """);
+
+    assertThatThrownBy(() -> migrationsOf("administrator").apply(null))
+        .isInstanceOf(OlderNodesException.class);
+
+    assertThat(column(FEATURES)).doesNotContain("inbox-reservations");
+    own.administerDatabase("UPDATE node SET status = 'STOPPED'");
+    assertThat(migrationsOf("administrator").apply(null)).isEqualTo(newest);
+    assertThat(column(FEATURES)).isEqualTo(features);
   }
 
   @Test

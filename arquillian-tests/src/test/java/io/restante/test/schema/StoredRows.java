@@ -62,7 +62,8 @@ final class StoredRows {
     // If a test sets the clock back, the node must not count as an earlier build.
     Rows.change(
         "INSERT INTO node (name, instance, version_instance, schema_version, encryption_key, seen_at)"
-            + " SELECT name, 'i1', 'i1', 999, 1, created_at - INTERVAL 1 HOUR FROM domain WHERE id = ?",
+            + " SELECT name, 'i1', 'i1', (SELECT MAX(last_migration) FROM admitted_build), 1,"
+            + " created_at - INTERVAL 1 HOUR FROM domain WHERE id = ?",
         domainId);
     Rows.change(
         "INSERT INTO amqp_client SELECT UNHEX(SHA2(name, 256)), 'i1', 'c1' FROM domain WHERE id = ?",
@@ -174,7 +175,7 @@ final class StoredRows {
           "resource = (SELECT CONCAT('mailboxes/', name) FROM mailbox WHERE id = %d)"
               .formatted(mailboxId);
       case "encryption_key_use" -> "table_name = 'envelope'";
-      case "feature", "first_token", "change_counter", "change_log" -> "TRUE";
+      case "admitted_build", "feature", "first_token", "change_counter", "change_log" -> "TRUE";
       case "amqp_client" -> "client_hash = UNHEX(SHA2('" + domain + "', 256))";
       case "installation" -> "slot = 1";
       case "lease_holder" -> "node_name = '" + domain + "'";

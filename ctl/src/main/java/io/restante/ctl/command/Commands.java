@@ -18,6 +18,7 @@ import io.restante.ctl.operation.ReplayCommand;
 import io.restante.ctl.operation.SagaCommand;
 import io.restante.ctl.operation.ScheduleCommand;
 import io.restante.ctl.operation.SeekCommand;
+import io.restante.ctl.operation.UpgradeCommand;
 import io.restante.ctl.operation.WebhookCommand;
 import io.restante.ctl.schema.SchemaCommand;
 import io.restante.ctl.session.Action;
@@ -77,6 +78,7 @@ public final class Commands {
           CheckCommand.class,
           KeysCommand.class,
           RestoredCommand.class,
+          UpgradeCommand.class,
           FeatureCommand.class,
           CommitCommand.class,
           FromArtemisCommand.class,

@@ -42,7 +42,9 @@ final class StatusCommand implements Action {
                   "overview",
                   api.find(Request.get("/domains/{}/overview", session.domain())).orElse(null));
       if (Api.isAdministrator(caller)) {
-        status = status.with("nodes", api.call(Request.get("/admin/nodes")).objects("nodes"));
+        JsonObject nodes = api.call(Request.get("/admin/nodes"));
+        status =
+            status.with("nodes", nodes.objects("nodes")).with("upgrade", nodes.object("upgrade"));
       }
     }
     session.result(status, lines(status));
@@ -95,6 +97,9 @@ final class StatusCommand implements Action {
         "CHECK=name status detail",
         health.objects("checks").stream().filter(c -> !"UP".equals(c.text("status"))).toList());
     add(lines, "NODE=name status version SEEN=seenAt commit", status.objects("nodes"));
+    if (status.has("upgrade")) {
+      lines.addAll(List.of("", wayBack(status.object("upgrade"))));
+    }
     JsonObject overview = status.object("overview");
     if (overview != null) {
       add(
@@ -118,6 +123,19 @@ final class StatusCommand implements Action {
     adviceForDispatch(caller.text("dispatch"))
         .ifPresent(advice -> lines.addAll(List.of("", advice)));
     return lines;
+  }
+
+  private static String wayBack(JsonObject upgrade) {
+    if (!upgrade.has("earlierVersion")) {
+      return "No earlier release can start on this database. Only a backup leads back to one.";
+    }
+    List<String> nodes = upgrade.texts("earlierNodes");
+    return "The upgrade is not complete. You can go back to version %s until %s."
+        .formatted(
+            upgrade.text("earlierVersion"),
+            nodes.isEmpty()
+                ? upgrade.text("completesAt")
+                : "an hour after the last heartbeat of " + String.join(", ", nodes));
   }
 
   private static JsonObject withAllDeadLetters(JsonObject totals) {

@@ -46,16 +46,20 @@ final class SchemaScript {
 
   /** Returns the script with the migrations after the number {@code from}. */
   static String of(List<MigrationFile> all, int from) throws IOException {
-    try (InputStream template = SchemaScript.class.getResourceAsStream("template.sql")) {
-      return new String(template.readAllBytes(), UTF_8)
-          .replace("{from}", Integer.toString(from))
-          .replace("{last}", all.get(all.size() - 1).version())
-          .replace(
-              "{checksums}",
-              all.stream().map(one -> Integer.toString(one.checksum())).collect(joining(",")))
-          .replace(
-              "{migrations}",
-              all.stream().skip(from).map(SchemaScript::step).collect(joining("\n")));
+    return resource("template.sql")
+        .replace("{olderNodes}", resource("/db/older-nodes.sql").indent(4).stripTrailing())
+        .replace("{from}", Integer.toString(from))
+        .replace("{last}", all.get(all.size() - 1).version())
+        .replace(
+            "{checksums}",
+            all.stream().map(one -> Integer.toString(one.checksum())).collect(joining(",")))
+        .replace(
+            "{migrations}", all.stream().skip(from).map(SchemaScript::step).collect(joining("\n")));
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream text = SchemaScript.class.getResourceAsStream(name)) {
+      return new String(text.readAllBytes(), UTF_8);
     }
   }
 

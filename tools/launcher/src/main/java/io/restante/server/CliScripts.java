@@ -120,18 +120,11 @@ final class CliScripts {
 
   /** Returns the scripts after which the zip of an earlier release can load the configuration. */
   static List<String> backTo(String release) {
-    return switch (release) {
-      case "5", "6", "7" -> List.of();
-      case "4" -> List.of(LOCAL_JMS + "-undo", "back-to-release-4");
-      case "3" ->
-          Stream.concat(
-                  backTo("4").stream(),
-                  Stream.of(DEFAULT_JMS + "-undo", "72-adapter-undo", "back-to-release-3"))
-              .toList();
-      default ->
-          throw new IllegalArgumentException(
-              "--to needs the number of an earlier release with a server zip: 3 to 7");
-    };
+    if (!release.equals("7")) {
+      throw new IllegalArgumentException(
+          "--to needs the number of the last release: 7. Only a backup leads back to an earlier one");
+    }
+    return List.of();
   }
 
   /** Writes the problem document to the directory, unless it is there already. */

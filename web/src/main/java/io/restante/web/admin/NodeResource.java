@@ -1,6 +1,9 @@
 package io.restante.web.admin;
 
+import io.restante.access.Caller;
 import io.restante.access.ratelimit.RateLimit;
+import io.restante.installation.upgrade.UpgradeService;
+import io.restante.installation.upgrade.UpgradeStatus;
 import io.restante.node.health.ClusterHealth;
 import io.restante.node.health.NodeReport;
 import io.restante.web.request.Limited;
@@ -25,9 +28,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Administration")
 public class NodeResource {
   @Inject private ClusterHealth nodes;
+  @Inject private UpgradeService upgrade;
 
-  /** The nodes, by name, and the Artemis server that the answering node uses. */
-  public record NodeList(List<NodeReport> nodes, String broker) {}
+  /** The nodes by name, the Artemis server of the answering node, and the state of the upgrade. */
+  public record NodeList(List<NodeReport> nodes, String broker, UpgradeStatus upgrade) {}
 
   @GET
   @Operation(
@@ -37,6 +41,7 @@ public class NodeResource {
   public NodeList list(@Context HttpServletRequest http) {
     // On a shared server, configure.sh adds the broker together with this property.
     String broker = System.getProperty("io.restante.own-broker") == null ? "default" : "restante";
-    return new NodeList(nodes.list(RequestFacts.of(http).caller()), broker);
+    Caller caller = RequestFacts.of(http).caller();
+    return new NodeList(nodes.list(caller), broker, upgrade.status(caller));
   }
 }

@@ -86,6 +86,7 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     admin.probeAndAbortCommit(StuckCommit.store());
     assertThat(admin.commits().objects("commits")).isEmpty();
     admin.enableFeature("event-ranges");
+    admin.completeUpgrade();
     assertThat(admin.features().objects("features").get(0).instant("enabledAt")).isNotNull();
     assertThat(admin.encryption().objects("keys")).isNotEmpty();
     assertThat(admin.outbox().names()).contains("counts");

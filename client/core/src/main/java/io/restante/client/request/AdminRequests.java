@@ -173,6 +173,11 @@ public final class AdminRequests {
     return transport.send(Request.get("/admin/features")).body();
   }
 
+  /** Completes an upgrade now. No earlier build of the server can start afterwards. */
+  public void completeUpgrade() {
+    transport.send(Request.post("/admin/upgrade/complete"));
+  }
+
   /** Switches a feature on. No earlier build of the server may start afterwards. */
   public void enableFeature(String name) {
     transport.send(Request.post("/admin/features/{}/enable", name));

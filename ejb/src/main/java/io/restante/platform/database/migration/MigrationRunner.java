@@ -1,11 +1,18 @@
 package io.restante.platform.database.migration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.format1.Format1Upgrade;
 import io.restante.platform.keys.KeyRing;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +40,8 @@ public final class MigrationRunner {
   /** The user lacks a right on the database, such as LOCK TABLES, or on a table. */
   private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142);
 
+  private static final int NODE_TABLE_MIGRATION = 8;
+
   private final DataSource dataSource;
   private final Flyway flyway;
 
@@ -45,6 +54,7 @@ public final class MigrationRunner {
    * Applies the missing migrations. Returns the version of the schema.
    *
    * @param keys for the upgrade of a database of format 1
+   * @throws OlderNodesException if a migration is missing, and a node before release 7 runs
    */
   public String apply(KeyRing keys) throws SQLException {
     try (Connection connection = dataSource.getConnection()) {
@@ -99,6 +109,7 @@ public final class MigrationRunner {
 
   private void applyAlone(Connection connection) throws SQLException {
     refuseOtherSchemas();
+    refuseOlderNodes(connection);
     for (MigrationInfo failed : inState(MigrationState.FAILED)) {
       LOG.warnf("Migration %s was interrupted. It runs again.", failed.getVersion());
       forget(failed, connection);
@@ -113,6 +124,8 @@ public final class MigrationRunner {
                 + " \"restantectl schema\", which includes the history.",
             failure);
       }
+      // Such a node may have started since the first check.
+      refuseOlderNodes(connection);
       if (!ACCESS_DENIED.contains(DatabaseErrors.number(failure))) {
         throw failure;
       }
@@ -124,6 +137,22 @@ public final class MigrationRunner {
       throw new IllegalStateException(
           "The database user may not change the schema: %s. %s Or grant ALL on the database."
               .formatted(DatabaseErrors.message(failure), advice()));
+    }
+  }
+
+  private void refuseOlderNodes(Connection connection) throws SQLException {
+    int applied = lastApplied();
+    if (applied < NODE_TABLE_MIGRATION || applied >= last()) {
+      return;
+    }
+    try (InputStream query = MigrationRunner.class.getResourceAsStream("/db/older-nodes.sql");
+        Statement statement = connection.createStatement();
+        ResultSet names = statement.executeQuery(new String(query.readAllBytes(), UTF_8))) {
+      if (names.next() && names.getString(1) != null) {
+        throw new OlderNodesException(names.getString(1));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
