@@ -182,6 +182,8 @@ class WriteRoutesIT {
     prints("webhook show bob", "/mail");
     ctl.ok("webhook delete bob --yes");
     ctl.ok("delete mailbox bob --yes --force");
+    ctl.ok("webhook set --all-mailboxes --no-wake-when-nearly-full", endpoint.url("/wake"));
+    assertThat(ctl.ok("webhook show --all-mailboxes")).doesNotContain("wakeWhenNearlyFull");
     ctl.ok("webhook set --all-mailboxes --delay 1m --wake-when-nearly-full", endpoint.url("/wake"));
     assertThat(ctl.ok("webhook show --all-mailboxes"))
         .containsPattern("delaySeconds +60")

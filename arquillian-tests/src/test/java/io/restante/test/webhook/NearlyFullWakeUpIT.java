@@ -3,6 +3,7 @@ package io.restante.test.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.request.Rows;
 import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.harness.Reply;
 import io.restante.test.mailbox.RestMailbox;
@@ -55,6 +56,34 @@ class NearlyFullWakeUpIT extends WakeUpCase {
   }
 
   @Test
+  void webhookWakesByDefault() {
+    register(domainWebhook, 0).expect(201);
+
+    requireWakeUpAtTheLimit();
+  }
+
+  @Test
+  void webhookThatRelease7HasStoredWakes() {
+    register(domainWebhook, 0).expect(201);
+    Rows.change(
+        "UPDATE domain_webhook SET wake_when_nearly_full = DEFAULT, silent_when_nearly_full = DEFAULT"
+            + " WHERE domain_id = (SELECT id FROM domain WHERE name = ?)",
+        domain.domain());
+
+    requireWakeUpAtTheLimit();
+  }
+
+  private void requireWakeUpAtTheLimit() {
+    RestMailbox mailbox = domain.mailbox(Map.of("maxPendingCount", 1));
+
+    mailbox.submit("m1", BODY, SILENT).expect(201);
+
+    awaitEvents(OPEN, 0);
+    assertThat(gateway.calls()).hasSize(1);
+    assertThat(domain.admin().get(domainWebhook).text(FIELD)).isEqualTo("true");
+  }
+
+  @Test
   void furtherEnvelopesOfANearlyFullMailboxDoNotWake() {
     RestMailbox mailbox = domain.mailbox(Map.of("maxPendingCount", 10));
     registerWaking(mailbox.path() + "/webhook", 0).expect(201);
@@ -100,7 +129,9 @@ class NearlyFullWakeUpIT extends WakeUpCase {
   void onlyTheWebhookThatServesTheMailboxDecides() {
     registerWaking(domainWebhook, 0).expect(201);
     RestMailbox mailbox = domain.mailbox(Map.of("maxPendingCount", 1));
-    assertThat(register(mailbox.path() + "/webhook", 0).expect(201).json().has(FIELD)).isFalse();
+    String webhook = mailbox.path() + "/webhook";
+    domain.admin().put(webhook, Map.of("url", gateway.url("/in"), FIELD, false)).expect(201);
+    assertThat(domain.admin().get(webhook).json().has(FIELD)).isFalse();
 
     mailbox.submit("m1", BODY, SILENT).expect(201);
 
@@ -121,12 +152,10 @@ class NearlyFullWakeUpIT extends WakeUpCase {
   }
 
   @Test
-  void fieldIsRefusedIfItIsNoBooleanOrAnEarlierBuildRuns() {
+  void fieldIsRefusedIfItIsNoBoolean() {
     String webhook = domain.mailbox().path() + "/webhook";
     Refusals.requireInvalid(
         domain.admin().put(webhook, Map.of("url", gateway.url("/in"), FIELD, "always")), FIELD);
-
-    EarlierBuild.during(() -> Refusals.require(registerWaking(webhook, 0), 503, "UNAVAILABLE"));
   }
 
   private Reply registerWaking(String path, int delay) {

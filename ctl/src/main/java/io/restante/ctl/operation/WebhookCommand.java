@@ -68,8 +68,9 @@ public final class WebhookCommand {
 
     @Option(
         names = "--wake-when-nearly-full",
-        description = "Also call for an envelope that does not wake, if it nearly fills a quota.")
-    boolean wakeWhenNearlyFull;
+        negatable = true,
+        description = "Also call for an envelope that does not wake, if it nearly fills a quota. Default: on.")
+    Boolean wakeWhenNearlyFull;
 
     @Override
     public ExitCode run(Session session) {
@@ -80,7 +81,7 @@ public final class WebhookCommand {
       JsonObject body =
           JsonObject.of("url", arguments.get(arguments.size() - 1))
               .with("delaySeconds", delaySeconds)
-              .with("wakeWhenNearlyFull", wakeWhenNearlyFull ? true : null);
+              .with("wakeWhenNearlyFull", wakeWhenNearlyFull);
       JsonObject webhook = session.api().call(owner.put("/webhook", body));
       session.terminal().note("Set the webhook of the " + owner + ".");
       session.result(webhook, webhook.text("secret"));

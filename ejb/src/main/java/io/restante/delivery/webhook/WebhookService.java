@@ -138,9 +138,6 @@ public class WebhookService {
 
   private UpsertResult<RegisteredWebhook> register(
       Caller caller, WebhookScope scope, long id, WebhookDefinition wanted) {
-    if (wanted.wakeWhenNearlyFull()) {
-      versions.requireNearlyFullWakeUps();
-    }
     WebhookSecret secret = WebhookSecret.generate();
     byte[] target = new WebhookTarget(wanted.url(), secret).encrypt(keys, scope.purpose(id));
     boolean replaced = store.remove(scope, id);

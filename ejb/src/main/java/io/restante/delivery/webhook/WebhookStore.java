@@ -37,7 +37,7 @@ class WebhookStore {
           "target",
           "encryption_key",
           "delay_seconds",
-          "wake_when_nearly_full",
+          "silent_when_nearly_full",
           "created_at",
           "succeeded_at",
           "failed_at",
@@ -72,10 +72,11 @@ class WebhookStore {
       last_error VARCHAR(64)
       """;
 
+  /** Only nodes of release 7 read {@code wake_when_nearly_full}. */
   private static final String ADD =
       """
       INSERT INTO %s (%s, principal, target, encryption_key, delay_seconds, wake_when_nearly_full,
-        created_at) VALUES (?, ?, ?, ?, ?, ?, ?)
+        silent_when_nearly_full, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
       """;
 
   private static final String REMOVE = "DELETE FROM %s WHERE %s = ?";
@@ -120,6 +121,7 @@ class WebhookStore {
             keyOf(row.target()),
             row.definition().delaySeconds(),
             row.definition().wakeWhenNearlyFull(),
+            !row.definition().wakeWhenNearlyFull(),
             row.createdAt());
   }
 
@@ -182,7 +184,7 @@ class WebhookStore {
         row.bytes(),
         row.number(),
         row.integer(),
-        row.flag(),
+        !row.flag(),
         row.instant(),
         row.instant(),
         row.instant(),

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * Refuses input that another running node could not read during a rolling upgrade. This concerns
- * builds before migration 018, 022, 023, 026, 028, 033 to 035, 040, 042 or 043. While such a build
+ * builds before migration 018, 022, 023, 026, 028, 033 to 035, 040 or 043. While such a build
  * runs, each method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
  */
 @ApplicationScoped
@@ -23,7 +23,6 @@ public class MixedVersionGuard {
   private static final int ALL_OF_JMS_MIGRATION = 34;
   private static final int FURTHER_MOVES_MIGRATION = 35;
   private static final int WAKE_UPS_MIGRATION = 40;
-  private static final int NEARLY_FULL_WAKE_UPS_MIGRATION = 42;
   private static final int MESSAGE_GROUPS_MIGRATION = 43;
 
   @Inject private MixedVersions versions;
@@ -123,11 +122,6 @@ public class MixedVersionGuard {
    */
   public void requireWakeUps(String feature) {
     versions.require(WAKE_UPS_MIGRATION, feature);
-  }
-
-  /** Requires that all nodes wake a mailbox that is nearly full, if its webhook asks for it. */
-  public void requireNearlyFullWakeUps() {
-    versions.require(NEARLY_FULL_WAKE_UPS_MIGRATION, "Webhooks with wakeWhenNearlyFull");
   }
 
   /** Requires that all nodes know the setting {@code messageGroups} of a queue. */

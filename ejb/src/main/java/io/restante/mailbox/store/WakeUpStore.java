@@ -70,9 +70,9 @@ public class WakeUpStore {
           """
           SELECT m.id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
             STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id
-            WHERE IF(m.webhook,
-              (SELECT w.wake_when_nearly_full FROM mailbox_webhook w WHERE w.mailbox_id = m.id),
-              (SELECT d.wake_when_nearly_full FROM domain_webhook d WHERE d.domain_id = m.domain_id))
+            WHERE NOT IF(m.webhook,
+              (SELECT w.silent_when_nearly_full FROM mailbox_webhook w WHERE w.mailbox_id = m.id),
+              (SELECT d.silent_when_nearly_full FROM domain_webhook d WHERE d.domain_id = m.domain_id))
           """);
 
   private static final RowLock<LockedRow> LOCK =

@@ -15,6 +15,6 @@ public record WebhookRequest(String url, Integer delaySeconds, Boolean wakeWhenN
     return new WebhookDefinition(
         WebhookUrl.parse(url),
         delaySeconds == null ? 0 : delaySeconds,
-        Boolean.TRUE.equals(wakeWhenNearlyFull));
+        !Boolean.FALSE.equals(wakeWhenNearlyFull));
   }
 }

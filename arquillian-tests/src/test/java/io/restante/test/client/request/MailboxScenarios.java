@@ -48,6 +48,9 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
     mailboxes.putDomainWebhook(fixture.domain(), "http://127.0.0.1:9/", Duration.ofSeconds(5));
     assertThat(mailboxes.findDomainWebhook(fixture.domain()).orElseThrow().number("delaySeconds"))
         .isEqualTo(5);
+    Webhook silent = Webhook.of("http://127.0.0.1:9/").withoutWakeWhenNearlyFull();
+    assertThat(mailboxes.putDomainWebhook(fixture.domain(), silent).flag("wakeWhenNearlyFull"))
+        .isFalse();
     Webhook waking = Webhook.of("http://127.0.0.1:9/").withWakeWhenNearlyFull();
     assertThat(mailboxes.putDomainWebhook(fixture.domain(), waking).flag("wakeWhenNearlyFull"))
         .isTrue();

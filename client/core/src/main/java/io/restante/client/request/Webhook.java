@@ -7,9 +7,11 @@ import java.time.Duration;
 public final class Webhook {
   private final String url;
   private final Duration delay;
-  private final boolean wakeWhenNearlyFull;
 
-  private Webhook(String url, Duration delay, boolean wakeWhenNearlyFull) {
+  /** Null for the default of the server. */
+  private final Boolean wakeWhenNearlyFull;
+
+  private Webhook(String url, Duration delay, Boolean wakeWhenNearlyFull) {
     this.url = url;
     this.delay = delay;
     this.wakeWhenNearlyFull = wakeWhenNearlyFull;
@@ -17,7 +19,7 @@ public final class Webhook {
 
   /** Returns a webhook that is called at once. */
   public static Webhook of(String url) {
-    return new Webhook(url, Duration.ZERO, false);
+    return new Webhook(url, Duration.ZERO, null);
   }
 
   /**
@@ -34,15 +36,20 @@ public final class Webhook {
 
   /**
    * Returns a webhook that is also called for an envelope that does not wake, if the envelope
-   * nearly fills its mailbox or the share of its sender. Release 6 and earlier refuse this setting.
+   * nearly fills its mailbox or the share of its sender. This is the default.
    */
   public Webhook withWakeWhenNearlyFull() {
     return new Webhook(url, delay, true);
   }
 
+  /** Returns a webhook that lets envelopes which do not wake fill a mailbox without a call. */
+  public Webhook withoutWakeWhenNearlyFull() {
+    return new Webhook(url, delay, false);
+  }
+
   JsonObject toJson() {
     return JsonObject.of("url", url)
         .with("delaySeconds", delay.isZero() ? null : delay.toSeconds())
-        .with("wakeWhenNearlyFull", wakeWhenNearlyFull ? true : null);
+        .with("wakeWhenNearlyFull", wakeWhenNearlyFull);
   }
 }
