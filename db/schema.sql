@@ -163,6 +163,7 @@ CREATE TABLE `domain_webhook` (
   `last_error` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `delay_seconds` int(11) NOT NULL DEFAULT 0,
   `wake_when_nearly_full` tinyint(1) NOT NULL DEFAULT 0,
+  `silent_when_nearly_full` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`domain_id`),
   CONSTRAINT `domain_webhook_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
@@ -324,6 +325,7 @@ CREATE TABLE `mailbox` (
   `expired_count` bigint(20) NOT NULL DEFAULT 0,
   `prepared` text CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `woken_sequence` bigint(20) NOT NULL DEFAULT 0,
+  `retired_sequence` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
   UNIQUE KEY `mailbox_name` (`domain_id`,`name`),
   UNIQUE KEY `mailbox_opaque_id` (`opaque_id`),
@@ -364,6 +366,7 @@ CREATE TABLE `mailbox_webhook` (
   `last_error` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `delay_seconds` int(11) NOT NULL DEFAULT 0,
   `wake_when_nearly_full` tinyint(1) NOT NULL DEFAULT 0,
+  `silent_when_nearly_full` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`mailbox_id`),
   CONSTRAINT `mailbox_webhook_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`) ON DELETE CASCADE,
   CONSTRAINT `mailbox_webhook_failing` CHECK (`failing_since` is null or `failed_at` is not null and `failed_at` >= `failing_since` and `last_error` is not null)
@@ -856,6 +859,12 @@ CREATE TABLE `retention_change_mailbox` (
   PRIMARY KEY (`change_key`,`mailbox_id`),
   CONSTRAINT `retention_change_mailbox_change` FOREIGN KEY (`change_key`) REFERENCES `retention_change` (`id`),
   CONSTRAINT `retention_change_mailbox_sequences` CHECK (`done_sequence` >= 0 and `last_sequence` >= 1)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `retired_sequence` (
+  `name_hash` binary(32) NOT NULL,
+  `last_sequence` bigint(20) NOT NULL,
+  PRIMARY KEY (`name_hash`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `saga` (

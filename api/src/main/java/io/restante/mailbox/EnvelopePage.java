@@ -9,7 +9,7 @@ import java.util.List;
  * @param position the sequence after which the next page begins
  * @param hasMore whether there were more pending envelopes after this page when it was read
  * @param beyondEnd whether the query began after a sequence that the mailbox has not reached, for
- *     example because it was created again. Then pull from the beginning
+ *     example after a restore. Then pull from the beginning
  */
 public record EnvelopePage(
     List<PendingEnvelope> envelopes, long position, boolean hasMore, boolean beyondEnd) {

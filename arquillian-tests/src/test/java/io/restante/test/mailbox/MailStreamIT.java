@@ -72,11 +72,7 @@ class MailStreamIT {
     mailbox.submitAll(List.of("m1", "m2"));
     assertThat(mailbox.pull("after=2").json().has("beyondEnd")).isFalse();
 
-    mailbox.delete(true).expect(204);
-    mailbox.put(Map.of()).expect(201);
-    mailbox.submit("m3").expect(201);
-
-    for (String query : List.of("after=2", "after=2&content=false", "after=" + Long.MAX_VALUE)) {
+    for (String query : List.of("after=3", "after=3&content=false", "after=" + Long.MAX_VALUE)) {
       assertThat(mailbox.pull(query).json().path("beyondEnd").asBoolean()).as(query).isTrue();
     }
   }

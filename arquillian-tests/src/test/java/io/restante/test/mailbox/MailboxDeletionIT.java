@@ -1,6 +1,7 @@
 package io.restante.test.mailbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MailboxDeletionIT {
@@ -88,6 +90,51 @@ class MailboxDeletionIT {
   }
 
   @Test
+  void readerWithAPositionOfADeletedMailboxSkipsNothing() {
+    RestMailbox mailbox = domain.mailbox();
+    mailbox.submitAll(List.of("m1", "m2", "m3"));
+    mailbox.delete(true).expect(204);
+    mailbox.put(Map.of()).expect(201);
+    mailbox.delete(false).expect(204);
+
+    RestDevice.named(domain, mailbox.name()).enrol();
+    mailbox.submitAll(List.of("n1", "n2", "n3", "n4"));
+
+    assertThat(RestMailbox.ids(mailbox.pull("after=3"))).containsExactly("n1", "n2", "n3", "n4");
+    mailbox.requireConsistent();
+  }
+
+  @Test
+  void creationThatWaitsForADeletionContinuesItsSequences() {
+    RestMailbox mailbox = domain.mailbox();
+    for (int round = 1; round <= 10; round++) {
+      mailbox.submit("m" + round).expect(201);
+
+      Together.call(2, i -> i == 0 ? mailbox.delete(true) : mailbox.put(Map.of()));
+
+      mailbox.put(Map.of());
+      assertThat(mailbox.pull("after=" + round).json().has("beyondEnd")).isFalse();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void erasureForgetsTheSequencesOfTheName() {
+    RestMailbox mailbox = domain.mailbox();
+    mailbox.submit("m1").expect(201);
+    mailbox.delete(true).expect(204);
+    RestDevice device = RestDevice.named(domain, mailbox.name());
+    device.enrol();
+
+    domain.admin().delete(device.path());
+    await().atMost(Duration.ofMinutes(1)).until(() -> device.get().status() == 404);
+
+    mailbox.put(Map.of()).expect(201);
+    mailbox.submit("m2").expect(201);
+    assertThat(mailbox.pull("").json().at("/envelopes/0/sequence").asLong()).isOne();
+  }
+
+  @Test
   void submitDuringADeletionIsStoredOrReturnsNotFound() {
     RestMailbox mailbox = domain.mailbox();
     List<Callable<Set<Integer>>> works = new ArrayList<>();
@@ -117,6 +164,8 @@ class MailboxDeletionIT {
     assertThat(statuses.subList(0, 8)).allSatisfy(some -> assertThat(some).isSubsetOf(201, 404));
     assertThat(statuses.get(8)).isSubsetOf(201, 204);
     MailboxRows rows = MailboxRows.of(mailbox).requireTrueCounters();
-    assertThat(rows.envelopes()).isEqualTo(rows.nextSequence() - 1);
+    long retired =
+        Rows.count("SELECT retired_sequence FROM mailbox WHERE name = ?", mailbox.name());
+    assertThat(rows.envelopes()).isEqualTo(rows.nextSequence() - 1 - retired);
   }
 }

@@ -188,6 +188,21 @@ record SamplesIT(TestDomain domain) {
 
   @Test
   @Tag("slow")
+  void mailboxThatIsCreatedAgainCountsOnlyItsOwnEnvelopes() {
+    RestMailbox mailbox = domain.mailbox();
+    mailbox.submitAll(List.of("m1", "m2"));
+    mailbox.delete(true).expect(204);
+    Instant first = Rounds.begin();
+
+    mailbox.put(Map.of()).expect(201);
+    mailbox.submit("m3").expect(201);
+    Rounds.next();
+
+    assertThat(sum(samples(mailbox.path(), first), "sent")).isOne();
+  }
+
+  @Test
+  @Tag("slow")
   void restoreMakesNoJumpAndOldSamplesAreDeleted() {
     RestMailbox mailbox = domain.mailbox();
     Instant first = Rounds.begin();

@@ -144,6 +144,9 @@ final class StoredRows {
         statement.execute(
             "INSERT INTO inbox_reservation VALUES (1, 1, 1, NULL, FALSE, 'd', 's', 'm')");
       }
+      if (table.equals("retired_sequence")) {
+        statement.execute("INSERT INTO retired_sequence VALUES (UNHEX(REPEAT('00', 32)), 1)");
+      }
       if (table.equals("restante_decision")) {
         statement.execute("INSERT INTO restante_decision VALUES ('1', 'test', 'aborted', 0)");
       }
@@ -177,6 +180,7 @@ final class StoredRows {
       case "encryption_key_use" -> "table_name = 'envelope'";
       case "admitted_build", "feature", "first_token", "change_counter", "change_log" -> "TRUE";
       case "amqp_client" -> "client_hash = UNHEX(SHA2('" + domain + "', 256))";
+      case "retired_sequence" -> "name_hash = UNHEX(REPEAT('00', 32))";
       case "installation" -> "slot = 1";
       case "lease_holder" -> "node_name = '" + domain + "'";
       case "node" -> "name = '" + domain + "'";

@@ -216,7 +216,7 @@ record TopicSettingsIT(TestDomain domain) {
   }
 
   @Test
-  void topicThatIsCreatedAgainHasNothingOfTheDeletedOne() {
+  void topicThatIsCreatedAgainKeepsOnlyThePositionOfTheDeletedOne() {
     RestTopic topic = RestTopic.in(domain, Map.of("maxEvents", 7));
     topic.publishAll(List.of("e1", "e2"));
     String cursor = topic.read("limit=1").expect(200).text("nextCursor");
@@ -225,8 +225,9 @@ record TopicSettingsIT(TestDomain domain) {
     JsonNode made = topic.put(Map.of()).expect(201).json();
 
     assertThat(made.path("maxEvents").asInt()).isEqualTo(100_000);
-    assertThat(made.path("lastPosition").asLong(-1)).isZero();
-    assertThat(topic.publish("e2").expect(201).json().path("position").asLong()).isEqualTo(1);
+    assertThat(made.path("lastPosition").asLong()).isEqualTo(2);
+    assertThat(topic.publish("e2").expect(201).json().path("position").asLong()).isEqualTo(3);
+    assertThat(RestTopic.ids(topic.read("after=2"))).containsExactly("e2");
     assertThat(RestTopic.ids(topic.read(""))).containsExactly("e2");
     Refusals.require(topic.read("cursor=" + cursor), 400, "CURSOR_INVALID");
   }

@@ -3,11 +3,10 @@ package io.restante.test.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.restante.test.request.Rows;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.harness.Reply;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
+import io.restante.test.request.Rows;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -69,7 +69,8 @@ public final class WebhookCommand {
     @Option(
         names = "--wake-when-nearly-full",
         negatable = true,
-        description = "Also call for an envelope that does not wake, if it nearly fills a quota. Default: on.")
+        description =
+            "Also call for an envelope that does not wake, if it nearly fills a quota. Default: on.")
     Boolean wakeWhenNearlyFull;
 
     @Override

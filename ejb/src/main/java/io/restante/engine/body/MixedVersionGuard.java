@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /**
  * Refuses input that another running node could not read during a rolling upgrade. This concerns
- * builds before migration 018, 022, 023, 026, 028, 033 to 035, 040 or 043. While such a build
- * runs, each method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
+ * builds before migration 018, 022, 023, 026, 028, 033 to 035, 040 or 043. While such a build runs,
+ * each method throws UNAVAILABLE for its input. Otherwise the methods refuse nothing.
  */
 @ApplicationScoped
 public class MixedVersionGuard {

@@ -42,8 +42,9 @@ public class MailboxDescription
   private static final String FULL_PERCENT = MailboxLimits.FULL_PERCENT;
   private static final String COUNTERS =
       """
-      SELECT m.id, m.next_sequence - 1 AS sent, 0 AS leased, NULL AS finished, 0 AS parked,
-          m.pending_count AS stored, 0 AS dead, NULL AS oldest_seconds, m.expired_count AS expired
+      SELECT m.id, m.next_sequence - 1 - m.retired_sequence AS sent, 0 AS leased, NULL AS finished,
+          0 AS parked, m.pending_count AS stored, 0 AS dead, NULL AS oldest_seconds,
+          m.expired_count AS expired
         FROM mailbox m FORCE INDEX (PRIMARY)
       """;
 

@@ -9,6 +9,7 @@ import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.prepared.SendReservations;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.ResourceKind;
+import io.restante.engine.resource.RetiredSequenceStore;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -40,6 +41,7 @@ import java.util.function.Function;
 public class MailboxService {
   private static final int SWEEP_SIZE = 500;
 
+  @Inject private RetiredSequenceStore retired;
   @Inject private MailboxStore store;
   @Inject private MailboxContentEraser content;
   @Inject private MailboxSetup setup;
@@ -74,7 +76,7 @@ public class MailboxService {
     Mailbox mailbox =
         new Mailbox(
             domains.requireId(address.domain()), address.mailbox(), wanted, clock.instant());
-    store.add(mailbox);
+    store.add(address, mailbox);
     directory.forget(address);
     audit.record(entry(caller, "mailbox.create", address));
     return UpsertResult.created(mailbox.state(address, null));
@@ -112,6 +114,7 @@ public class MailboxService {
             "The mailbox has envelopes. Finalize them, or delete the mailbox with force=true.");
       }
     }
+    retired.retire(address, mailbox.nextSequence() - 1);
     deleteWithContent(mailbox);
     audit.record(entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address));
   }
@@ -125,6 +128,7 @@ public class MailboxService {
     if (mailbox.isPresent() && content.eraseFullBatch(mailboxId)) {
       return false;
     }
+    store.address(mailboxId).ifPresent(retired::forget);
     mailbox.ifPresent(this::deleteWithContent);
     return true;
   }

@@ -17,6 +17,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -65,15 +67,15 @@ public class MailboxSetup {
             .withChanges(before, mailbox.settings()));
   }
 
-  /** Creates mailboxes of one domain with two statements. */
+  /** Creates mailboxes of one domain with three statements. */
   public List<Mailbox> createAll(long domainId, Map<MailboxAddress, MailboxSettings> wanted) {
     Instant now = clock.instant();
     wanted.keySet().forEach(directory::forget);
-    return store.addAll(
-        domainId,
-        wanted.entrySet().stream()
-            .map(each -> new Mailbox(domainId, each.getKey().mailbox(), each.getValue(), now))
-            .sorted(Comparator.comparing(Mailbox::name))
-            .toList());
+    SortedMap<MailboxAddress, Mailbox> added =
+        new TreeMap<>(Comparator.comparing(MailboxAddress::mailbox));
+    wanted.forEach(
+        (address, settings) ->
+            added.put(address, new Mailbox(domainId, address.mailbox(), settings, now)));
+    return store.addAll(domainId, added);
   }
 }

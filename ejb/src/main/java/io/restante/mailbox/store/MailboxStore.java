@@ -1,5 +1,6 @@
 package io.restante.mailbox.store;
 
+import io.restante.engine.resource.RetiredSequenceStore;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.platform.database.BulkInsert;
@@ -72,21 +73,41 @@ public class MailboxStore {
           acknowledgements encrypted next_sequence pending_count pending_bytes created_at
           """);
 
+  private static final SqlStatement CONTINUE =
+      SqlStatement.numbered(
+          "UPDATE mailbox SET retired_sequence = ?1, first_sequence = ?1 + 1, next_sequence = ?1 + 1"
+              + " WHERE id = ?2");
+
   @PersistenceContext private EntityManager entities;
   @Inject private EnvelopeStore envelopes;
   @Inject private QuarantineStore quarantine;
+  @Inject private RetiredSequenceStore retired;
 
-  public void add(Mailbox mailbox) {
+  public void add(MailboxAddress address, Mailbox mailbox) {
     entities.persist(mailbox);
+    entities.flush();
+    retired.lock(List.of(address)).values().forEach(last -> continueAfter(last, mailbox));
   }
 
-  /** Inserts mailboxes of one domain with one statement, and returns them with their ids. */
-  public List<Mailbox> addAll(long domainId, List<Mailbox> added) {
+  /** Inserts mailboxes of one domain in their order, and returns them with their ids. */
+  public List<Mailbox> addAll(long domainId, Map<MailboxAddress, Mailbox> added) {
     if (added.isEmpty()) {
       return List.of();
     }
-    ADD.run(entities, added.stream().<List<?>>map(Mailbox::insertValues).toList());
-    return named("m", Mailbox.class, domainId, added.stream().map(Mailbox::name).toList());
+    ADD.run(entities, added.values().stream().<List<?>>map(Mailbox::insertValues).toList());
+    List<Mailbox> inserted =
+        named("m", Mailbox.class, domainId, added.values().stream().map(Mailbox::name).toList());
+    Map<String, Mailbox> byName =
+        inserted.stream().collect(Collectors.toMap(Mailbox::name, mailbox -> mailbox));
+    retired
+        .lock(List.copyOf(added.keySet()))
+        .forEach((address, last) -> continueAfter(last, byName.get(address.mailbox())));
+    return inserted;
+  }
+
+  private void continueAfter(long retiredSequence, Mailbox inserted) {
+    CONTINUE.execute(entities, retiredSequence, inserted.id());
+    entities.refresh(inserted);
   }
 
   /** Returns those of the names that mailboxes of a domain have, read without a lock. */

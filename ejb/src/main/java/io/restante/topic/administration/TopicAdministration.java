@@ -11,6 +11,7 @@ import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.prepared.SendReservations;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.ResourceKind;
+import io.restante.engine.resource.RetiredSequenceStore;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -54,6 +55,7 @@ import java.util.function.UnaryOperator;
  */
 @Stateless
 public class TopicAdministration {
+  @Inject private RetiredSequenceStore retired;
   @Inject private TopicStore store;
   @Inject private LatestEventStore latest;
   @Inject private TopicTruncation truncation;
@@ -121,7 +123,7 @@ public class TopicAdministration {
     Instant now = clock.instant();
     Topic topic = new Topic(domains.requireId(address.domain()), address.topic(), wanted, now);
     topic.protect(protection);
-    store.add(topic, now);
+    store.add(address, topic, now);
     directory.forget(address);
     audit.record(
         entry(caller, "topic.create", address)
@@ -265,6 +267,7 @@ public class TopicAdministration {
       }
     }
     groups.lockAll(topic.id()).forEach(groupDirectory::changed);
+    retired.retire(address, counters(topic).nextPosition() - 1);
     store.delete(topic);
     directory.changed(topic.id());
     record(caller, force ? "topic.delete.force" : "topic.delete", address);

@@ -1,6 +1,7 @@
 package io.restante.topic.store;
 
 import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.RetiredSequenceStore;
 import io.restante.platform.database.BulkUpdate;
 import io.restante.platform.database.RowLock;
 import io.restante.platform.database.SqlStatement;
@@ -59,7 +60,7 @@ public class TopicStore {
           "INSERT INTO topic_counter (topic_id, generation, first_position, next_position,"
               + " total_events, total_bytes, removed_events, removed_bytes, last_published_at,"
               + " bodies_from, events_from, latest_events, latest_bytes)"
-              + " VALUES (?, 1, 1, 1, 0, 0, 0, 0, ?, 1, 1, 0, 0)");
+              + " VALUES (?, 1, ?, ?, 0, 0, 0, 0, ?, 1, 1, 0, 0)");
 
   private static final BulkUpdate SAVE_COUNTERS =
       new BulkUpdate(
@@ -79,6 +80,7 @@ public class TopicStore {
           """);
 
   @PersistenceContext private EntityManager entities;
+  @Inject private RetiredSequenceStore retired;
   @Inject private EventStore events;
 
   /**
@@ -89,10 +91,11 @@ public class TopicStore {
   public record Locked(
       TopicCounters counters, Topic topic, long transaction, SendReservations reservations) {}
 
-  public void add(Topic topic, Instant now) {
+  public void add(TopicAddress address, Topic topic, Instant now) {
     entities.persist(topic);
     entities.flush();
-    CREATE_COUNTERS.execute(entities, topic.id(), now);
+    long first = retired.lock(List.of(address)).getOrDefault(address, 0L) + 1;
+    CREATE_COUNTERS.execute(entities, topic.id(), first, first, now);
   }
 
   /** Returns a topic by its name, read without a lock. */

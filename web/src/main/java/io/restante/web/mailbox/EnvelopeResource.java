@@ -121,8 +121,7 @@ public class EnvelopeResource {
 
   /**
    * Returns the list to which cursors belong. Those of pulls also belong to one receiver. The list
-   * has the id of the mailbox, because a deleted mailbox can be created again, and then begins with
-   * sequence 1.
+   * has the id of the mailbox, because the name can be used again after an erasure or a restore.
    */
   private static String list(MailboxAddress address, long mailboxId) {
     return address.domain() + "/" + address.resource() + "#" + mailboxId;

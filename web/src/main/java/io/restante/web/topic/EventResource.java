@@ -92,7 +92,7 @@ public class EventResource {
         caller,
         address,
         topic -> {
-          // The id is part of it, because a topic that is created again begins with position 1.
+          // The id is part of it, because a topic that is created again has other events.
           String list = "%s/%s#%d".formatted(address.domain(), address.resource(), topic.id());
           EventQuery query = parameters.query(cursor -> cursors.decrypt(list, cursor));
           return topics
