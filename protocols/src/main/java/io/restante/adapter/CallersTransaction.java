@@ -89,7 +89,6 @@ class CallersTransaction {
 
   private final MemoryBudget memory = HeapShare.waitingWrites();
   private volatile CommitPathChooser.CommitProtocol protocol;
-  private volatile boolean pausesBeans;
 
   /** Creates this bean, and those that it calls. */
   void prepare() {
@@ -97,16 +96,15 @@ class CallersTransaction {
     protocol =
         new CommitPathChooser.CommitProtocol(
             commits, databases, findings, outages, () -> state() == State.ACTIVE);
-    pausesBeans = databases.pausesBeans();
   }
 
   DatabaseOutages outages() {
     return outages;
   }
 
-  /** Returns a pause for one bean, or null if beans do not pause. */
+  /** Returns a pause for one bean. */
   OutagePause newPause() {
-    return pausesBeans ? new OutagePause(databases, outages) : null;
+    return new OutagePause(databases, outages);
   }
 
   /** Waits until a send without a transaction cannot overtake the earlier commits of its thread. */

@@ -176,12 +176,12 @@ final class ConsumerSource implements Source, LeaseOwner {
     return hasOneSlot;
   }
 
-  /** Returns the pause of the bean that has this source, if beans pause. */
-  synchronized Optional<OutagePause> pause() {
+  /** Returns the pause of the bean that has this source. */
+  synchronized OutagePause pause() {
     if (pause == null) {
       pause = services.transaction().newPause();
     }
-    return Optional.ofNullable(pause);
+    return pause;
   }
 
   DatabaseOutages.ReceivedMessageId identify(OutboundDelivery message) {

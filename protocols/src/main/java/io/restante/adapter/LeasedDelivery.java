@@ -45,7 +45,10 @@ final class LeasedDelivery implements Delivery {
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean joined;
   private volatile long begin;
-  private volatile Optional<OutagePause> pause = Optional.empty();
+
+  /** Null unless the delivery goes to a bean. */
+  private volatile OutagePause pause;
+
   private volatile Supplier<List<String>> datasources = List::of;
   private volatile CallersTransaction.TransactionEnd end;
   private volatile TransactedOperation acknowledgement;
@@ -111,7 +114,7 @@ final class LeasedDelivery implements Delivery {
     pause = source.pause();
     if (transaction.state() != CallersTransaction.State.NONE) {
       joined = true;
-      pause.ifPresent(own -> datasources = own.watch());
+      datasources = pause.watch();
       Thread ofBean = Thread.currentThread();
       AdapterErrors.translated(
           () ->
@@ -144,7 +147,7 @@ final class LeasedDelivery implements Delivery {
       Throwable ofBean, Throwable ofCommit, boolean mayPostpone) {
     CurrentWriter.endDelivery();
     if (end != null && end.isCommitted()) {
-      pause.ifPresent(own -> own.noteSuccess(datasources.get()));
+      pause.noteSuccess(datasources.get());
     }
     InFlightCommit prepared = end == null ? null : end.choice().prepared();
     if (prepared != null) {
@@ -182,13 +185,15 @@ final class LeasedDelivery implements Delivery {
       return failure;
     }
     if (failure.fault() == FailedDelivery.Fault.DELIVERY) {
-      return pause
+      return Optional.ofNullable(pause)
           .flatMap(own -> own.excuse(identity, error, datasources.get(), begin))
           .map(
               text -> new FailedDelivery(failure.reason(), text, text, FailedDelivery.Fault.OUTAGE))
           .orElse(failure);
     }
-    pause.ifPresent(own -> own.flushAfterLoss(error, datasources.get(), begin));
+    if (pause != null) {
+      pause.flushAfterLoss(error, datasources.get(), begin);
+    }
     String text = InFlightCommit.REPEATED_LOSS.detail();
     return transaction
             .outages()

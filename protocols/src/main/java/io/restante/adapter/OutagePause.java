@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Pauses one bean while a database that it uses is down, with {@code restante.jms.pause-on-outage}.
- * After each failed delivery it asks these databases, because a bean may hide their errors. After
- * an outage or a lost connection, it flushes their pools, which may keep dead connections.
+ * Pauses one bean while a database that it uses is down. After each failed delivery it asks these
+ * databases, because a bean may hide their errors. After an outage or a lost connection, it flushes
+ * their pools, which may keep dead connections.
  */
 final class OutagePause {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);

@@ -45,7 +45,7 @@ class OperatedRecoveryIT {
 
   @BeforeAll
   static void start() throws IOException {
-    own = OwnServer.builder().environment("RESTANTE_JMS_PAUSE_ON_OUTAGE", "true").start();
+    own = OwnServer.builder().start();
     postgres = ShopDatabase.postgres(false);
     postgres.execute(Ledger.table("postgresql"));
     mariadb = ShopDatabase.mariadb(directory);

@@ -180,7 +180,7 @@ final class Application {
     server.noValidation(
         definition.raw("name").orElse(""),
         definition.raw("url").orElse(""),
-        "WildFly does not validate such a definition. Define the datasource in the server, with validate-on-match, or set restante.jms.pause-on-outage=true.",
+        "WildFly does not validate such a definition. Define the datasource in the server, with validate-on-match.",
         definition.where());
   }
 }

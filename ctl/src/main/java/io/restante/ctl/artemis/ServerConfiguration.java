@@ -136,7 +136,7 @@ record ServerConfiguration(
       report.note(
           where,
           "no validation in the datasource " + name,
-          "After a restart of its database, its pool has dead connections, which can turn healthy messages into dead letters. "
+          "After a restart of its database, its pool has dead connections, on which calls fail. "
               + advice);
     }
   }

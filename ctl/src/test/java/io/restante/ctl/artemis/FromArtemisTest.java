@@ -161,7 +161,7 @@ class FromArtemisTest {
     check(configuration(QUEUE).getBytes(UTF_8), "shop.war");
 
     assertThat(printed.toString(UTF_8))
-        .contains("no validation in the datasource java:app/Shop", "pause-on-outage");
+        .contains("no validation in the datasource java:app/Shop", "validate-on-match");
   }
 
   @ParameterizedTest

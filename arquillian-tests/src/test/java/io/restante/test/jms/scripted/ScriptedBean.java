@@ -57,7 +57,7 @@ public class ScriptedBean implements MessageListener {
     jms.createProducer().send(jms.createQueue(application + "-replies"), text);
     if (word.equals("hold") || (word.equals("late") && attempt == 1)) {
       Gates.pass(text);
-    } else if (word.equals("cut") && attempt == 1) {
+    } else if (word.equals("cut") && isFirstCall(text)) {
       Object session = entities.createNativeQuery("SELECT CONNECTION_ID()").getSingleResult();
       registry.registerInterposedSynchronization(new BeforeTheCommit(registry, "cut" + session));
     } else if (word.equals("twice")) {
@@ -67,5 +67,10 @@ public class ScriptedBean implements MessageListener {
     } else if (word.equals("throw") || (text.contains("once") && attempt == 1)) {
       throw new IllegalStateException("The bean fails.", new ArithmeticException("secret " + text));
     }
+  }
+
+  /** A lost connection costs no attempt, so the next delivery has the same count. */
+  private static boolean isFirstCall(String text) {
+    return CALLS.stream().filter(call -> call.startsWith(text + " ")).count() == 1;
   }
 }

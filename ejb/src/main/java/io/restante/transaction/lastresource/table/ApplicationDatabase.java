@@ -50,24 +50,16 @@ public final class ApplicationDatabase implements DecisionLookup {
 
   private record PendingRead(CommitId id, CompletableFuture<Boolean> isSeen) {}
 
-  /**
-   * What all databases of a node share.
-   *
-   * @param flushesPools whether a lost connection of the node flushes the pool of its datasource
-   */
+  /** What all databases of a node share. */
   record NodeContext(
-      Supplier<String> installation,
-      ThreadFactory threads,
-      Clock clock,
-      boolean createsTable,
-      boolean flushesPools) {}
+      Supplier<String> installation, ThreadFactory threads, Clock clock, boolean createsTable) {}
 
   ApplicationDatabase(DecisionDatasource datasource, NodeContext shared) {
     this.datasource = datasource;
     this.installation = shared.installation();
     this.clock = shared.clock();
     this.flush = new PoolFlush(datasource, shared.threads());
-    Runnable onLoss = shared.flushesPools() ? () -> flushPool(System.nanoTime()) : () -> {};
+    Runnable onLoss = () -> flushPool(System.nanoTime());
     this.foreground = new DecisionConnection(datasource, shared.threads(), onLoss);
     this.background = new DecisionConnection(datasource, shared.threads(), onLoss);
     this.guard =

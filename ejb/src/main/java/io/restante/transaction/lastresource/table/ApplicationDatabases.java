@@ -72,15 +72,9 @@ public class ApplicationDatabases {
             () -> installation,
             threads,
             clock,
-            settings.flag("restante.jms.create-decision-table", false),
-            settings.flag("restante.jms.pause-on-outage", false));
+            settings.flag("restante.jms.create-decision-table", false));
     own = database(DecisionDatasource.OfRestante.NAME, new DecisionDatasource.OfRestante());
     ofTransaction = new TransactionResources(server, own, this::connectionOf, clock);
-  }
-
-  /** Returns true if MDBs pause in an outage of their databases, and dead pools are flushed. */
-  public boolean pausesBeans() {
-    return shared.flushesPools();
   }
 
   /** Sets the id that the decisions of this installation have. */

@@ -37,7 +37,7 @@ class ApplicationDatabaseTest {
         new ApplicationDatabase(
             new Refusing("Shop", state, true),
             new ApplicationDatabase.NodeContext(
-                () -> "installation", Thread::new, Clock.systemUTC(), false, false));
+                () -> "installation", Thread::new, Clock.systemUTC(), false));
     try {
       assertThatThrownBy(() -> database.marker("id", Instant.now()))
           .hasFieldOrPropertyWithValue("code", ErrorCode.UNAVAILABLE)
