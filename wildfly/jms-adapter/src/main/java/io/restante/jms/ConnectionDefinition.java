@@ -1,8 +1,6 @@
 package io.restante.jms;
 
-import io.restante.jms.connection.Demarcation;
 import io.restante.jms.connection.ServerConnectionFactory;
-import io.restante.jms.server.RecognizedClass;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
@@ -71,34 +69,12 @@ public class ConnectionDefinition implements ManagedConnectionFactory {
 
   @Override
   public Object createConnectionFactory() {
-    return factory(Demarcation.CONTAINER);
+    return new ServerConnectionFactory(user, clientId, localTransactions);
   }
 
   @Override
   public Object createConnectionFactory(ConnectionManager manager) {
-    boolean hasNone = !localTransactions && isOfAnApplication() && !isTransactional(manager);
-    return factory(
-        hasNone && !TransactionalArchives.includeOrWarn()
-            ? Demarcation.NONE
-            : Demarcation.CONTAINER);
-  }
-
-  private ServerConnectionFactory factory(Demarcation usual) {
-    return new ServerConnectionFactory(
-        user, clientId, localTransactions ? Demarcation.LOCAL : usual);
-  }
-
-  /**
-   * The factories in the server's configuration have {@code NoTransaction}, because the adapter
-   * enlists nothing. They still follow the transaction.
-   */
-  private static boolean isOfAnApplication() {
-    return RecognizedClass.FACTORY_ACTIVATOR.isCalling();
-  }
-
-  /** WildFly passes {@code transactional} of a definition only as the kind of its manager. */
-  private static boolean isTransactional(ConnectionManager manager) {
-    return !RecognizedClass.MANAGER_WITHOUT_TRANSACTIONS.isClassOf(manager);
+    return createConnectionFactory();
   }
 
   @Override

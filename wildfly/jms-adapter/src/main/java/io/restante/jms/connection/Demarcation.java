@@ -1,7 +1,7 @@
 package io.restante.jms.connection;
 
 /** The transaction demarcation of the sessions of a connection factory. */
-public enum Demarcation {
+enum Demarcation {
   /** The transaction of the calling thread, if it has one. */
   CONTAINER,
 

@@ -1,5 +1,6 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.server.FactoryDefinitions;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
 import jakarta.jms.Connection;
@@ -10,6 +11,8 @@ import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
 import jakarta.resource.Referenceable;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import javax.naming.Reference;
 
@@ -23,12 +26,14 @@ public final class ServerConnectionFactory
 
   private final String usualUser;
   private final String clientId;
-  private final Demarcation demarcation;
   private Reference reference;
 
+  /** Null until the first use, because WildFly binds a factory only after it has made it. */
+  private volatile Demarcation demarcation;
+
   /** The user and the client id may be null. */
-  public ServerConnectionFactory(String usualUser, String clientId, Demarcation demarcation) {
-    this.demarcation = demarcation;
+  public ServerConnectionFactory(String usualUser, String clientId, boolean hasLocalTransactions) {
+    this.demarcation = hasLocalTransactions ? Demarcation.LOCAL : null;
     this.usualUser = usualUser;
     this.clientId = clientId;
   }
@@ -111,6 +116,20 @@ public final class ServerConnectionFactory
         throw JmsExceptions.of(refusal);
       }
     }
-    return new ServerConnection(name, clientId, demarcation);
+    return new ServerConnection(name, clientId, demarcation());
+  }
+
+  private Demarcation demarcation() {
+    if (demarcation == null) {
+      demarcation =
+          FactoryDefinitions.refusesTransactions(this) ? Demarcation.NONE : Demarcation.CONTAINER;
+    }
+    return demarcation;
+  }
+
+  /** A copy is not bound, so it could not find its definition. */
+  private void writeObject(ObjectOutputStream stream) throws IOException {
+    var unused = demarcation();
+    stream.defaultWriteObject();
   }
 }

@@ -8,18 +8,31 @@ import java.util.stream.Stream;
  * check, because it starts without the EAR, and may be of another release.
  */
 public enum RecognizedClass {
-  /** Starts a connection factory that an application has defined. */
-  FACTORY_ACTIVATOR(
-      "org.jboss.as.connector",
-      "org.jboss.as.connector.services.resourceadapters",
-      "ResourceAdapterActivatorService",
+  /** Has the services of the server. */
+  SERVICE_CONTAINER(
+      "org.jboss.as.server",
+      "org.jboss.as.server",
+      "CurrentServiceContainer",
       "Connection factories with transactional = false join the transaction."),
 
-  MANAGER_WITHOUT_TRANSACTIONS(
-      "org.jboss.ironjacamar.impl",
-      "org.jboss.jca.core.connectionmanager.notx",
-      "NoTxConnectionManagerImpl",
+  /** Binds a JNDI name, and keeps the definition of its value. */
+  BINDER(
+      "org.jboss.as.naming",
+      "org.jboss.as.naming.service",
+      "BinderService",
       "Connection factories with transactional = false join the transaction."),
+
+  JMS_FACTORY_DEFINITION(
+      "org.wildfly.extension.messaging-activemq",
+      "org.wildfly.extension.messaging.activemq.deployment",
+      "JMSConnectionFactoryDefinitionInjectionSource",
+      "Connection factories with transactional = false join the transaction."),
+
+  CONNECTOR_FACTORY_DEFINITION(
+      "org.jboss.as.connector",
+      "org.jboss.as.connector.deployers.ra",
+      "ConnectionFactoryDefinitionInjectionSource",
+      "Connection factories with NoTransaction join the transaction."),
 
   /** WildFly throws it instead of calling a bean, while it suspends or undeploys. */
   BEAN_UNAVAILABLE(
@@ -55,25 +68,23 @@ public enum RecognizedClass {
     return object.getClass().getSimpleName().equals(simpleName);
   }
 
-  /** Returns true if this class, or a class nested in it, is on the stack of the thread. */
-  public boolean isCalling() {
-    return StackWalker.getInstance()
-        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().contains("." + simpleName)));
+  Class<?> load() throws ReflectiveOperationException {
+    Class<?> modules =
+        Class.forName(
+            "org.jboss.modules.Module",
+            false,
+            RecognizedClass.class.getClassLoader().getClass().getClassLoader());
+    Object boot = modules.getMethod("getBootModuleLoader").invoke(null);
+    Object found = boot.getClass().getMethod("loadModule", String.class).invoke(boot, module);
+    return Class.forName(
+        packageName + "." + simpleName,
+        false,
+        (ClassLoader) modules.getMethod("getClassLoader").invoke(found));
   }
 
   private boolean exists() {
     try {
-      Class<?> modules =
-          Class.forName(
-              "org.jboss.modules.Module",
-              false,
-              RecognizedClass.class.getClassLoader().getClass().getClassLoader());
-      Object boot = modules.getMethod("getBootModuleLoader").invoke(null);
-      Object found = boot.getClass().getMethod("loadModule", String.class).invoke(boot, module);
-      Class.forName(
-          packageName + "." + simpleName,
-          false,
-          (ClassLoader) modules.getMethod("getClassLoader").invoke(found));
+      var unused = load();
       return true;
     } catch (ReflectiveOperationException | LinkageError | RuntimeException missing) {
       return false;
