@@ -6,7 +6,6 @@ import io.restante.test.commit.Steps;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.TestServer;
-import io.restante.test.jms.portable.ReplaceKeys;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
 import jakarta.jms.JMSConsumer;
@@ -90,21 +89,23 @@ record LastValuesIT(TestDomain domain, RestQueue queue) {
   }
 
   @Test
-  void messageThatIsPassedOnKeepsItsKeyUnlessItIsCleared(RestQueue asItIs, RestQueue cleared)
+  void receivedKeyReplacesNothingButAnotherKeyDoes(RestQueue asItIs, RestQueue withOtherKey)
       throws JMSException {
     try (JMSContext jms = Jms.connect(domain, JMSContext.AUTO_ACKNOWLEDGE)) {
       JMSConsumer consumer = jms.createConsumer(jms.createQueue(queue.name()));
       for (String text : List.of("1", "2", "3")) {
         send(KEY, text, 0);
         Message received = Jms.next(consumer);
+        assertThat(received.getStringProperty(KEY)).isEqualTo("lamp");
         jms.createProducer().send(jms.createQueue(asItIs.name()), received);
-        ReplaceKeys.clear(received);
-        jms.createProducer().send(jms.createQueue(cleared.name()), received);
+        received.clearProperties();
+        received.setStringProperty(KEY, "light");
+        jms.createProducer().send(jms.createQueue(withOtherKey.name()), received);
       }
     }
 
-    assertThat(asItIs.drain()).hasSize(1);
-    assertThat(cleared.drain()).hasSize(3);
+    assertThat(asItIs.drain()).hasSize(3);
+    assertThat(withOtherKey.drain()).hasSize(1);
   }
 
   /** The delay counts from the server's clock, which other tests have moved. */

@@ -36,6 +36,7 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -198,6 +199,29 @@ class ConnectionsIT {
       forbidden.forEach(
           call -> assertThatThrownBy(call).isInstanceOf(jakarta.jms.IllegalStateException.class));
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void receivedKeyReplacesNothingUnlessItIsSetAgain() throws JMSException {
+    String key = "restanteReplaceKey";
+    try (JMSContext jms = factory.createContext()) {
+      JMSConsumer consumer = jms.createConsumer(jms.createQueue(name));
+      for (String text : List.of("1", "2", "3")) {
+        jms.createProducer().setProperty(key, "lamp").send(jms.createQueue(name), text);
+        Message received = consumer.receive(WAIT);
+        jms.createProducer().send(jms.createQueue(name + "-first"), received);
+        jms.createProducer().send(jms.createQueue(name + "-second"), received);
+        assertThat(received.getStringProperty(key)).isEqualTo("lamp");
+        received.clearProperties();
+        received.setStringProperty(key, "lamp");
+        jms.createProducer().send(jms.createQueue(name + "-again"), received);
+      }
+    }
+
+    assertThat(Inside.stored(name + "-first")).isEqualTo(3);
+    assertThat(Inside.stored(name + "-second")).isEqualTo(3);
+    assertThat(Inside.stored(name + "-again")).isOne();
   }
 
   @Test

@@ -48,7 +48,6 @@ public record InboundMessage(
     boolean hasDuplicateId) {
   private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
   private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
-  private static final String REPLACE_KEY = "restanteReplaceKey";
 
   /**
    * The connection that has sent a message.
@@ -77,9 +76,9 @@ public record InboundMessage(
     if (notBefore != null && !(target instanceof TopicAddress)) {
       throw ErrorConditions.unsupported("Only queues and topics delay a message. Use a schedule.");
     }
-    if (sent.applicationProperties().containsKey(REPLACE_KEY)) {
+    if (sent.applicationProperties().containsKey(ReplaceKeys.PROPERTY)) {
       WarningOnce.log(
-          "Only a queue replaces messages. Topics and mailboxes ignore " + REPLACE_KEY + ".");
+          "Only a queue replaces messages. Topics and mailboxes ignore " + ReplaceKeys.PROPERTY + ".");
     }
     if (target instanceof TopicAddress topic) {
       OutgoingEvent event = EventContent.ofAmqp(topic, id, sender.publisher().mark(sent));
@@ -155,12 +154,7 @@ public record InboundMessage(
         content.contentType(),
         content.amqp(),
         subqueue(sent),
-        replaceKey(sent));
-  }
-
-  private static String replaceKey(AmqpMessage sent) {
-    Object key = sent.applicationProperties().get(REPLACE_KEY);
-    return key == null ? null : Ids.require(REPLACE_KEY, key.toString());
+        ReplaceKeys.chosenFor(sent));
   }
 
   /** AMQP has priorities up to 255, of which the higher ones count as 9. */

@@ -95,6 +95,7 @@ public record OutboundDelivery(
 
     OutboundDelivery build(MessageBody content, String token, long position) {
       hasOwnHeader = content.amqp() != null;
+      annotate(ReplaceKeys.RECEIVED, ReplaceKeys.shownIn(content));
       return build(AmqpBodies.sections(content, properties), token, position);
     }
 

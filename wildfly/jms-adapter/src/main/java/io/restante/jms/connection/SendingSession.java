@@ -25,6 +25,9 @@ import org.apache.qpid.jms.message.JmsMessage;
  */
 abstract class SendingSession extends JmsSession {
 
+  /** While a message has this annotation, its replace key is only received, and has no effect. */
+  private static final String RECEIVED_REPLACE_KEY = "x-opt-restante-received-replace-key";
+
   SendingSession(int mode) throws JMSException {
     super(SharedConnection.get(), SharedConnection.get().newSessionId(), mode);
   }
@@ -51,6 +54,10 @@ abstract class SendingSession extends JmsSession {
         && !replyTo.isTemporary()) {
       // Clients of AMQP and REST must find the resource, so it loses the prefix of Artemis.
       message.setJMSReplyTo(DestinationMapper.of(DestinationMapper.placeOf(replyTo)));
+    }
+    if (message instanceof JmsMessage own && !own.isReadOnlyProperties()) {
+      // The application has cleared the received properties, so it has set each one itself.
+      own.getFacade().removeTracingAnnotation(RECEIVED_REPLACE_KEY);
     }
     Destination named = producer.getDestination() == null ? destination : producer.getDestination();
     super.send(
