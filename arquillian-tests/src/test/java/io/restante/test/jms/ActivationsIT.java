@@ -59,6 +59,7 @@ class ActivationsIT {
   @ParameterizedTest
   @CsvSource({
     "maxSession=many, maxSession",
+    "destination=/mailboxes/receipts, cannot receive from a mailbox",
     "destinationType=jakarta.jms.Mailbox, destinationType",
     "messageSelector=region =, selector is malformed"
   })

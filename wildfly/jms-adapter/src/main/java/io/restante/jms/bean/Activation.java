@@ -24,6 +24,7 @@ public final class Activation implements ActivationSpec {
   private static final int DEFAULT_MAX_SESSION = 8;
   private static final int MAX_SESSION_LIMIT = 1_000;
   private static final Pattern WILDCARD = Pattern.compile("(^|[./])[#*]($|[.])");
+  private static final Pattern MAILBOX = Pattern.compile("/?(domains/[^/]+/)?mailboxes/.+");
   private static final Pattern LOCAL_FACTORY =
       Pattern.compile(
           "(java:)?/?(JmsXA|(restante/)?ConnectionFactory|(jboss|comp)/DefaultJMSConnectionFactory)");
@@ -131,6 +132,13 @@ public final class Activation implements ActivationSpec {
       throw invalid(
           "destinationLookup", "is missing. Name the queue or topic in it, or in destination");
     }
+    // Without a prefix, the name may still be that of a queue in JNDI.
+    if (looksLikeMailbox() && !(usesJndi() && destination().startsWith("mailboxes/"))) {
+      throw invalid(
+          isLookup() ? "destinationLookup" : "destination",
+          "is %s, but a message-driven bean cannot receive from a mailbox. Use the session bean Mailboxes, or name a queue or a topic"
+              .formatted(destination()));
+    }
     requireOneOf(
         "destinationType",
         "((jakarta|javax)[.]jms[.])?(Queue|Topic|Destination)",
@@ -198,6 +206,10 @@ public final class Activation implements ActivationSpec {
   /** Returns the JNDI name, the name or the address of the source. */
   String destination() {
     return values.getOrDefault("destinationLookup", values.get("destination"));
+  }
+
+  boolean looksLikeMailbox() {
+    return MAILBOX.matcher(destination()).matches();
   }
 
   boolean isLookup() {

@@ -89,11 +89,14 @@ final class DestinationLookup {
 
   /**
    * Returns the source that Artemis takes for a {@code destination} which is not bound: the last
-   * part of its name.
+   * part of its name. The last part of a mailbox would name a queue that nobody has meant.
    */
   Optional<Place> byLastPart() {
     String last = name.substring(name.lastIndexOf('/') + 1);
-    return activation.isLookup() || last.isEmpty() || last.startsWith("java:")
+    return activation.isLookup()
+            || activation.looksLikeMailbox()
+            || last.isEmpty()
+            || last.startsWith("java:")
         ? Optional.empty()
         : Optional.of(
             new Place(last, Objects.requireNonNullElse(activation.type(), Place.Kind.QUEUE)));

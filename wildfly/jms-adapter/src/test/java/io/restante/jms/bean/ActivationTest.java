@@ -32,6 +32,29 @@ class ActivationTest {
     assertThat(activation.slots()).isEqualTo(8);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/mailboxes/receipts",
+        "/domains/shop/mailboxes/receipts",
+        "domains/shop/mailboxes/receipts/"
+      })
+  void mailboxIsRefused(String address) {
+    activation.setDestination(address);
+
+    assertThatThrownBy(activation::validate).hasMessageContainingAll(address, "Mailboxes");
+  }
+
+  @Test
+  void nameThatJndiMayHaveIsNoMailboxUnlessJndiIsOff() throws Exception {
+    activation.setDestination("mailboxes/receipts");
+    activation.validate();
+
+    activation.setUseJNDI("false");
+
+    assertThatThrownBy(activation::validate).hasMessageContaining("mailbox");
+  }
+
   @Test
   void missingPropertiesAreNamed() {
     assertThatThrownBy(activation::validate).hasMessageContaining("destinationLookup is missing");
