@@ -144,6 +144,46 @@ class ConnectionsIT {
   }
 
   @Test
+  @Tag("slow")
+  void messageStaysUntilTheClientAcknowledgesIt() throws JMSException {
+    send("order");
+    try (JMSContext jms = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+      assertThat(jms.createConsumer(jms.createQueue(name)).receive(WAIT)).isNotNull();
+    }
+    assertThat(stored()).isOne();
+
+    try (JMSContext jms = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+      Message again = jms.createConsumer(jms.createQueue(name)).receive(WAIT);
+      assertThat(again.getJMSRedelivered()).isTrue();
+      again.acknowledge();
+    }
+    awaitStored(0);
+  }
+
+  @Test
+  @Tag("slow")
+  void laterTransactionAcknowledgesInPlaceOfTheClient() throws Exception {
+    send("order");
+    try (JMSContext jms = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+      JMSConsumer consumer = jms.createConsumer(jms.createQueue(name));
+      transaction.begin();
+      consumer.receive(WAIT).acknowledge();
+      transaction.rollback();
+      transaction.begin();
+      assertThat(consumer.receive(WAIT).getJMSRedelivered()).isTrue();
+      transaction.commit();
+    }
+
+    awaitStored(0);
+  }
+
+  @Test
+  void individualAcknowledgementOfArtemisIsRefused() {
+    assertThatThrownBy(() -> factory.createContext(101).close())
+        .hasMessageContaining("CLIENT_ACKNOWLEDGE");
+  }
+
+  @Test
   void replyComesThroughATemporaryQueueThatEndsWithItsConnection() throws JMSException {
     String temporary;
     try (JMSContext asker = factory.createContext();

@@ -114,7 +114,7 @@ record JmsUsageCheck(ServerConfiguration server) {
           problem(
               "INDIVIDUAL_ACKNOWLEDGE or PRE_ACKNOWLEDGE",
               "[.]create(\\w*Session|Context).*I[)]10[01]$",
-              "Restante refuses these modes. Use AUTO_ACKNOWLEDGE, or CLIENT_ACKNOWLEDGE on java:/restante/LocalConnectionFactory."),
+              "Restante refuses these modes. Use AUTO_ACKNOWLEDGE, or CLIENT_ACKNOWLEDGE."),
           problem(
               CALL + " with a user", "Factory[.]create\\w+[(]Ljava/lang/String;", NEEDS_PRINCIPAL),
           note(

@@ -158,7 +158,7 @@ final class ResourceDefinitions {
       report.note(
           where,
           subject + " without transactions",
-          "It ignores the mode of a session. For transacted sessions or CLIENT_ACKNOWLEDGE, add the property localTransactions=true.");
+          "It has no transacted sessions. For these, add the property localTransactions=true.");
     }
     if (Stream.of("maxPoolSize", "minPoolSize")
         .anyMatch(size -> factory.raw(spelling(factory, size)).isPresent())) {

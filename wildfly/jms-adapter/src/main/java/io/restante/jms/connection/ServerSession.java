@@ -57,7 +57,7 @@ final class ServerSession extends SendingSession {
     start();
   }
 
-  static boolean isManual(int mode) {
+  private static boolean isManual(int mode) {
     return mode == SESSION_TRANSACTED || mode == CLIENT_ACKNOWLEDGE;
   }
 
@@ -85,7 +85,7 @@ final class ServerSession extends SendingSession {
   void runAcknowledgement(JtaTransactions.Call acknowledgement) throws JMSException {
     if (mode == SESSION_TRANSACTED) {
       local.add(acknowledgement);
-    } else if (mode == CLIENT_ACKNOWLEDGE) {
+    } else if (mode == CLIENT_ACKNOWLEDGE && !owner.isInTransaction()) {
       local.addOrRestart(acknowledgement);
     } else {
       run(acknowledgement);

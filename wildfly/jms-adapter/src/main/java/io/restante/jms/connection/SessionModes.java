@@ -24,22 +24,32 @@ final class SessionModes {
     return mode == Session.SESSION_TRANSACTED ? Session.AUTO_ACKNOWLEDGE : mode;
   }
 
-  /** The specification lets the container ignore the mode. Without a transaction, that shows. */
+  /**
+   * Outside a transaction, the specification lets the container ignore the mode. Programs rely on
+   * that for a transacted session, and never commit its sends. A wish to acknowledge by hand is
+   * granted, because a message would otherwise be lost before it is processed.
+   */
   static int granted(int mode, Demarcation demarcation, boolean isInTransaction)
       throws JMSException {
-    boolean isLocal = demarcation == Demarcation.LOCAL;
     if (mode == Session.AUTO_ACKNOWLEDGE || mode == PRE_ACKNOWLEDGE || isInTransaction) {
       return Session.AUTO_ACKNOWLEDGE;
     }
-    if (mode == Session.DUPS_OK_ACKNOWLEDGE || (isLocal && ServerSession.isManual(mode))) {
+    if (mode == Session.DUPS_OK_ACKNOWLEDGE || mode == Session.CLIENT_ACKNOWLEDGE) {
       return mode;
     }
-    if (isLocal || !(ServerSession.isManual(mode) || mode == INDIVIDUAL_ACKNOWLEDGE)) {
-      throw new JMSException(mode + " is no session mode of JMS.", "VALIDATION_FAILED");
+    if (mode != Session.SESSION_TRANSACTED) {
+      throw new JMSException(
+          mode
+              + " is no session mode of JMS."
+              + (mode == INDIVIDUAL_ACKNOWLEDGE ? " Use CLIENT_ACKNOWLEDGE." : ""),
+          "VALIDATION_FAILED");
+    }
+    if (demarcation == Demarcation.LOCAL) {
+      return mode;
     }
     if (HAS_WARNED.compareAndSet(false, true)) {
       LOG.warn(
-          "An application asks for a transacted session or for CLIENT_ACKNOWLEDGE, outside a transaction of the container. The session uses AUTO_ACKNOWLEDGE, so each send and receive takes effect at once. java:/restante/LocalConnectionFactory has these modes.");
+          "An application asks for a transacted session outside a transaction of the container. The session uses AUTO_ACKNOWLEDGE, so each send and receive takes effect at once. java:/restante/LocalConnectionFactory has transacted sessions.");
     }
     return Session.AUTO_ACKNOWLEDGE;
   }
