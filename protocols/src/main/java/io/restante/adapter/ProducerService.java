@@ -131,10 +131,7 @@ class ProducerService {
       Caller caller, Address target, AmqpMessage sent, PublisherIdentity publisher) {
     InboundMessage item =
         InboundMessage.of(
-            target,
-            sent,
-            clock.instant(),
-            new InboundMessage.Sender(caller, publisher, true, targets));
+            target, sent, clock.instant(), new InboundMessage.Sender(caller, publisher, targets));
     if (item.message() != null) {
       return TransactedOperation.ofQueue(
           queues.sendAtCommit(caller, item.message(), item.hasDuplicateId()),

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param tlsPort the port for TLS, or 0 for none
  * @param withoutLogin the most connections of one address that have not logged in
  * @param memory the most bytes of messages that the node holds for its connections
- * @param strictIds whether client ids, subscription names and duplicate ids follow JMS and Artemis
+ * @param strictIds whether each connection claims its client id, and a subscription has one topic
  * @param autoCreate whether a client creates a missing queue or topic if it may manage it
  */
 public record AmqpConfig(

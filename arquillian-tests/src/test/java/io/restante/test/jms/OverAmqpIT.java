@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import jakarta.jms.JMSConsumer;
@@ -84,7 +85,7 @@ class OverAmqpIT extends JmsFeaturesContract {
   }
 
   @Test
-  void withoutStrictIdsClientsShareAnIdAndDuplicateIdsHaveNoEffect() {
+  void producersMayShareAClientIdAndADuplicateIdIsStoredOnce() {
     try (JMSContext first = connect(name);
         JMSContext second = connect(name)) {
       Queue queue = queue(first);
@@ -92,7 +93,40 @@ class OverAmqpIT extends JmsFeaturesContract {
       second.createProducer().setProperty("_AMQ_DUPL_ID", "once").send(queue, "text");
     }
 
-    assertThat(messages()).hasSize(2);
+    assertThat(messages()).hasSize(1);
+  }
+
+  @Test
+  void secondConnectionOfAClientCannotSplitItsDurableSubscription() throws JMSException {
+    try (JMSContext second = connect(name)) {
+      Topic topic = topic(second);
+      try (JMSContext first = connect(name)) {
+        first.createDurableConsumer(topic, "billing").close();
+        first.createDurableConsumer(topic, "billing");
+
+        assertThatThrownBy(() -> second.createDurableConsumer(topic, "billing"))
+            .hasMessageContaining("client id");
+        first.createSharedDurableConsumer(topic, "shared");
+        second.createSharedDurableConsumer(topic, "shared");
+      }
+      second.createProducer().send(topic, "event");
+
+      assertThat(next(second.createDurableConsumer(topic, "billing"))).isEqualTo("event");
+    }
+  }
+
+  @Test
+  void clientIdOfAnotherDomainIsNoConflict() throws JMSException {
+    String other = "/domains/" + TestDomain.newDomain(admin()).domain() + "/topics/news";
+    admin().put(other, Map.of()).expect(201);
+    try (JMSContext first = connect(name);
+        JMSContext second = connect(name)) {
+      first.createDurableConsumer(topic(first), "billing");
+      JMSConsumer consumer = second.createDurableConsumer(second.createTopic(other), "billing");
+      second.createProducer().send(second.createTopic(other), "event");
+
+      assertThat(next(consumer)).isEqualTo("event");
+    }
   }
 
   @Test

@@ -16,8 +16,10 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -70,6 +72,7 @@ public final class AmqpConnection implements PeerConnection {
   private final StallDetector stallDetector;
   private final TickTimer timer;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final Set<String> clientClaims = new HashSet<>();
   private final Instant openedAt;
   private final long begun;
 
@@ -386,6 +389,13 @@ public final class AmqpConnection implements PeerConnection {
         : Optional.empty();
   }
 
+  @Override
+  public void claimClientIdIn(String domain) {
+    if (!shared().config().strictIds()) {
+      clientClaims.add(nodeServices.clientIds().claimIn(domain, engine.clientId(), id));
+    }
+  }
+
   private void admit() {
     state = State.OPEN;
     memory.loggedIn(countedFor);
@@ -452,6 +462,7 @@ public final class AmqpConnection implements PeerConnection {
             if (owner() != null) {
               // Before the answer, so that the client can connect again at once.
               nodeServices.clientIds().release(engine.clientId(), id);
+              clientClaims.forEach(name -> nodeServices.clientIds().release(name, id));
               engine.close(error);
             }
             write();

@@ -142,9 +142,7 @@ public class AmqpNode {
             closed -> connections.remove(closed.id()));
     if (config.isOn()) {
       var unused = timers.scheduleWithFixedDelay(this::noticeSuspension, 1, 1, TimeUnit.SECONDS);
-    }
-    if (config.strictIds()) {
-      var unused = timers.scheduleWithFixedDelay(this::sweepClientIds, 10, 10, TimeUnit.SECONDS);
+      unused = timers.scheduleWithFixedDelay(this::sweepClientIds, 10, 10, TimeUnit.SECONDS);
     }
   }
 

@@ -27,6 +27,14 @@ public interface PeerConnection extends LeaseOwner {
   /** Returns the product and the version that the client has named, or null. */
   String client();
 
+  /**
+   * Makes this the only connection with its client id that has unshared durable subscriptions in a
+   * domain, until it ends.
+   *
+   * @throws io.restante.error.RestanteException CONFLICT if another connection has this claim
+   */
+  void claimClientIdIn(String domain);
+
   /** Closes the connection. Its unsettled messages are treated as after a break. */
   void fail(ErrorCondition error);
 

@@ -204,8 +204,7 @@ final class ProducerLink extends IncomingLink {
         named,
         sent,
         node.clock().instant(),
-        new InboundMessage.Sender(
-            peer.owner(), publisher, node.config().strictIds(), node.targets()));
+        new InboundMessage.Sender(peer.owner(), publisher, node.targets()));
   }
 
   private Address target(AmqpMessage sent) {

@@ -108,6 +108,11 @@ final class SubscriptionLinks {
                     : GroupSettings.DEFAULT);
     // A link that is refused must change nothing, so the feed is opened first.
     MessageFeed feed = open(request, group);
+    Source wanted = (Source) sender.getRemoteSource();
+    if (subscription.clientId() != null
+        && !TerminusFields.has(wanted.getCapabilities(), TerminusFields.SHARED)) {
+      peer.claimClientIdIn(group.domain());
+    }
     subscribers.announce(sender, group);
     subscribers.replaceSelector(peer.caller(), subscription, group);
     if (peer.shared().config().strictIds()) {

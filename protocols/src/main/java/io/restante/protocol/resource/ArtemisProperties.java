@@ -34,13 +34,10 @@ record ArtemisProperties(String id, long deliveryTime) {
           "_AMQ_ACTUAL_EXPIRY");
 
   /** Reads the properties, and warns once of each that has no effect. */
-  static ArtemisProperties of(AmqpMessage sent, boolean strictIds, boolean isForQueue) {
+  static ArtemisProperties of(AmqpMessage sent, boolean isForQueue) {
     Map<?, ?> properties = sent.applicationProperties();
     for (Object key : properties.keySet()) {
-      if (DUPLICATE_ID.equals(key) && !strictIds) {
-        WarningOnce.log(
-            "An AMQP client sends _AMQ_DUPL_ID, which has no effect. To let it identify messages, set restante.amqp.strict-ids.");
-      } else if (key instanceof String name
+      if (key instanceof String name
           && name.startsWith(PREFIX)
           && !KNOWN.contains(name)
           && !(isForQueue && name.equals(AmqpMessage.LAST_VALUE))) {
@@ -50,7 +47,7 @@ record ArtemisProperties(String id, long deliveryTime) {
       }
     }
     return new ArtemisProperties(
-        strictIds ? id(properties.get(DUPLICATE_ID)) : null, time(properties.get(DELIVERY_TIME)));
+        id(properties.get(DUPLICATE_ID)), time(properties.get(DELIVERY_TIME)));
   }
 
   private static String id(Object value) {

@@ -49,13 +49,8 @@ public record InboundMessage(
   private static final Symbol DELIVERY_TIME = Symbol.valueOf("x-opt-delivery-time");
   private static final Symbol DELIVERY_DELAY = Symbol.valueOf("x-opt-delivery-delay");
 
-  /**
-   * The connection that has sent a message.
-   *
-   * @param hasStrictIds whether {@code _AMQ_DUPL_ID} is the id of its messages
-   */
-  public record Sender(
-      Caller caller, PublisherIdentity publisher, boolean hasStrictIds, SendTargets targets) {}
+  /** The connection that has sent a message. */
+  public record Sender(Caller caller, PublisherIdentity publisher, SendTargets targets) {}
 
   /**
    * Converts a message. A delayed event becomes a message for the queue in which it waits.
@@ -64,8 +59,7 @@ public record InboundMessage(
    * @throws io.restante.error.RestanteException if its target cannot take it
    */
   public static InboundMessage of(Address target, AmqpMessage sent, Instant now, Sender sender) {
-    ArtemisProperties artemis =
-        ArtemisProperties.of(sent, sender.hasStrictIds(), target instanceof QueueAddress);
+    ArtemisProperties artemis = ArtemisProperties.of(sent, target instanceof QueueAddress);
     String id = artemis.id() == null ? id(sent) : artemis.id();
     Instant notBefore = notBefore(sent, artemis, now);
     String to = sent.properties().getTo();
@@ -78,7 +72,9 @@ public record InboundMessage(
     }
     if (sent.applicationProperties().containsKey(ReplaceKeys.PROPERTY)) {
       WarningOnce.log(
-          "Only a queue replaces messages. Topics and mailboxes ignore " + ReplaceKeys.PROPERTY + ".");
+          "Only a queue replaces messages. Topics and mailboxes ignore "
+              + ReplaceKeys.PROPERTY
+              + ".");
     }
     if (target instanceof TopicAddress topic) {
       OutgoingEvent event = EventContent.ofAmqp(topic, id, sender.publisher().mark(sent));

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("JavaUtilDate") // The encoder's type for times.
 class InboundMessageTest {
   private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
-  private static final InboundMessage.Sender SENDER =
-      new InboundMessage.Sender(null, null, false, null);
+  private static final InboundMessage.Sender SENDER = new InboundMessage.Sender(null, null, null);
 
   @ParameterizedTest
   @ValueSource(longs = {Long.MAX_VALUE, Long.MAX_VALUE - 60_000, Long.MAX_VALUE / 2})
