@@ -110,12 +110,16 @@ class ConsumerService {
    * @param isNew whether the subscription takes the selector, and loses its groups of other topics
    */
   MessageFeed subscribe(
-      Object consumer, Caller caller, NamedSubscription subscription, boolean isNew) {
+      Object consumer,
+      Caller caller,
+      FeedRequest request,
+      NamedSubscription subscription,
+      boolean isNew) {
     if (isNew) {
       subscribers.requireNoOtherTopic(subscription);
     }
     GroupAddress group = subscribers.subscribe(caller, subscription, topic -> JmsPolicies.GROUP);
-    MessageFeed feed = open(caller, new FeedRequest(group, null, false, false), false);
+    MessageFeed feed = open(caller, request.ofGroup(group), false);
     subscribers.announce(consumer, group);
     if (isNew) {
       subscribers.replaceSelector(caller, subscription, group);
@@ -125,12 +129,14 @@ class ConsumerService {
   }
 
   /** Opens the temporary group of a subscription that is not durable. */
-  MessageFeed join(Caller caller, GroupAddress group, String selector, UUID consumerId) {
+  MessageFeed join(Caller caller, FeedRequest request, GroupAddress group, UUID consumerId) {
     applications.require(caller, Capability.TOPIC_READ, group.topic());
     applications.require(caller, Capability.GROUP_MANAGE, group);
     applications.require(caller, Capability.GROUP_CONSUME, group);
-    temporary.join(caller, group, selector, consumerId);
-    return open(caller, new FeedRequest(group, null, false, false), false);
+    // A refused consumer must leave no group behind.
+    feeds.requireContent(caller, request);
+    temporary.join(caller, group, request.selectorText(), consumerId);
+    return open(caller, request.ofGroup(group), false);
   }
 
   void unsubscribe(Caller caller, String clientId, String name) {

@@ -21,6 +21,7 @@ import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.FeedRequest;
 import io.restante.protocol.resource.MessageFeed;
+import io.restante.protocol.resource.SourceName;
 import io.restante.protocol.resource.TemporaryResources;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicAddress;
@@ -248,12 +249,14 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   private ConsumerSource.OpenedFeed opening(Caller caller, SourceRequest request) {
     ConsumerService sources = services.sources();
     boolean isTemporary = request.place().kind().isTemporary();
+    SourceName name = SourceName.of(request.place().name());
     FeedRequest wanted =
         new FeedRequest(
-            addressOf(request.place()),
+            DestinationResources.addressOf(name.address(), request.place().kind().isTopic()),
             Selector.parseForJms(request.selector()).orElse(null),
             request.browses(),
-            false);
+            false,
+            name.complete());
     if (!(wanted.source() instanceof TopicAddress topic) || request.browses()) {
       return new ConsumerSource.OpenedFeed(
           request.user(), caller, sources.open(caller, wanted, isTemporary), false, () -> {});
@@ -262,18 +265,19 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
     SourceRequest.Named named = request.subscription();
     if (named == null) {
       GroupAddress own = new GroupAddress(topic, TemporaryResource.PREFIX + request.consumerId());
-      MessageFeed feed = sources.join(caller, own, wanted.selectorText(), request.consumerId());
+      MessageFeed feed = sources.join(caller, wanted, own, request.consumerId());
       return new ConsumerSource.OpenedFeed(request.user(), caller, feed, true, () -> {});
     }
     return opening(
         caller,
         request,
+        wanted,
         new NamedSubscription(
             topic, named.clientId(), named.name(), wanted.selectorText(), named.isDurable()));
   }
 
   private ConsumerSource.OpenedFeed opening(
-      Caller caller, SourceRequest request, NamedSubscription subscription) {
+      Caller caller, SourceRequest request, FeedRequest wanted, NamedSubscription subscription) {
     ConsumerService sources = services.sources();
     Object consumer = new Object();
     sources.enter(consumer, subscription, request.subscription().isShared());
@@ -281,12 +285,8 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
     try {
       MessageFeed feed =
           subscription.isDurable()
-              ? sources.subscribe(consumer, caller, subscription, request.isNew())
-              : sources.join(
-                  caller,
-                  subscription.temporaryGroup(),
-                  subscription.selector(),
-                  request.consumerId());
+              ? sources.subscribe(consumer, caller, wanted, subscription, request.isNew())
+              : sources.join(caller, wanted, subscription.temporaryGroup(), request.consumerId());
       return new ConsumerSource.OpenedFeed(
           request.user(), caller, feed, !subscription.isDurable(), leave);
     } catch (RuntimeException refused) {
@@ -344,7 +344,7 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
     return Registry.beans().stream()
         .map(BeanState::place)
         .filter(place -> place != null && place.kind() == Place.Kind.QUEUE)
-        .map(Place::name)
+        .map(place -> SourceName.of(place.name()).address())
         .collect(Collectors.toSet());
   }
 }

@@ -11,11 +11,13 @@ import io.restante.test.queue.RestQueue;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.ResourceAllocationRuntimeException;
+import jakarta.jms.Topic;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.Arrays;
 import java.util.List;
@@ -202,7 +204,11 @@ class JmsTrafficIT {
           .send(orders, order)
           .send(orders, order);
 
-      JMSConsumer consumer = plain.createConsumer(orders);
+      assertThatThrownBy(() -> plain.createConsumer(orders))
+          .isInstanceOf(JMSSecurityRuntimeException.class)
+          .hasMessageContaining("protected:read");
+      JMSConsumer consumer =
+          plain.createConsumer(plain.createQueue(queue.name() + "?complete=false"));
       Message redacted = Jms.next(consumer);
       assertThat(redacted.getBody(String.class)).isEqualTo("{\"item\":\"lamp\"}");
       assertThat(redacted.propertyExists("secret")).isFalse();
@@ -211,6 +217,37 @@ class JmsTrafficIT {
       Message whole = Jms.next(privileged.createConsumer(orders));
       assertThat(List.of(((MapMessage) whole).getString("card"), whole.getStringProperty("secret")))
           .containsOnly("4711");
+    }
+  }
+
+  @Test
+  void subscriberWithoutTheGrantGetsNoEventUnlessItAcceptsRedactedOnes() throws JMSException {
+    String path = "/domains/" + domain.domain() + "/topics/payments";
+    domain.admin().put(path, Map.of()).expect(201);
+    String trusted = domain.principalWith("admin", "protected:write").token();
+    try (JMSContext jms = Jms.connect(domain, JMSContext.AUTO_ACKNOWLEDGE);
+        JMSContext shop = Jms.factory(Jms.Transport.TCP, domain, trusted).createContext()) {
+      Topic topic = jms.createTopic("payments");
+      Topic redacted = jms.createTopic("payments?complete=false");
+      JMSConsumer earlier = jms.createConsumer(topic);
+      domain.admin().put(path, Map.of("protected", Map.of("fields", List.of("/card")))).expect(200);
+      assertThatThrownBy(() -> jms.createConsumer(topic)).hasMessageContaining("protected:read");
+      assertThatThrownBy(() -> jms.createSharedDurableConsumer(topic, "billing"))
+          .hasMessageContaining("protected:read");
+      List<JMSConsumer> willing =
+          List.of(
+              jms.createConsumer(redacted), jms.createSharedDurableConsumer(redacted, "counting"));
+
+      shop.createProducer().send(topic, Map.<String, Object>of("card", "4711"));
+
+      for (JMSConsumer consumer : willing) {
+        assertThat(Jms.nextText(consumer)).isEqualTo("{}");
+      }
+      await()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> assertThat(earlier.receiveNoWait()).isNull())
+                      .isInstanceOf(JMSRuntimeException.class));
     }
   }
 

@@ -86,6 +86,39 @@ class ActivationsIT {
     assertThat(application.rows()).containsExactly(text);
   }
 
+  @Test
+  void messageWithProtectedPartsWaitsUntilItsBeanHasTheGrant() {
+    TestDomain domain = TestDomain.newDomain(admin);
+    TestPrincipal principal = domain.principalWith("queue:consume");
+    String user = admin.get("/principals/" + principal.id()).expect(200).text("name");
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    application.bean("destination=" + queue.path(), "user=" + user).deploy();
+    String text = application.text("complete");
+
+    queue.put(Map.of("protected", Map.of("headers", List.of("pin")))).expect(200);
+    queue.enqueue(text, Application.body(text)).expect(201);
+
+    patiently()
+        .until(() -> application.listed().has("lastError") || !application.calls().isEmpty());
+    assertThat(application.listed().path("lastError").asText()).contains("protected:read");
+    assertThat(queue.state(text)).isEqualTo("READY");
+    domain.replaceGrants(
+        principal, domain.grant("queue:consume", "*"), domain.grant("protected:read", "*"));
+    patiently().until(() -> queue.state(text).equals("ACKED"));
+    assertThat(application.calls()).containsExactly(text + " attempt 1");
+  }
+
+  @Test
+  void beanThatAcceptsRedactedMessagesNeedsNoGrant() {
+    application.source().put(Map.of("protected", Map.of("headers", List.of("pin")))).expect(201);
+    application.bean("destination=" + application.name() + "?complete=false").deploy();
+
+    String text = application.send("redacted");
+
+    application.awaitState(text, "ACKED");
+    assertThat(application.rows()).containsExactly(text);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "destination=news.#, no wildcards",

@@ -10,6 +10,7 @@ import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.FeedRequest;
 import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.SendTargets;
+import io.restante.protocol.resource.SourceName;
 import io.restante.queue.QueueAddress;
 import io.restante.topic.TopicAddress;
 import java.util.Objects;
@@ -96,6 +97,7 @@ final class LinkFactory {
     }
     return open(
         wanted,
+        wanted.getAddress(),
         answer,
         target -> {
           SendTargets targets = peer.shared().targets();
@@ -115,14 +117,21 @@ final class LinkFactory {
     Source answer = new Source();
     answer.setFilter(
         selector == null && !TerminusFields.hasNoLocal(wanted) ? null : wanted.getFilter());
+    SourceName name = SourceName.of(wanted.getAddress());
     return open(
         wanted,
+        name.address(),
         answer,
         source -> {
           boolean isTopic = source instanceof TopicAddress;
           boolean browses = browses(wanted, source);
           FeedRequest request =
-              new FeedRequest(source, withoutLocal(sender, source, selector), browses, showsTokens);
+              new FeedRequest(
+                  source,
+                  withoutLocal(sender, source, selector),
+                  browses,
+                  showsTokens,
+                  name.complete());
           peer.createIfMissing(
               source,
               isTopic
@@ -193,7 +202,8 @@ final class LinkFactory {
   /**
    * Opens a link to the resource of a terminus. A dynamic terminus gets a temporary queue or topic.
    */
-  private AmqpLink open(Terminus wanted, Terminus answer, Function<Address, AmqpLink> link) {
+  private AmqpLink open(
+      Terminus wanted, String address, Terminus answer, Function<Address, AmqpLink> link) {
     TerminusFields.requireValid(wanted);
     answer.setCapabilities(wanted.getCapabilities());
     if (wanted.getDynamic()) {
@@ -210,7 +220,7 @@ final class LinkFactory {
     }
     answer.setAddress(wanted.getAddress());
     try {
-      Address resource = peer.resourceAt(wanted.getAddress(), TerminusFields.isTopic(wanted));
+      Address resource = peer.resourceAt(address, TerminusFields.isTopic(wanted));
       subscriptions.noteUseOf(resource);
       return link.apply(resource);
     } catch (RestanteException refusal) {

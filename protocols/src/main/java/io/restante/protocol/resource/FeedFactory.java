@@ -2,6 +2,7 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
+import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.notification.ArrivalNotifier;
 import io.restante.engine.notification.LargeReceiveRetry;
 import io.restante.identifier.Address;
@@ -22,6 +23,7 @@ import io.restante.topic.group.GroupService;
 import io.restante.topic.service.TopicReader;
 import io.restante.topic.service.TopicService;
 import io.restante.topic.store.TopicDirectory;
+import io.restante.topic.store.TopicEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -48,6 +50,7 @@ public class FeedFactory {
   @Inject private EnvelopeReader mail;
   @Inject private ArrivalNotifier arrivals;
   @Inject private TransactionRetry retry;
+  @Inject private ProtectedContent protectedContent;
   @Inject private Clock clock;
 
   /** What the feeds use. */
@@ -63,18 +66,31 @@ public class FeedFactory {
       EnvelopeService envelopes,
       EnvelopeReader mail,
       ArrivalNotifier arrivals,
+      ProtectedContent protectedContent,
       Clock clock) {}
 
   /** Opens a source, if it exists and the caller may receive from it. */
   public MessageFeed open(Caller caller, FeedRequest request) {
     Services services =
         new Services(
-            this, queues, selected, browsers, large, retry, topics, events, envelopes, mail,
-            arrivals, clock);
+            this,
+            queues,
+            selected,
+            browsers,
+            large,
+            retry,
+            topics,
+            events,
+            envelopes,
+            mail,
+            arrivals,
+            protectedContent,
+            clock);
     Address source = request.source();
     if (source instanceof TopicAddress topic) {
-      return new TopicFeed(
-          services, topics.requireReaderOfCurrent(caller, topic), request.selector());
+      TopicEntry entry = topics.requireReaderOfCurrent(caller, topic);
+      requireContent(caller, request);
+      return new TopicFeed(services, entry, request);
     }
     if (source instanceof MailboxAddress mailbox) {
       if (request.selector() != null) {
@@ -91,13 +107,34 @@ public class FeedFactory {
     MessageFeed feed =
         source instanceof QueueAddress queue
             ? new QueueFeed(services, queue, request)
-            : new GroupFeed(groups, (GroupAddress) source, request.showsTokens(), clock);
+            : new GroupFeed(groups, (GroupAddress) source, request, clock);
     access.require(caller, feed.capability(), source);
     feed.readSettings();
+    requireContent(caller, request);
     if (request.selector() != null) {
       requireSelectable(request);
     }
     return feed;
+  }
+
+  /**
+   * Requires the grant for the protected parts of a queue, a topic or a group, if the receiver
+   * needs complete messages. Each receive checks it again. Check the grant for the source first,
+   * because this refusal shows that the source exists.
+   */
+  public void requireContent(Caller caller, FeedRequest request) {
+    if (!request.complete()) {
+      return;
+    }
+    if (request.source() instanceof QueueAddress queue) {
+      protectedContent.requireReader(caller, queue, queueDirectory.require(queue).protection());
+    } else {
+      TopicAddress topic =
+          request.source() instanceof GroupAddress group
+              ? group.topic()
+              : (TopicAddress) request.source();
+      protectedContent.requireReader(caller, topic, topicDirectory.require(topic).protection());
+    }
   }
 
   /** See {@link ArrivalNotifier#idleWait}. */

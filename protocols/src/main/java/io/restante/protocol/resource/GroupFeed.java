@@ -29,8 +29,8 @@ final class GroupFeed extends LeasedFeed {
   private final GroupAddress group;
   private final Clock clock;
 
-  GroupFeed(GroupService groups, GroupAddress group, boolean showsTokens, Clock clock) {
-    super(showsTokens);
+  GroupFeed(GroupService groups, GroupAddress group, FeedRequest request, Clock clock) {
+    super(request);
     this.groups = groups;
     this.group = group;
     this.clock = clock;

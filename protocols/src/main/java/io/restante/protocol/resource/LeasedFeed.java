@@ -12,13 +12,12 @@ abstract class LeasedFeed implements MessageFeed {
   private static final int LEASE_SECONDS = 60;
 
   private final boolean showsTokens;
+  private final boolean complete;
   private Duration lease;
 
-  /**
-   * @param showsTokens whether the receiver wants the delivery tokens
-   */
-  LeasedFeed(boolean showsTokens) {
-    this.showsTokens = showsTokens;
+  LeasedFeed(FeedRequest request) {
+    this.showsTokens = request.showsTokens();
+    this.complete = request.complete();
   }
 
   abstract int maxLeaseSeconds();
@@ -34,7 +33,9 @@ abstract class LeasedFeed implements MessageFeed {
   }
 
   final ReceiveRequest request(int messages) {
-    return new ReceiveRequest(null, messages, PAGE_BYTES, lease).allowingLarger();
+    return new ReceiveRequest(null, messages, PAGE_BYTES, lease)
+        .withComplete(complete)
+        .allowingLarger();
   }
 
   /** Returns the token for the annotation of a message, or null. */

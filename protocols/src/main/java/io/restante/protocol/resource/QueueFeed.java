@@ -34,7 +34,7 @@ final class QueueFeed extends LeasedFeed {
   private ConsumerIdleState idleState = new ConsumerIdleState();
 
   QueueFeed(FeedFactory.Services services, QueueAddress queue, FeedRequest request) {
-    super(request.showsTokens());
+    super(request);
     this.selection =
         request.selector() == null ? null : new SelectorSearchState(request.selector());
     this.services = services;

@@ -39,12 +39,15 @@ final class TopicFeed extends CursorFeed {
   /** Null for all events. */
   private final Selector selector;
 
+  private final boolean complete;
+
   /** The next attempt of each event that comes again, by its position. */
   private final NavigableMap<Long, Integer> repeated = new TreeMap<>();
 
-  TopicFeed(FeedFactory.Services services, TopicEntry entry, Selector selector) {
+  TopicFeed(FeedFactory.Services services, TopicEntry entry, FeedRequest request) {
     super(services, entry.resource(), services.events().lastPosition(entry));
-    this.selector = selector;
+    this.selector = request.selector();
+    this.complete = request.complete();
     this.topic = entry.address();
   }
 
@@ -128,7 +131,7 @@ final class TopicFeed extends CursorFeed {
                 });
     Instant now = services.clock().instant();
     List<OutboundDelivery> events =
-        services.topics().shownTo(caller, entry, page.events()).stream()
+        shownTo(caller, entry, page.events()).stream()
             .filter(this::selects)
             .map(
                 event ->
@@ -141,6 +144,15 @@ final class TopicFeed extends CursorFeed {
             .filter(event -> !event.isExpired(now))
             .toList();
     return new Page(events, page.position(), page.hasMore(), page.lastPosition() + 1, needed.get());
+  }
+
+  private List<PublishedEvent> shownTo(
+      Caller caller, TopicEntry entry, List<PublishedEvent> events) {
+    if (!complete) {
+      return services.topics().shownTo(caller, entry, events);
+    }
+    services.protectedContent().requireReader(caller, topic, entry.protection());
+    return events;
   }
 
   /** The event is as the caller gets it, so it has no header that is hidden from the caller. */

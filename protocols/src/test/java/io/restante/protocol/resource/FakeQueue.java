@@ -193,7 +193,7 @@ public final class FakeQueue {
   /** Calls its client in the same order as {@code QueueService}. */
   private final class Source extends LeasedFeed {
     Source(boolean showsTokens) {
-      super(showsTokens);
+      super(new FeedRequest(address, null, false, showsTokens, true));
     }
 
     @Override
