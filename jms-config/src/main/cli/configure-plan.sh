@@ -70,6 +70,8 @@ choose_scripts() {
     *) ! { fits_server "$script" && is_wanted "$script"; } || scripts="$scripts $script" ;;
     esac
   done
+  # The repetition of an interrupted switch must still count as a new one.
+  scripts=$(echo "$scripts" | sed 's/\(93-default-jms.cli\) \(94-local-jms.cli\)/\2 \1/')
   if $shared && [ "$action" != undo ] && [ -n "${RESTANTE_TLS_KEYSTORE-}" ]; then
     note "Warning: RESTANTE_TLS_KEYSTORE has no effect, because a shared server keeps its certificate."
   fi
@@ -102,8 +104,25 @@ is_wanted() {
   93-default-jms.cli)
     switches_jms RESTANTE_DEFAULT_JMS "${RESTANTE_DEFAULT_JMS-}" pooled-connection-factory=activemq-ra
     ;;
-  94-local-jms.cli) switches_jms RESTANTE_LOCAL_JMS "${RESTANTE_LOCAL_JMS-}" connection-factory=InVmConnectionFactory ;;
+  94-local-jms.cli) wants_local_jms ;;
   esac
+}
+
+# A producer on a java:/ConnectionFactory of Artemis would fill a queue that no MDB reads, so a new switch includes this
+# factory. After an earlier switch, Artemis may have messages for its consumers, so the operator decides.
+wants_local_jms() {
+  if [ -n "${RESTANTE_LOCAL_JMS-}" ]; then
+    switches_jms RESTANTE_LOCAL_JMS "$RESTANTE_LOCAL_JMS" connection-factory=InVmConnectionFactory
+    return
+  fi
+  factory=messaging-activemq/server=default/connection-factory=InVmConnectionFactory
+  has_subsystem "$factory/entry=java:/ConnectionFactory" || return 1
+  if has_subsystem naming/bindings/lookup=java:/JmsXA; then
+    note "java:/ConnectionFactory stays on Artemis, where no MDB of Restante gets its messages." \
+      "Set RESTANTE_LOCAL_JMS=true to switch it too, or false to keep it."
+    return 1
+  fi
+  case $scripts in *93-default-jms.cli*) ;; *) return 1 ;; esac
 }
 
 # switches_jms VARIABLE VALUE FACTORY: tells whether the variable asks for the JNDI names of a factory of Artemis.

@@ -28,7 +28,7 @@ These variables add a step to "apply":
   RESTANTE_TLS_KEYSTORE=FILE   HTTPS with your certificate
   RESTANTE_OTLP_ENDPOINT=URL   traces
   RESTANTE_DEFAULT_JMS=true    Restante as the default for Jakarta Messaging
-  RESTANTE_LOCAL_JMS=true      java:/ConnectionFactory for Restante
+  RESTANTE_LOCAL_JMS=true      java:/ConnectionFactory for Restante. A new switch includes it, unless this is false
 END
 }
 

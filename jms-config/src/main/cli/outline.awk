@@ -1,6 +1,7 @@
 # Part of configure.sh: prints the path of each element of a configuration of WildFly, one in a line, such as
 #   /server/profile/subsystem=undertow/server=default-server
-# The profile of a server group, and the profiles that a profile includes, appear as children.
+# These appear as children: the profile of a server group, the profiles that a profile includes, and the JNDI names of a
+# connection factory.
 
 BEGIN { RS = "<" }
 
@@ -36,6 +37,8 @@ NR == 1 || /^[?!]/ { next }
   path = parents[depth + 0] "/" tag (name == "" ? "" : "=" name)
   print path
   if (tag == "server-group") print path "/profile=" attribute("profile")
+  if (tag == "connection-factory")
+    for (i = split(attribute("entries"), entries, " "); i; i--) print path "/entry=" entries[i]
   if (tag == "profile")
     for (i = split(attribute("includes"), included, " "); i; i--) print path "/includes=" included[i]
   if ($0 !~ /\/> *$/) parents[++depth] = path

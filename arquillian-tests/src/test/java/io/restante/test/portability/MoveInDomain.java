@@ -99,7 +99,7 @@ final class MoveInDomain {
 
   void switchToRestante() throws IOException {
     machine.cli(steps.blockWith("stop-servers"));
-    machine.run("export RESTANTE_LOCAL_JMS=true\n" + steps.blockWith("configure.sh apply"));
+    machine.run(steps.blockWith("configure.sh apply"));
     startServers();
     Files.writeString(file("jboss-ejb3.xml"), guide.blockWith("<jboss:ejb-jar"));
     machine.run(guide.blockWith("add --name=backlog"));

@@ -16,7 +16,7 @@ record ServerConfiguration(
   static final String STAYS_ON_ARTEMIS =
       "This factory stays with Artemis, so no bean gets its messages. Use java:/JmsXA or an injected JMSContext. For sessions that ignore JTA, use java:/restante/LocalConnectionFactory.";
   static final String NEEDS_LOCAL_JMS =
-      "Set RESTANTE_LOCAL_JMS=true, or this factory stays with Artemis, and no bean gets its messages. On Restante, it refuses setMessageListener.";
+      "The switch gives this factory to Restante, where it refuses setMessageListener. With RESTANTE_LOCAL_JMS=false, or if you move one application at a time, it stays with Artemis, and no bean gets its messages.";
   static final String SECOND_RESOURCE =
       "Leave it as it is. In a transaction with messages of Restante, it is a second resource. That transaction then needs an XA datasource with the table of decisions.";
   static final String NO_SELECTOR =

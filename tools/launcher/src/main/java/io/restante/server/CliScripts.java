@@ -82,9 +82,18 @@ final class CliScripts {
 
   private CliScripts() {}
 
-  /** Returns true if the variables switch an optional script on. */
-  static boolean isOn(String script, Map<String, String> variables) {
+  /**
+   * Returns true if the variables switch an optional script on. Without its own variable, {@link
+   * #LOCAL_JMS} is a part of a new switch to Restante, as in {@code configure.sh}.
+   *
+   * @param applied the scripts that the configuration already has
+   */
+  static boolean isOn(String script, Map<String, String> variables, List<String> applied) {
     String variable = SWITCHES.get(script);
+    if (script.equals(LOCAL_JMS) && variables.getOrDefault(variable, "").isBlank()) {
+      return isOn(DEFAULT_JMS, variables, applied)
+          && (applied.contains(LOCAL_JMS) || !applied.contains(DEFAULT_JMS));
+    }
     return OF_JMS.contains(script)
         ? NodeVariables.isOn(variables, variable)
         : !variables.getOrDefault(variable, "").isBlank();

@@ -41,7 +41,7 @@ record KeptConfiguration(WildFlyHome home, Path base) {
       scripts.addAll(CliScripts.PACKED);
     }
     for (String script : CliScripts.OPTIONAL) {
-      if (CliScripts.isOn(script, variables)) {
+      if (CliScripts.isOn(script, variables, applied)) {
         wanted.add(script);
         if (upgrade || !applied.contains(script)) {
           scripts.add(script);

@@ -3,6 +3,7 @@ package io.restante.server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -146,7 +147,7 @@ public final class RunRestante {
                         AUTO_CREATE, Boolean.toString(Files.exists(file(AUTO_CREATE_FILE)))))
             .environment(Unlimited.forValidCallers());
     for (String script : CliScripts.OF_JMS) {
-      if (CliScripts.isOn(script, System.getenv())) {
+      if (CliScripts.isOn(script, System.getenv(), List.of())) {
         builder.alsoConfiguredBy(script);
       }
     }

@@ -52,6 +52,30 @@ class ConfigureScriptIT {
   }
 
   @Test
+  void onlyANewSwitchIncludesThePlainFactoryByItself() throws IOException {
+    String plain = "value=\"java:/artemis/ConnectionFactory\"";
+    assertThat(server.configure("print")).doesNotContain(plain);
+    server.environment.put("RESTANTE_DEFAULT_JMS", "true");
+    assertThat(server.configure("print"))
+        .containsSubsequence(plain, "value=\"java:/artemis/JmsXA\"");
+
+    write(original.replace("entries=\"java:/ConnectionFactory\"", "entries=\"java:/Own\""));
+    assertThat(server.configure("print")).doesNotContain(plain);
+
+    write(
+        original.replace(
+            "<remote-naming/>",
+            "<bindings><lookup name=\"java:/JmsXA\" lookup=\"java:/restante/ConnectionFactory\"/></bindings>"));
+    assertThat(server.configure("print")).doesNotContain(plain).contains("stays on Artemis");
+    server.environment.put("RESTANTE_LOCAL_JMS", "true");
+    assertThat(server.configure("print")).contains(plain);
+
+    write(original);
+    server.environment.put("RESTANTE_LOCAL_JMS", "false");
+    assertThat(server.configure("print")).doesNotContain(plain, "stays on Artemis");
+  }
+
+  @Test
   void unsupportedServerIsRefusedWithTheCause() throws IOException {
     write(original.replaceFirst("(?s)<subsystem[^>]*messaging.*?</subsystem>", "<!-- $0 -->"));
     assertRefused("apply --shared", "lacks subsystem=messaging-activemq");
