@@ -108,7 +108,7 @@ class RunbooksIT {
             + " /opt/restante/bin/restante run --environment /etc/restante/environment";
     assertThat(machine.start("systemctl stop restante; " + run).awaitExit(2))
         .contains("without the encryption keys [" + machine.run("echo $OLD").strip());
-    machine.run("cp -p /etc/restante/keys.json.before /etc/restante/keys.json");
+    machine.run("cp -p /etc/restante/keys.json.with-encryption-$OLD /etc/restante/keys.json");
     Command node = machine.start("exec " + run + " -Drestante.start-restored=true");
     node.awaitOutput("WFLYSRV0025");
     assertThat(machine.start("restantectl status --require-running").awaitExit(1))

@@ -11,10 +11,12 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.restante.platform.config.ConfigurationException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.GeneralSecurityException;
@@ -142,13 +144,21 @@ final class KeyFile {
 
   /** Replaces a key file atomically. The new file has the same owner. */
   void replace(Path file) throws IOException {
-    UserPrincipal owner = Files.getOwner(file);
+    replace(file, Files.getOwner(file));
+  }
+
+  /**
+   * Creates or replaces a key file atomically. A crash leaves the old or the new file. The new one
+   * is on the disk when this returns, so a later change of another file cannot overtake it.
+   */
+  void replace(Path file, UserPrincipal owner) throws IOException {
     Path draft = draft(file);
     try {
       if (!owner.equals(Files.getOwner(draft))) {
         Files.setOwner(draft, owner);
       }
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      flushDirectoryOf(file);
     } finally {
       Files.deleteIfExists(draft);
     }
@@ -162,6 +172,7 @@ final class KeyFile {
     Path draft = draft(file);
     try {
       Files.createLink(file, draft);
+      flushDirectoryOf(file);
     } finally {
       Files.deleteIfExists(draft);
     }
@@ -177,11 +188,19 @@ final class KeyFile {
     try {
       JsonObject json = new JsonObject();
       keysets.forEach((purpose, keyset) -> json.add(purpose.field(), serialize(keyset)));
-      Files.writeString(draft, json.toString());
+      Files.writeString(draft, json.toString(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
       return draft;
     } catch (IOException e) {
       Files.deleteIfExists(draft);
       throw e;
+    }
+  }
+
+  private static void flushDirectoryOf(Path file) {
+    try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent())) {
+      directory.force(true);
+    } catch (IOException unsupported) {
+      // Some file systems cannot flush a directory. The file has its name all the same.
     }
   }
 

@@ -69,7 +69,7 @@ public final class KeyFileEditor {
       case "list" -> print(keys);
       case "add" -> replace(keys.add(purpose(arguments)));
       case "primary" -> replace(keys.makePrimary(purpose(arguments), id(arguments)));
-      case "remove" -> replace(keys.remove(purpose(arguments), id(arguments)));
+      case "remove" -> remove(keys, purpose(arguments), id(arguments));
       default -> {
         return misused(out);
       }
@@ -83,6 +83,22 @@ public final class KeyFileEditor {
     }
     print(KeyFile.create(file));
     return DONE;
+  }
+
+  /**
+   * Keeps the former file first, because this command cannot know whether rows still need the key.
+   * Its name has the key, so that the next removal does not overwrite it.
+   */
+  private void remove(KeyFile keys, KeyPurpose purpose, long id) throws IOException {
+    KeyFile remaining = keys.remove(purpose, id);
+    Path real = file.toRealPath();
+    Path former = real.resolveSibling(real.getFileName() + ".with-" + purpose.field() + "-" + id);
+    keys.replace(former, Files.getOwner(real));
+    replace(remaining);
+    out.println("The former file, with the removed key, is " + former);
+    out.println(
+        "Delete it when all nodes have started with the new file, and no backup of the database"
+            + " needs the key.");
   }
 
   private void replace(KeyFile keys) throws IOException {

@@ -63,6 +63,36 @@ class KeyFileEditorTest {
   }
 
   @Test
+  void eachRemovalKeepsTheFormerFileAndSaysWhenToDeleteIt() throws IOException {
+    byte[] row = KeyRing.at(file).encrypt(PLAIN, "p");
+    run(0, "add", "encryption");
+    run(0, "add", "encryption");
+    List<Long> ids = KeyRing.at(file).encryptionKeys();
+    run(0, "primary", "encryption", ids.get(2).toString());
+
+    String printed = run(0, "remove", "encryption", ids.get(0).toString());
+    run(0, "remove", "encryption", ids.get(1).toString());
+
+    Path former = directory.toRealPath().resolve("keys.json.with-encryption-" + ids.get(0));
+    assertThat(printed).contains(former.toString(), "Delete it when");
+    assertThat(KeyRing.at(former).decrypt(row, "p")).hasValue(PLAIN);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(former)))
+        .isEqualTo("rw-------");
+  }
+
+  @Test
+  void keyStaysIfTheFormerFileCannotBeKept() throws IOException {
+    run(0, "add", "encryption");
+    long spare = KeyRing.at(file).encryptionKeys().get(1);
+    String before = Files.readString(file);
+    Files.createDirectories(directory.resolve("keys.json.with-encryption-" + spare + "/taken"));
+
+    assertThat(run(1, "remove", "encryption", Long.toString(spare))).contains("It is unchanged");
+
+    assertThat(file).hasContent(before);
+  }
+
+  @Test
   void newPrimaryKeyChangesOnlyTheOrderOfTheHashes() {
     byte[] before = KeyRing.at(file).hashes(PLAIN).get(0);
 
