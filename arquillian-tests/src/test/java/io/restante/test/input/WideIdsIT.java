@@ -62,7 +62,10 @@ record WideIdsIT(TestDomain domain) {
   @MethodSource("ids")
   void eventIsFoundByItsTypeAndKey(String id) {
     RestTopic topic = RestTopic.in(domain, Map.of("latestPerKey", true));
-    Map<String, ?> filter = Map.of("types", List.of(id.substring(0, 2) + "*"), "keys", List.of(id));
+    // A pattern may have a * only at its end.
+    String key = id.replaceFirst("[*].*", "*");
+    Map<String, ?> filter =
+        Map.of("types", List.of(id.substring(0, 2) + "*"), "keys", List.of(key));
     RestGroup group = RestGroup.of(topic, Map.of("ordering", "STRICT_PER_KEY", "filter", filter));
     Map<String, ?> fields = Map.of("type", id, "key", id, "correlationId", id);
     topic.publish(id, fields).expect(201);

@@ -143,6 +143,7 @@ public class GroupAdministration {
       UnaryOperator<GroupSettings> change) {
     GroupSettings settings = change.apply(before);
     if (!settings.filter().equals(before.filter())) {
+      UnsupportedWildcards.requireNone(settings.filter());
       selectors.requireUsable(caller, address.topic(), settings.filter());
     }
     wide.require(null, settings.filter().stems().toArray(String[]::new));

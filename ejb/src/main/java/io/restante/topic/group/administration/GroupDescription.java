@@ -112,14 +112,7 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
   public void addTo(OverviewBuilder overview) {
     deadLetters.check(
         overview,
-        overview
-            .rows(
-                "topics",
-                GroupDiagnosisSql.TABLES + LastSampleStore.join(SAMPLE_CODE, "g.id"),
-                "g.id",
-                GroupDiagnosisSql.NAME)
-            .granted(List.of(Capability.TOPIC_READ), "r.name")
-            .granted(readers(), GroupDiagnosisSql.NAME)
+        visible(overview, GroupDiagnosisSql.TABLES + LastSampleStore.join(SAMPLE_CODE, "g.id"))
             .sum(
                 Map.of(
                     DomainTotal.GROUP_LAG,
@@ -130,5 +123,16 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
         AttentionCondition.since(AttentionReason.INCONSISTENT, "p.inconsistent_since"),
         IDLE,
         PIN_EXPIRING);
+    visible(overview, "topic r FORCE INDEX (topic_name) JOIN topic_group g ON g.topic_id = r.id")
+        .where(UnsupportedWildcards.IN_STORED_FILTER)
+        .first("g.id", row -> UnsupportedWildcards.finding(row.text()))
+        .forEach(overview::add);
+  }
+
+  private OverviewBuilder.Rows visible(OverviewBuilder overview, String tables) {
+    return overview
+        .rows("topics", tables, "g.id", GroupDiagnosisSql.NAME)
+        .granted(List.of(Capability.TOPIC_READ), "r.name")
+        .granted(readers(), GroupDiagnosisSql.NAME);
   }
 }
