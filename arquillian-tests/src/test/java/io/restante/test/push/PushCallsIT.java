@@ -123,6 +123,51 @@ class PushCallsIT extends PushCase {
             tuple("text/plain; charset=UTF-8", ""));
   }
 
+  @Test
+  void dataOfACloudEventAreSentWithTheirOwnMediaType() {
+    RestGroup group = (RestGroup) source(Kind.GROUP, ONE_ATTEMPT);
+    List<String> data =
+        List.of(
+            "'datacontenttype':'image/png','data_base64':'AP8='",
+            "'data_base64':'AP8='",
+            "'datacontenttype':'text/plain; charset=ISO-8859-1','data_base64':'9g=='",
+            "'datacontenttype':'text/plain','data':'ö'",
+            "'datacontenttype':'application/xml','data':'<ö/>'",
+            "'datacontenttype':'application/ld+json','data':'a'",
+            "'datacontenttype':'image/png'",
+            "'data':[1.5]");
+    for (String fields : data) {
+      String event =
+          "{'specversion':'1.0','source':'/s','type':'t','id':'%d',%s}"
+              .formatted(data.indexOf(fields), fields);
+      group
+          .caller()
+          .with("Content-Type", "application/cloudevents+json")
+          .post(group.topic().path() + "/events", event.replace('\'', '"'))
+          .expect(201);
+    }
+    // Any producer can set these headers, so they may contradict the payload.
+    Map<String, String> png = Map.of("datacontenttype", "image/png", "data_base64", "true");
+    send(group, "number", Map.of("headers", png, "payload", 1));
+    send(group, "no-base64", Map.of("headers", png, "payload", "?"));
+
+    push(group, Map.of("body", "PAYLOAD", "concurrency", 1)).expect(201);
+
+    assertThat(endpoint.awaitCalls(RUN, 10))
+        .extracting(call -> call.header("Content-Type"), Call::hex)
+        .containsExactly(
+            tuple("image/png", "00ff"),
+            tuple("application/octet-stream", "00ff"),
+            tuple("text/plain; charset=ISO-8859-1", "f6"),
+            tuple("text/plain; charset=UTF-8", "c3b6"),
+            tuple("application/xml", "3cc3b62f3e"),
+            tuple("application/ld+json", "226122"),
+            tuple("image/png", ""),
+            tuple("application/json", "5b312e355d"),
+            tuple("application/json", "31"),
+            tuple("application/json", "223f22"));
+  }
+
   @ParameterizedTest
   @EnumSource(Kind.class)
   void messageWhoseIdWasUsedBeforeHasAnotherWebhookId(Kind kind) {

@@ -1,6 +1,5 @@
 package io.restante.delivery.push;
 
-import io.restante.content.Payloads;
 import java.time.Instant;
 import java.util.regex.Pattern;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
@@ -12,8 +11,6 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
  * @param id the header {@code webhook-id}
  */
 record PushCall(StoredPush push, PushTarget target, PushedMessage message, String id) {
-  private static final String JSON = "application/json";
-  private static final Pattern CHARSET = Pattern.compile("(?i) *; *charset=\"?[^\"; ]*\"?");
   private static final Pattern TRACE_PARENT =
       Pattern.compile(
           "(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-[!-~]{0,200})?");
@@ -21,14 +18,14 @@ record PushCall(StoredPush push, PushTarget target, PushedMessage message, Strin
   private static final Pattern TRACE_STATE = Pattern.compile("[ -~]{1,512}");
 
   HttpPost request(DeliveryJson json, Instant now) {
-    boolean whole = push.row().body() == PushBody.DELIVERY;
-    byte[] body =
-        whole
-            ? message.json().apply(json)
-            : Payloads.bytes(message.contentType(), message.payload());
+    PushContent content =
+        push.row().body() == PushBody.DELIVERY
+            ? PushContent.ofJson(message.json().apply(json))
+            : PushContent.ofPayload(message);
+    byte[] body = content.bytes();
     HttpPost request = target.url().newPost();
     target.headers().values().forEach(request::setHeader);
-    request.setHeader("Content-Type", whole ? JSON : typeOfPayload(message.contentType()));
+    request.setHeader("Content-Type", content.type());
     request.setHeader("webhook-id", id);
     request.setHeader("webhook-timestamp", now.getEpochSecond());
     request.setHeader("webhook-signature", target.sign(id, now, body));
@@ -40,16 +37,6 @@ record PushCall(StoredPush push, PushTarget target, PushedMessage message, Strin
     }
     request.setEntity(new ByteArrayEntity(body, null));
     return request;
-  }
-
-  /** A text is stored as characters, so it is sent in UTF-8, whatever its sender has used. */
-  private static String typeOfPayload(String stored) {
-    if (stored == null) {
-      return JSON;
-    }
-    return Payloads.isText(stored)
-        ? CHARSET.matcher(stored).replaceAll("") + "; charset=UTF-8"
-        : stored;
   }
 
   private static boolean setIfValid(String header, String value, Pattern form, HttpPost request) {
