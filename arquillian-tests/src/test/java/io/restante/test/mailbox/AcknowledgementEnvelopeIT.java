@@ -158,13 +158,13 @@ class AcknowledgementEnvelopeIT {
   }
 
   @Test
-  void eventIsDeadAfterTenAttemptsAndARetriedSubmitCreatesANewOne() throws SQLException {
+  void eventIsDeadAfterItsTimeToLiveAndARetriedSubmitCreatesANewOne() throws SQLException {
+    home.put(Map.of("defaultTtlSeconds", 7_200)).expect(200);
     finalizeWhileHomeIsFull();
-    changeEvent("attempts = 9");
 
-    TestServer.advanceClock(Duration.ofMinutes(6));
+    retryAtTheAgeOf("2 HOUR");
 
-    await().atMost(LIMIT).untilAsserted(() -> assertThat(outbox()).containsExactly("DEAD"));
+    assertThat(outbox()).containsExactly("DEAD");
     home.drain(1).expect(200);
     submit("m1").expect(200);
     awaitAcknowledgements(1);
@@ -296,6 +296,43 @@ class AcknowledgementEnvelopeIT {
     TestServer.advanceClock(Duration.ofDays(1).plusMinutes(1));
 
     await().atMost(LIMIT).untilAsserted(() -> assertThat(outbox()).isEmpty());
+  }
+
+  @Test
+  @Tag("slow")
+  void acknowledgementWaitsForRoomWhileItsTimeToLiveLasts() throws SQLException {
+    home.put(Map.of("defaultTtlSeconds", 7_200)).expect(200);
+    finalizeWhileHomeIsFull();
+
+    retryAtTheAgeOf("1 HOUR");
+    assertThat(outbox()).containsExactly("PENDING");
+
+    home.drain(1).expect(200);
+    changeEvent("available_at = UTC_TIMESTAMP(3)");
+    assertThat(awaitAcknowledgements(1).get(0).path("messageId").asText()).isEqualTo("m1");
+  }
+
+  @Test
+  @Tag("slow")
+  void acknowledgementWaitsWithoutEndIfEnvelopesDoNotExpire() throws SQLException {
+    home = domain.mailbox(Map.of("retention", "UNTIL_FINALIZED"));
+    sender =
+        domain.principal(
+            domain.grant("mailbox:submit", "mailboxes/*"),
+            domain.grant("mailbox:receive", "mailboxes/" + home.name()));
+    finalizeWhileHomeIsFull();
+
+    retryAtTheAgeOf("1 YEAR");
+
+    assertThat(outbox()).containsExactly("PENDING");
+  }
+
+  /** Returns when the event has had another attempt, which would be its last if it counted. */
+  private void retryAtTheAgeOf(String age) throws SQLException {
+    changeEvent("attempts = 9, last_error = NULL, created_at = created_at - INTERVAL " + age);
+    await()
+        .atMost(LIMIT)
+        .untilAsserted(() -> assertThat(lastErrors()).containsExactly("MAILBOX_FULL"));
   }
 
   /**

@@ -15,8 +15,8 @@ import java.util.Map;
 
 /**
  * A dead outbox event on the shared server. It is the acknowledgement of an envelope, and failed
- * because the mailbox of the sender was full. This mailbox has room now, so a retry succeeds. The
- * queue {@code restante.dlq.ack} has the reference of the event.
+ * because the mailbox of the sender was full for too long. This mailbox has room now, so a retry
+ * succeeds. The queue {@code restante.dlq.ack} has the reference of the event.
  */
 public final class DeadOutboxEvent {
 
@@ -80,7 +80,8 @@ public final class DeadOutboxEvent {
     try (Connection database = TestServer.openDatabase();
         PreparedStatement statement =
             database.prepareStatement(
-                "UPDATE outbox SET attempts = 9, available_at = created_at WHERE id = ?"
+                "UPDATE outbox SET attempts = 9, available_at = created_at,"
+                    + " created_at = created_at - INTERVAL 1 YEAR WHERE id = ?"
                     + " AND state = 'PENDING' AND lease_until IS NULL")) {
       statement.setLong(1, id());
       // The event has a lease during an attempt. So this waits until the attempt has ended.

@@ -72,6 +72,19 @@ public final class AttemptResult {
     return of(eventId, OutboxEvent::returnUncounted);
   }
 
+  /**
+   * The mailbox is full: see {@link OutboxEvent#awaitRoom}. The pause grows with the age of the
+   * event.
+   */
+  public static AttemptResult noRoom(long eventId, Duration timeToLive, Duration leastPause) {
+    return of(
+        eventId,
+        (event, now) -> {
+          event.awaitRoom(timeToLive, now);
+          event.notBefore(now.plus(leastPause));
+        });
+  }
+
   /** The attempt does not count. The event is due again after the delay. */
   public static AttemptResult held(long eventId, Duration delay) {
     return of(eventId, (event, now) -> event.hold(now.plus(delay)));

@@ -38,8 +38,13 @@ public class FailedAttemptBuffer {
    */
   public void add(long eventId, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    add(resultOf(eventId, cause));
+  }
+
+  /** Ends an attempt that has had no effect. Does not block. */
+  public void add(AttemptResult result) {
     if (results.size() < MAX_FAILURES) {
-      results.put(eventId, resultOf(eventId, cause));
+      results.put(result.eventId(), result);
     }
     dispatch.publishSoon();
   }

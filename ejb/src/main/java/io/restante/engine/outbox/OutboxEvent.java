@@ -28,6 +28,9 @@ final class OutboxEvent {
   /** The error of an event that was published, but not carried out in time. */
   static final String NOT_HANDLED = "NOT_HANDLED";
 
+  /** The error of an event that waits for room in its mailbox. */
+  static final String NO_ROOM = ErrorCode.MAILBOX_FULL.name();
+
   static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
 
   private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(30);
@@ -226,6 +229,21 @@ final class OutboxEvent {
   void postpone(String reason, Instant until) {
     lastError = reason;
     hold(until);
+  }
+
+  /**
+   * Ends an attempt that has found no room for its effect. The attempt does not count, and the
+   * event is dead only when its time to live has passed.
+   *
+   * @param timeToLive counts from the creation of the event. Null if it waits without end
+   */
+  void awaitRoom(Duration timeToLive, Instant now) {
+    lastError = NO_ROOM;
+    if (timeToLive == null || now.isBefore(createdAt.plus(timeToLive))) {
+      returnUncounted(now);
+    } else {
+      finish(State.DEAD, now);
+    }
   }
 
   /** Ends an attempt as {@link #returnUncounted} does. The event waits with a coalesce key. */

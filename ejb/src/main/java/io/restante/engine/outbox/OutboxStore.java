@@ -117,17 +117,22 @@ class OutboxStore {
           "SELECT o.event_type, o.state, COUNT(*), MIN(o.created_at) FROM outbox o"
               + " GROUP BY o.event_type, o.state ORDER BY o.event_type, o.state");
 
-  /** The condition has all types, because the index has the type before the time. */
+  /**
+   * The condition has all types, because the index has the type before the time. An event that
+   * waits for room may be days old without being late, so its age counts from its due time.
+   */
   private static final SqlStatement UNFINISHED =
       new SqlStatement(
           """
-          SELECT o.event_type, o.state, COUNT(*), MIN(o.created_at)
+          SELECT o.event_type, o.state, COUNT(*),
+              MIN(IF(o.state <> 'DEAD' AND o.last_error = '%s', o.available_at, o.created_at))
             FROM outbox o FORCE INDEX (outbox_due)
             WHERE o.event_type IN (%s)
               AND (o.due_at >= ? OR (o.due_at IS NULL AND o.state = 'DEAD'))
             GROUP BY o.event_type, o.state
           """
               .formatted(
+                  OutboxEvent.NO_ROOM,
                   Stream.of(OutboxEventType.values())
                       .map(type -> "'" + type + "'")
                       .collect(Collectors.joining(", "))));

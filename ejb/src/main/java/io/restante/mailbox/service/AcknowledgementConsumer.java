@@ -1,14 +1,18 @@
 package io.restante.mailbox.service;
 
 import io.restante.engine.command.BackgroundCommands;
+import io.restante.engine.outbox.AttemptResult;
 import io.restante.engine.outbox.DueOutboxEvent;
 import io.restante.engine.outbox.FailedAttemptBuffer;
 import io.restante.engine.outbox.OutboxConsumer;
+import io.restante.mailbox.service.DeliverAcknowledgementCommand.Full;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -26,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 public class AcknowledgementConsumer extends OutboxConsumer {
   @Inject private BackgroundCommands commands;
   @Inject private FailedAttemptBuffer failures;
+  @Inject private FullMailboxPacer pacer;
 
   @Override
   protected void carryOut(List<DueOutboxEvent> batch) {
@@ -38,16 +43,22 @@ public class AcknowledgementConsumer extends OutboxConsumer {
         failures.add(event.id(), damaged);
       }
     }
-    List<CompletableFuture<Boolean>> outcomes = commands.run(deliveries);
+    List<CompletableFuture<Optional<Full>>> outcomes = commands.run(deliveries);
     for (int i = 0; i < deliveries.size(); i++) {
-      long eventId = deliveries.get(i).eventId();
+      DeliverAcknowledgementCommand delivery = deliveries.get(i);
       outcomes
           .get(i)
+          .thenAccept(outcome -> outcome.ifPresent(full -> awaitRoom(delivery, full)))
           .exceptionally(
               failure -> {
-                failures.add(eventId, failure);
-                return false;
+                failures.add(delivery.eventId(), failure);
+                return null;
               });
     }
+  }
+
+  private void awaitRoom(DeliverAcknowledgementCommand delivery, Full full) {
+    Duration pause = pacer.nextPause(delivery.acknowledgement().target());
+    failures.add(AttemptResult.noRoom(delivery.eventId(), full.timeToLive(), pause));
   }
 }

@@ -553,6 +553,13 @@ public class Mailbox {
     return acceptedAt.plusSeconds(Math.min(wanted, maxTtl.toSeconds()));
   }
 
+  /** Returns how long an envelope without a time to live of its own stays, or null for ever. */
+  public Duration defaultTimeToLive(Duration maxTtl) {
+    return retention == Retention.UNTIL_FINALIZED
+        ? null
+        : Duration.ofSeconds(Math.min(defaultTtlSeconds, maxTtl.toSeconds()));
+  }
+
   private void apply(MailboxSettings settings) {
     retention = settings.retention();
     defaultTtlSeconds = settings.defaultTtlSeconds();

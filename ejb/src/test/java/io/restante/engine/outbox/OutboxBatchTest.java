@@ -50,8 +50,7 @@ class OutboxBatchTest {
         events,
         LongStream.range(0, 500)
             .mapToObj(
-                id ->
-                    id == 250 ? AttemptResult.aborted(id, "MAILBOX_FULL") : AttemptResult.done(id))
+                id -> id == 250 ? AttemptResult.aborted(id, "INTERNAL") : AttemptResult.done(id))
             .toArray(AttemptResult[]::new));
 
     assertThat(events).allMatch(event -> event.attempts() == 1);
@@ -59,15 +58,30 @@ class OutboxBatchTest {
   }
 
   @Test
+  void fullMailboxCostsNoAttemptUntilTheTimeToLiveHasPassed() {
+    OutboxEvent event = claimed(1, OutboxEventType.ACKNOWLEDGEMENT);
+    for (int attempt = 0; attempt < 2 * OutboxEvent.MAX_ATTEMPTS; attempt++) {
+      apply(List.of(event), AttemptResult.noRoom(1, Duration.ofMillis(1), Duration.ofHours(1)));
+      assertThat(event.attempts()).isZero();
+      assertThat(event.availableAt()).isEqualTo(NOW.plus(Duration.ofHours(1)));
+      event.claim(NOW);
+    }
+
+    apply(List.of(event), AttemptResult.noRoom(1, Duration.ZERO, Duration.ZERO));
+
+    assertThat(event.isDead()).isTrue();
+  }
+
+  @Test
   void tenthFailureIsTheLast() {
     OutboxEvent event = claimed(1, OutboxEventType.ACKNOWLEDGEMENT);
     for (int attempt = 1; attempt < OutboxEvent.MAX_ATTEMPTS; attempt++) {
-      apply(List.of(event), AttemptResult.aborted(1, "MAILBOX_FULL"));
+      apply(List.of(event), AttemptResult.aborted(1, "INTERNAL"));
       assertThat(event.availableAt()).isAfter(NOW);
       event.claim(NOW);
     }
 
-    apply(List.of(event), AttemptResult.aborted(1, "MAILBOX_FULL"));
+    apply(List.of(event), AttemptResult.aborted(1, "INTERNAL"));
 
     assertThat(event.isDead()).isTrue();
   }
@@ -87,7 +101,7 @@ class OutboxBatchTest {
   void refusalThatTheConsumerHasOvertakenChangesNothing() {
     OutboxEvent done = claimed(1, OutboxEventType.ACKNOWLEDGEMENT);
     OutboxEvent failed = claimed(2, OutboxEventType.ACKNOWLEDGEMENT);
-    apply(List.of(done, failed), AttemptResult.done(1), AttemptResult.aborted(2, "MAILBOX_FULL"));
+    apply(List.of(done, failed), AttemptResult.done(1), AttemptResult.aborted(2, "INTERNAL"));
 
     apply(List.of(done, failed), AttemptResult.returned(1), AttemptResult.returned(2));
 
