@@ -7,13 +7,17 @@ import io.restante.client.mapper.PayloadMapper;
 import io.restante.client.monitor.ClientListener;
 import io.restante.client.monitor.ClientMetrics;
 import io.restante.client.outbox.Outbox;
+import io.restante.client.outbox.OutboxBuilder;
 import io.restante.identifier.Identifiers;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -34,6 +38,8 @@ import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Creates the beans of the starter. An application can define its own {@link RestanteClient},
@@ -180,10 +186,15 @@ public final class RestanteAutoConfiguration {
     @ConditionalOnMissingBean
     @DependsOn(DECLARATIONS)
     @DependsOnDatabaseInitialization
-    Outbox restanteOutbox(RestanteClient client, DataSource database, Environment environment) {
+    Outbox restanteOutbox(
+        RestanteClient client,
+        DataSource database,
+        Environment environment,
+        ListableBeanFactory beans) {
+      OutboxBuilder outbox = client.outbox(database).application(application(environment, beans));
       boolean migrate = environment.getProperty("restante.outbox.migrate", Boolean.class, true);
       try {
-        return client.outbox(database).migrate(migrate).start();
+        return outbox.migrate(migrate).start();
       } catch (IllegalArgumentException unsupported) {
         // Without the cause, because Spring Boot and IDEs show the last one.
         throw new IllegalStateException(
@@ -191,6 +202,20 @@ public final class RestanteAutoConfiguration {
                 + unsupported.getMessage()
                 + " Or set restante.outbox.enabled=false. Then a rollback does not undo a send.");
       }
+    }
+
+    /** Returns a name that all processes of the application have, whatever their token is. */
+    private static String application(Environment environment, ListableBeanFactory beans) {
+      Stream<String> configured =
+          Stream.of("restante.outbox.application", "spring.application.name")
+              .map(environment::getProperty);
+      Stream<String> mainClasses =
+          Stream.of(beans.getBeanNamesForAnnotation(SpringBootConfiguration.class))
+              .map(bean -> ClassUtils.getUserClass(beans.getType(bean)).getName());
+      return Stream.concat(configured, mainClasses)
+          .filter(StringUtils::hasText)
+          .findFirst()
+          .orElse("application");
     }
 
     @Bean

@@ -298,6 +298,39 @@ abstract class OutboxContract extends UpgradeContract {
   }
 
   @Test
+  void otherTablesTakeAnItemOnlyWhileAnOutboxSendsFromThem() throws SQLException {
+    Outbox closed = outbox().start();
+    closed.close();
+    // From now on, the connections of the application lead to the tables of another outbox.
+    database.execute("DELETE FROM restante_identity");
+
+    assertThatThrownBy(() -> commit(closed, message("lost")))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("another database");
+
+    Outbox other = outbox().start();
+    commit(other, message("own"));
+    awaitTransfers(other);
+    commit(closed, message("foreign"));
+    awaitTransfers(other);
+    assertThat(queue.drain()).containsExactly("own", "foreign");
+  }
+
+  @Test
+  void applicationWithAnotherNameAndAnotherTokenCannotStart() throws SQLException {
+    Callable<Outbox> start = () -> outbox().application("shop").start();
+    Together.call(Collections.nCopies(4, start));
+    try (RestanteClient other =
+        RestanteClient.builder().endpoint(proxy.uri().toString()).token(() -> "other").build()) {
+      assertThatThrownBy(() -> database.outbox(other).application("billing").start())
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContainingAll("billing", "shop");
+      database.outbox(other).application("shop").start();
+    }
+    assertThat(database.column("SELECT name FROM restante_application")).containsExactly("shop");
+  }
+
+  @Test
   void outboxesThatStartTogetherMigrateOnce() throws SQLException {
     Callable<Outbox> start = () -> outbox().start();
     Together.call(Collections.nCopies(4, start));
@@ -308,12 +341,13 @@ abstract class OutboxContract extends UpgradeContract {
   void completesAnInterruptedMigrationAndRefusesANewerSchema() throws SQLException {
     outbox().start().close();
     database.execute("DELETE FROM restante_schema");
+    database.execute("DELETE FROM restante_schema_addition");
     assertThatThrownBy(() -> outbox().migrate(false).start())
         .hasMessageEndingWith("Run its migrations.");
     outbox().start().close();
     outbox().migrate(false).start().close();
 
-    database.execute("INSERT INTO restante_schema VALUES (2)");
+    database.execute("INSERT INTO restante_schema VALUES (3)");
     assertThatThrownBy(() -> outbox().start()).hasMessageEndingWith("Upgrade the client.");
   }
 }

@@ -44,9 +44,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class UpgradeContract extends OutboxCase {
   private static final String FIXTURE_DOMAIN = "fixture-domain";
 
-  /** The schema of a later client. Its first script has always run before, so it needs no file. */
+  /** The schema of a later client. Its first scripts have always run, so they need no files. */
   private static final Migrations LATER =
-      new Migrations(UpgradeContract.class, List.of("V1__create_outbox.sql", "V2__add_note.sql"));
+      new Migrations(
+          UpgradeContract.class,
+          List.of("V1__create_outbox.sql", "V2__add_identity.sql", "V3__add_note.sql"));
 
   @TempDir private Path dumps;
 
@@ -106,7 +108,7 @@ abstract class UpgradeContract extends OutboxCase {
     awaitTransfers(outbox);
     assertThat(plain.drain()).containsExactly("released", "present");
 
-    database.execute("INSERT INTO restante_schema VALUES (3)");
+    database.execute("INSERT INTO restante_schema VALUES (4)");
     try (Database later = database.open()) {
       assertThatThrownBy(() -> LATER.check(later)).hasMessageEndingWith("Upgrade the client.");
     }

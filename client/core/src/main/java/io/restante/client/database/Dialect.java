@@ -36,6 +36,15 @@ public enum Dialect {
     };
   }
 
+  /** Returns an expression for the name of the connection's database. SQLite has none. */
+  public String databaseName() {
+    return switch (this) {
+      case MARIADB -> "DATABASE()";
+      case POSTGRESQL -> "CAST(current_database() AS TEXT)";
+      case SQLITE -> "''";
+    };
+  }
+
   /**
    * Returns an insert that changes nothing if the key exists, and leaves the transaction usable.
    */

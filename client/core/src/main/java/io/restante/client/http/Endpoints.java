@@ -12,7 +12,11 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -200,6 +204,19 @@ public final class Endpoints {
     try {
       return Optional.of(JsonObject.parse(body));
     } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  /** See {@link Transport#tokenHash}. */
+  Optional<String> tokenHash() {
+    try {
+      byte[] header = authorization().getBytes(StandardCharsets.US_ASCII);
+      return Optional.of(
+          HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(header)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("The JDK lacks SHA-256.", e);
+    } catch (RuntimeException noToken) {
       return Optional.empty();
     }
   }

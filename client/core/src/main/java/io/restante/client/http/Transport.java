@@ -133,6 +133,11 @@ public final class Transport implements AutoCloseable {
     return keys.get();
   }
 
+  /** Returns a hash of the current token, or nothing if its supplier fails. Sends no request. */
+  public Optional<String> tokenHash() {
+    return endpoints.tokenHash();
+  }
+
   /** Ends the asynchronous calls, and refuses new calls. */
   @Override
   public void close() {

@@ -22,9 +22,9 @@ import java.util.List;
  * topic or mailbox gets its items once and in order. This class is thread-safe.
  *
  * <p>A method with a connection joins its transaction, also one of JTA, and never commits. If the
- * connection is in auto-commit mode, it throws {@link IllegalStateException}. The other methods
- * commit by themselves, and throw {@link io.restante.client.database.DatabaseException} if the
- * database fails.
+ * connection is in auto-commit mode, or if no outbox sends from its database, it throws {@link
+ * IllegalStateException}. The other methods commit by themselves, and throw {@link
+ * io.restante.client.database.DatabaseException} if the database fails.
  */
 public final class Outbox implements AutoCloseable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
@@ -35,17 +35,19 @@ public final class Outbox implements AutoCloseable {
   private final ClientListener acknowledgements = new Acknowledgements();
   private final Database database;
   private final OutboxTable table;
+  private final OutboxIdentity identity;
   private final OnceTable effects;
   private final SharedCommits commits;
   private final Sender sender;
   private final Listeners listeners;
   private final Started started;
 
-  record Parts(Database database, OnceTable effects, Sender sender) {}
+  record Parts(Database database, OutboxIdentity identity, OnceTable effects, Sender sender) {}
 
   Outbox(Parts parts, Listeners listeners, Started started) {
     this.database = parts.database();
     this.table = new OutboxTable(database);
+    this.identity = parts.identity();
     this.effects = parts.effects();
     this.commits = new SharedCommits(table);
     this.sender = parts.sender();
@@ -55,17 +57,17 @@ public final class Outbox implements AutoCloseable {
 
   /** Stores a message, which is sent if the transaction of the connection commits. */
   public void send(Connection connection, OutgoingMessage message) throws SQLException {
-    OutboxTable.insert(inTransaction(connection), NewItem.of(message));
+    identity.insert(inTransaction(connection), NewItem.of(message));
   }
 
   /** Stores an event, which is published if the transaction of the connection commits. */
   public void send(Connection connection, OutgoingEvent event) throws SQLException {
-    OutboxTable.insert(inTransaction(connection), NewItem.of(event));
+    identity.insert(inTransaction(connection), NewItem.of(event));
   }
 
   /** Stores an envelope, which is submitted if the transaction of the connection commits. */
   public void send(Connection connection, Submission envelope) throws SQLException {
-    OutboxTable.insert(inTransaction(connection), NewItem.of(envelope));
+    identity.insert(inTransaction(connection), NewItem.of(envelope));
   }
 
   /** Stores a message, and returns after the commit. Concurrent callers share a transaction. */

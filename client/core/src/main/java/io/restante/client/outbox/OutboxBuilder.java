@@ -15,12 +15,13 @@ import java.util.function.Supplier;
 /** The settings of an outbox. All processes that share its tables need the same ones. */
 public final class OutboxBuilder {
   private static final Migrations SCHEMA =
-      new Migrations(Outbox.class, List.of("V1__create_outbox.sql"));
+      new Migrations(Outbox.class, List.of("V1__create_outbox.sql", "V2__add_identity.sql"));
 
   private final Supplier<Database> databases;
   private final Transport transport;
   private final Listeners listeners;
   private final Started started;
+  private String application;
   private boolean migrate = true;
   private OnRejected onRejected = OnRejected.CONTINUE;
   private Duration leaseDuration = Duration.ofSeconds(30);
@@ -34,6 +35,18 @@ public final class OutboxBuilder {
     this.transport = transport;
     this.listeners = listeners;
     this.started = started;
+  }
+
+  /**
+   * Names the application, in 1 to 300 characters. The start then fails if the tables belong to an
+   * application with another name and another token. Default: no name, and no check.
+   */
+  public OutboxBuilder application(String name) {
+    if (name.isEmpty() || name.length() > ApplicationTable.LONGEST_NAME) {
+      throw new IllegalArgumentException("application must have 1 to 300 characters.");
+    }
+    application = name;
+    return this;
   }
 
   /** Sets whether the start creates and upgrades the tables, or only checks them. Default: true. */
@@ -77,7 +90,8 @@ public final class OutboxBuilder {
   /**
    * Prepares the tables and starts the sender. It needs the database, but not the server.
    *
-   * @throws IllegalStateException if the tables lack a migration, or need a newer client
+   * @throws IllegalStateException if the tables lack a migration, need a newer client, or belong to
+   *     another {@link #application}
    */
   public Outbox start() {
     Database database = databases.get();
@@ -87,6 +101,9 @@ public final class OutboxBuilder {
         SCHEMA.migrate(database);
       }
       SCHEMA.check(database);
+      if (application != null) {
+        new ApplicationTable(database).register(application, transport.tokenHash().orElse(null));
+      }
       PendingRows rows = new PendingRows(database, dialect, onRejected);
       Sender sender =
           new Sender(
@@ -95,7 +112,11 @@ public final class OutboxBuilder {
               new Transfer(rows, transport.withoutRetries(), listeners, retries));
       Outbox outbox =
           new Outbox(
-              new Outbox.Parts(database, new OnceTable(database, dialect, onceRetention), sender),
+              new Outbox.Parts(
+                  database,
+                  OutboxIdentity.of(database, dialect),
+                  new OnceTable(database, dialect, onceRetention),
+                  sender),
               listeners,
               started);
       outbox.start();

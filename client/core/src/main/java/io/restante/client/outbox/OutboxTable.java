@@ -6,6 +6,7 @@ import io.restante.mailbox.PendingEnvelope;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The table {@code restante_outbox}, as the application uses it. {@link PendingRows} has the
@@ -15,15 +16,24 @@ import java.util.List;
  * uncommitted rows of the application.
  */
 record OutboxTable(Database database) {
+  private static final String INSERT =
+      "INSERT INTO restante_outbox (target, item_id, bytes, acknowledge_to, item) ";
+
   /** Locks only the new row. */
   static void insert(Sql sql, NewItem item) throws SQLException {
-    sql.update(
-        "INSERT INTO restante_outbox (target, item_id, bytes, acknowledge_to, item) VALUES (?, ?, ?, ?, ?)",
-        item.target().name(),
-        item.itemId(),
-        item.bytes(),
-        item.acknowledgeTo(),
-        item.json());
+    sql.update(INSERT + "VALUES (?, ?, ?, ?, ?)", values(item).toArray());
+  }
+
+  /** Stores the item and returns true if the clauses of a query find their one row. */
+  static boolean insertIf(Sql sql, NewItem item, String fromAndWhere, Object... parameters)
+      throws SQLException {
+    Object[] all = Stream.concat(values(item), Stream.of(parameters)).toArray();
+    return sql.update(INSERT + "SELECT ?, ?, ?, ?, ? " + fromAndWhere, all) == 1;
+  }
+
+  private static Stream<Object> values(NewItem item) {
+    return Stream.of(
+        item.target().name(), item.itemId(), item.bytes(), item.acknowledgeTo(), item.json());
   }
 
   /** Stores all items or none. */

@@ -43,6 +43,12 @@ final class SenderLease {
     return fence == 0 ? OptionalLong.empty() : OptionalLong.of(fence);
   }
 
+  /** Returns true if any process sends from the database of a connection. Locks nothing. */
+  static boolean isHeld(Sql sql, Dialect dialect) throws SQLException {
+    String ended = Waits.hasEnded("lease_until", dialect);
+    return sql.number("SELECT COUNT(*) FROM restante_sender WHERE NOT (" + ended + ")") == 1;
+  }
+
   void release() {
     database.autoCommit(
         sql -> sql.update("UPDATE restante_sender SET lease_until = 0 WHERE holder = ?", holder));

@@ -1,0 +1,58 @@
+package io.restante.client.outbox;
+
+import io.restante.client.database.Database;
+import io.restante.client.database.Dialect;
+import io.restante.client.database.Sql;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Tells the tables from which an outbox sends from those of other databases. The connection of a
+ * caller may lead elsewhere, as with a data source that routes by tenant. A row would stay there
+ * for ever.
+ *
+ * @param uuid the value in {@code restante_identity}, which never changes
+ * @param databaseName tells the database from its copies, which have the same {@code uuid}
+ */
+record OutboxIdentity(Dialect dialect, String uuid, String databaseName) {
+  /** Reads the identity. The first start inserts it, and locks only this row. */
+  static OutboxIdentity of(Database database, Dialect dialect) {
+    return database.autoCommit(
+        sql -> {
+          if (read(sql, dialect).isEmpty()) {
+            sql.update(
+                dialect.insertIfAbsent("restante_identity (id, uuid) VALUES (1, ?)"),
+                UUID.randomUUID().toString());
+          }
+          return read(sql, dialect).get(0);
+        });
+  }
+
+  /**
+   * Stores an item on the connection of a caller. The insert has the check, so it costs no round
+   * trip. It locks the new row. MariaDB also takes a shared lock on the identity.
+   *
+   * @throws IllegalStateException if no outbox would send the item
+   */
+  void insert(Sql sql, NewItem item) throws SQLException {
+    String same =
+        "FROM restante_identity WHERE id = 1 AND uuid = ? AND " + dialect.databaseName() + " = ?";
+    if (OutboxTable.insertIf(sql, item, same, uuid, databaseName)) {
+      return;
+    }
+    if (!SenderLease.isHeld(sql, dialect)) {
+      throw new IllegalStateException(
+          "The connection leads to another database than that of the outbox, and no outbox sends"
+              + " from it. If your DataSource routes to several databases, start an outbox for"
+              + " each of them, with the DataSource of that database.");
+    }
+    OutboxTable.insert(sql, item);
+  }
+
+  private static List<OutboxIdentity> read(Sql sql, Dialect dialect) throws SQLException {
+    return sql.list(
+        "SELECT uuid, " + dialect.databaseName() + " FROM restante_identity",
+        row -> new OutboxIdentity(dialect, row.getString(1), row.getString(2)));
+  }
+}
