@@ -2,6 +2,7 @@ package io.restante.delivery.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.restante.engine.body.AmqpBodies;
 import io.restante.platform.http.BoundedHttpClient;
 import io.restante.platform.http.CallFailedException;
 import io.restante.platform.http.RetryAfter;
@@ -11,11 +12,14 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
@@ -52,14 +56,36 @@ final class PeerClient {
             PeerClient::setAlarm);
   }
 
-  /** Sends messages of one domain. Returns a result for each, within the time limit. */
+  /**
+   * Sends messages of one domain. Returns a result for each, within the time limit. If the peer
+   * refuses an AMQP encoding, a message that loses nothing without it is sent again as payload and
+   * headers. The peer has not stored such a message, so the second result replaces the first.
+   */
   List<SendResult> send(List<OutgoingMessage> messages, Duration limit) {
+    Deadline deadline = Deadline.in(limit);
+    List<SendResult> results = new ArrayList<>(call(messages, deadline));
+    List<Integer> again =
+        IntStream.range(0, messages.size())
+            .filter(i -> results.get(i).isInvalid() && hasNeedlessEncoding(messages.get(i)))
+            .boxed()
+            .toList();
+    if (!again.isEmpty()) {
+      List<OutgoingMessage> plain =
+          again.stream().map(i -> messages.get(i).toBuilder().amqp(null).build()).toList();
+      Iterator<SendResult> second = call(plain, deadline).iterator();
+      again.forEach(i -> results.set(i, second.next()));
+    }
+    return results;
+  }
+
+  private static boolean hasNeedlessEncoding(OutgoingMessage message) {
+    return message.amqp() != null && AmqpBodies.isPlain(message.amqp());
+  }
+
+  private List<SendResult> call(List<OutgoingMessage> messages, Deadline deadline) {
     try {
       return http.send(
-          null,
-          () -> request(messages),
-          Deadline.in(limit),
-          (answer, abort) -> read(answer, messages));
+          null, () -> request(messages), deadline, (answer, abort) -> read(answer, messages));
     } catch (CallFailedException e) {
       String code =
           e.getCause() instanceof SSLPeerUnverifiedException

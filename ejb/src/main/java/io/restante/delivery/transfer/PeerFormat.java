@@ -8,6 +8,7 @@ import jakarta.json.JsonReader;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -50,20 +51,27 @@ final class PeerFormat {
     return code(parse(answer));
   }
 
-  /** Copies the payload as text, so that its numbers keep their form. */
+  /**
+   * Copies the payload as text, so that its numbers keep their form. The peer reads payload and
+   * headers of an AMQP message from its encoding, so they are not sent twice.
+   */
   private static String item(OutgoingMessage message) {
     JsonObjectBuilder fields =
         JSON.createObjectBuilder()
             .add("queue", message.queue().queue())
             .add("messageId", message.messageId())
-            .add("headers", JSON.createObjectBuilder(message.headers()))
             .add(
                 "origin",
                 JSON.createObjectBuilder()
                     .add("id", message.origin().id())
                     .add("hops", message.origin().hops()));
-    if (message.contentType() != null) {
-      fields.add("contentType", message.contentType());
+    if (message.amqp() != null) {
+      fields.add("amqp", Base64.getEncoder().encodeToString(message.amqp().bytes()));
+    } else {
+      fields.add("headers", JSON.createObjectBuilder(message.headers()));
+      if (message.contentType() != null) {
+        fields.add("contentType", message.contentType());
+      }
     }
     if (message.orderingKey() != null) {
       fields.add("orderingKey", message.orderingKey());
@@ -77,7 +85,8 @@ final class PeerFormat {
     if (message.expiresAt() != null) {
       fields.add("expiresAt", message.expiresAt().toString());
     }
-    return "{\"payload\":" + message.payload() + "," + fields.build().toString().substring(1);
+    String payload = message.amqp() == null ? message.payload() : "null";
+    return "{\"payload\":" + payload + "," + fields.build().toString().substring(1);
   }
 
   private static SendResult result(JsonObject item, OutgoingMessage message) {

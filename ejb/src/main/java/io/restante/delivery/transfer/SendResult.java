@@ -98,6 +98,10 @@ record SendResult(Outcome outcome, String code, Duration retryAfter, boolean may
         : report;
   }
 
+  boolean isInvalid() {
+    return ErrorCode.VALIDATION_FAILED.name().equals(code);
+  }
+
   boolean isTooLarge() {
     return TOO_LARGE.equals(code);
   }

@@ -58,6 +58,17 @@ public final class AmqpBodies {
     return content.amqp() != null ? content.amqp().bytes() : encode(null, content, properties);
   }
 
+  /**
+   * Returns true if payload and headers have all data of a message: its body is text or bytes, and
+   * each property is a string and a header. Annotations and the fields for routing are no data.
+   */
+  public static boolean isPlain(AmqpForm form) {
+    AmqpMessage message = AmqpMessage.read(form.bytes());
+    return (message.data().isPresent() || value(message.body()) instanceof String)
+        && message.properties().getContentEncoding() == null
+        && AmqpHeaders.areComplete(message);
+  }
+
   /** Returns content whose AMQP form, if it has one, does not expire. */
   public static MessageBody withoutExpiry(MessageBody content) {
     if (content.amqp() == null

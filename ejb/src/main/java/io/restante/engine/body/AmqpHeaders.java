@@ -42,6 +42,14 @@ final class AmqpHeaders {
     return headers;
   }
 
+  /** Returns true if each property is a string, and is one of the headers. */
+  static boolean areComplete(AmqpMessage message) {
+    List<Object> values = new ArrayList<>();
+    forEach(message, (name, value) -> values.add(value));
+    return values.size() == of(message).size()
+        && values.stream().allMatch(String.class::isInstance);
+  }
+
   /** Returns the names of all properties, also of those that are no valid headers. */
   static List<String> names(AmqpMessage message) {
     List<String> names = new ArrayList<>();

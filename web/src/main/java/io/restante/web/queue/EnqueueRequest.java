@@ -1,5 +1,9 @@
 package io.restante.web.queue;
 
+import io.restante.content.Base64Text;
+import io.restante.engine.body.AmqpBodies;
+import io.restante.engine.body.AmqpMessage;
+import io.restante.engine.body.MessageBody;
 import io.restante.error.ValidationFailedException;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
@@ -16,6 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param queue only in a batch. Otherwise the path names the queue
  * @param payload any JSON value, or a string if there is a content type
  * @param origin only for forwards
+ * @param amqp only for forwards: the sections of an AMQP message in base64, as the whole content
  */
 @Schema(name = "SendItem")
 public record EnqueueRequest(
@@ -30,7 +35,8 @@ public record EnqueueRequest(
     String replaceKey,
     Instant notBefore,
     Instant expiresAt,
-    ForwardOrigin origin) {
+    ForwardOrigin origin,
+    String amqp) {
   public EnqueueRequest {
     payload = RawJson.withStandardBase64(contentType, payload);
   }
@@ -50,18 +56,35 @@ public record EnqueueRequest(
   }
 
   OutgoingMessage toMessage(QueueAddress address) {
+    MessageBody content = content();
     return new OutgoingMessage(
         address,
         messageId,
-        payload == null ? null : payload.text(),
-        headers,
+        content.payload(),
+        content.headers(),
         orderingKey,
         notBefore,
         expiresAt,
         origin == null ? null : origin.toOrigin(),
-        contentType,
-        null,
+        content.contentType(),
+        content.amqp(),
         Subqueue.of(priority, fairnessKey),
         replaceKey);
+  }
+
+  /** Reads all content from an encoding, so that protected parts cannot hide behind a payload. */
+  private MessageBody content() {
+    String json = payload == null ? null : payload.text();
+    if (amqp == null) {
+      return new MessageBody(json, headers, contentType, null);
+    }
+    if (origin == null || !"null".equals(json) || headers != null || contentType != null) {
+      throw new ValidationFailedException(
+          "amqp", "needs an origin and the payload null, and excludes headers and contentType");
+    }
+    byte[] sections =
+        Base64Text.decode(amqp)
+            .orElseThrow(() -> new ValidationFailedException("amqp", "must be base64"));
+    return AmqpBodies.content(AmqpMessage.read(sections));
   }
 }
