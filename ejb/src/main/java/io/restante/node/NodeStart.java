@@ -68,6 +68,7 @@ public class NodeStart {
   @Inject private StartupGate start;
   @Inject private ThisNode node;
   @Inject private StartProblems problems;
+  @Inject private DatabaseWatch database;
   @Inject private SchemaMigration schema;
   @Inject private UpgradeService upgrade;
   @Inject private TransactionRetry retry;
@@ -159,6 +160,7 @@ public class NodeStart {
    */
   private void attempt(Duration limit) throws TimeoutException {
     if (migration == null) {
+      database.requireSafe();
       migration =
           CompletableFuture.runAsync(
               schema::migrate,

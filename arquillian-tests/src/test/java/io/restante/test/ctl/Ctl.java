@@ -38,7 +38,7 @@ public record Ctl(Map<String, String> environment, Path directory, byte[] input)
     return new Ctl(Map.of(), directory, new byte[0]);
   }
 
-  Ctl with(String variable, String value) {
+  public Ctl with(String variable, String value) {
     Map<String, String> changed = new HashMap<>(environment);
     changed.put(variable, value);
     return new Ctl(changed, directory, input);

@@ -1,16 +1,19 @@
 package io.restante.test.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.server.Ports;
 import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.RestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,10 +93,17 @@ class PreflightIT {
   void settingThatLosesWritesFails() throws SQLException {
     own.administerDatabase("SET GLOBAL innodb_flush_log_at_trx_commit = 2");
     try {
-      assertThat(failures(ctl)).contains("innodb_flush_log_at_trx_commit is 2. Set it to 1");
+      assertThat(failures(ctl)).contains("SET GLOBAL innodb_flush_log_at_trx_commit = 1");
+      assertThat(ctl.with("RESTANTE_DB_ACCEPT_DATA_LOSS", "true").ok("preflight --no-ports"))
+          .containsPattern("WARNING.*A crash loses confirmed writes");
     } finally {
       own.administerDatabase("SET GLOBAL innodb_flush_log_at_trx_commit = 1");
     }
+    // The node may have seen the setting, and the next test needs its writes.
+    await()
+        .atMost(Duration.ofSeconds(20))
+        .during(Duration.ofSeconds(2))
+        .until(() -> RestClient.at(own.rootUri(0).resolve("health")).get("/ready").status() == 200);
   }
 
   @Test

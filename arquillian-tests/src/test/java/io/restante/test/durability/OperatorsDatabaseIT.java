@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.platform.database.pool.DriverOptions;
+import io.restante.test.ctl.Ctl;
 import io.restante.test.fixture.RestResource;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.OnOwnServer;
@@ -16,6 +17,7 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.topic.RestTopic;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -109,6 +112,26 @@ class OperatorsDatabaseIT {
       own.administerDatabase("SET GLOBAL binlog_format = 'MIXED'");
     }
 
+    awaitThatAllWritesSucceed();
+    await().atMost(TIMEOUT).until(() -> ready().status() == 200);
+  }
+
+  @Test
+  void nodeRefusesWritesWhileTheBinaryLogIsNotFlushed(@TempDir Path directory) throws SQLException {
+    String remedy = "SET GLOBAL sync_binlog = 1";
+    try {
+      own.administerDatabase("SET GLOBAL sync_binlog = 0");
+
+      await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ready().text()).contains(remedy));
+      assertThat(createDomain().expect(503).text()).contains(remedy);
+      Ctl ctl =
+          new Ctl(own.database().serverEnvironment(), directory, new byte[0])
+              .with("RESTANTE_KEYS_FILE", own.keyFile().toString())
+              .with("RESTANTE_DB_ACCEPT_DATA_LOSS", "true");
+      assertThat(ctl.ok("preflight --no-ports")).contains(remedy);
+    } finally {
+      own.administerDatabase(remedy);
+    }
     awaitThatAllWritesSucceed();
     await().atMost(TIMEOUT).until(() -> ready().status() == 200);
   }

@@ -51,6 +51,7 @@ class TimersIT {
       forward messages, *
       push messages, *
       read the dispatch state, *
+      check the database, *
       delete finished sagas, 41
       delete old occurrences and ended schedules, 43
       apply new time zone data, 47

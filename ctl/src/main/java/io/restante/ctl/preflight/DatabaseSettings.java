@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks the version, the rights, the clock and the settings that the install guide asks for. */
 final class DatabaseSettings {
@@ -38,12 +39,7 @@ final class DatabaseSettings {
     new Rights(column("SHOW GRANTS"), database)
         .check(variables.flag("RESTANTE_DB_MIGRATE", true), findings);
     clock();
-    String flush = value("@@innodb_flush_log_at_trx_commit");
-    findings.require(
-        flush.matches("[13]"),
-        "durability",
-        "innodb_flush_log_at_trx_commit is " + flush + ".",
-        "Set it to 1, or a crash loses answered writes.");
+    durability();
     String packet = value("@@max_allowed_packet");
     findings.require(
         Long.parseLong(packet) >= SMALLEST_PACKET,
@@ -74,6 +70,41 @@ final class DatabaseSettings {
         "version",
         "The server is " + version + ".",
         "Restante needs MariaDB 10.11 or newer.");
+  }
+
+  /** Has the rules by which a node refuses a database. */
+  private void durability() throws SQLException {
+    List<String> missing = new ArrayList<>();
+    if (!value("@@innodb_flush_log_at_trx_commit").matches("[13]")) {
+      missing.add("GLOBAL innodb_flush_log_at_trx_commit = 1");
+    }
+    if (!value("IF(@@log_bin, @@sync_binlog, 1)").equals("1")) {
+      missing.add("GLOBAL sync_binlog = 1");
+    }
+    String loss =
+        ("A crash loses confirmed writes, because the database does not flush each commit. Run"
+                + " \"SET %s\", and set the same in MariaDB's configuration file.")
+            .formatted(String.join(", ", missing));
+    if (missing.isEmpty()) {
+      findings.ok("durability", "The database flushes each commit.");
+    } else if (galeraServers() > 1) {
+      findings.ok("durability", "Another server of the Galera cluster has each commit.");
+    } else if (variables.flag("RESTANTE_DB_ACCEPT_DATA_LOSS", false)) {
+      findings.warn("durability", loss);
+    } else {
+      findings.fail("durability", loss);
+    }
+  }
+
+  /** An arbitrator has no data, and no address. */
+  private long galeraServers() throws SQLException {
+    return column(
+            "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
+                + " WHERE VARIABLE_NAME = 'wsrep_incoming_addresses' AND VARIABLE_VALUE <> ''")
+        .stream()
+        .flatMap(addresses -> Stream.of(addresses.split(",")))
+        .filter(address -> !address.isBlank())
+        .count();
   }
 
   /** The time of the database lies between the two readings, so a slow network is no skew. */

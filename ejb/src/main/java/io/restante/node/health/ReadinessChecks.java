@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Decides whether this node is ready for requests. Checks the database, whether it takes writes,
@@ -93,6 +94,10 @@ public class ReadinessChecks {
   private HealthCheck database(boolean isWritable, boolean logsStatements) {
     if (!isWritable) {
       return HealthCheck.down("database", "read-only");
+    }
+    Optional<String> remedy = ConnectionPools.writeRefusal();
+    if (remedy.isPresent()) {
+      return HealthCheck.down("database", "commits are not flushed: " + remedy.get());
     }
     if (batches.isAnyStuck()) {
       return HealthCheck.down("database", "a batch is stuck");

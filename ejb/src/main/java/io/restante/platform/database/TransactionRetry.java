@@ -109,9 +109,15 @@ public class TransactionRetry {
 
   /** Returns the error for a transaction that the database has rolled back or not begun. */
   public static RestanteException unavailable(Throwable failure) {
+    String cause =
+        DatabaseErrors.causes(failure)
+            .filter(UnflushedCommitsException.class::isInstance)
+            .map(Throwable::getMessage)
+            .findFirst()
+            .orElse("The database did not accept the request.");
     return new RestanteException(
         ErrorCode.UNAVAILABLE,
-        "The database did not accept the request. Nothing was changed. Try again.",
+        cause + " Nothing was changed. Try again.",
         Duration.ofSeconds(1),
         failure);
   }

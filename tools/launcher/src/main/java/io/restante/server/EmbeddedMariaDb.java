@@ -262,6 +262,8 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     command.add("--max-connections=300");
     command.add("--max-allowed-packet=64M");
     command.add("--innodb-flush-log-at-trx-commit=1");
+    // Has an effect only if an option switches the binary log on.
+    command.add("--sync-binlog=1");
     command.add("--innodb-buffer-pool-size=" + bufferPool);
     command.add(redoLogArgument(redoLog));
     command.addAll(options);

@@ -3,6 +3,7 @@ package io.restante.platform.database.pool;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
@@ -21,6 +22,7 @@ import javax.sql.DataSource;
 public final class ConnectionPools {
   private static volatile Sources sources;
   private static volatile boolean ownPoolWorks;
+  private static volatile Optional<String> writeRefusal = Optional.empty();
 
   /**
    * @param own the same as {@code shared} on a server with earlier scripts
@@ -72,8 +74,27 @@ public final class ConnectionPools {
     return System.getProperty(PoolsStart.OWN_POOL) != null;
   }
 
+  /**
+   * Refuses all writes of Restante from now on, or allows them again.
+   *
+   * @param remedy the statement that makes the database flush its commits, or nothing if it does
+   */
+  public static void refuseWrites(Optional<String> remedy) {
+    writeRefusal = remedy;
+  }
+
+  /** Returns the remedy while writes are refused. */
+  public static Optional<String> writeRefusal() {
+    return writeRefusal;
+  }
+
   /** Returns a connection for the thread's transaction. The caller must close it. */
   public static Connection connection() throws SQLException {
+    Connection handle = ofPool();
+    return writeRefusal.map(remedy -> ReadOnlyConnection.of(handle, remedy)).orElse(handle);
+  }
+
+  private static Connection ofPool() throws SQLException {
     CallersConnection ofCaller = ofCaller();
     DataSource own = ownPoolWorks ? sources.own() : sources.shared();
     if (ofCaller != null) {
