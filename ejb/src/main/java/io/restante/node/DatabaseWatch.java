@@ -5,30 +5,44 @@ import io.restante.platform.database.FlushCheck;
 import io.restante.platform.database.UnflushedCommitsException;
 import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.time.ClockReading;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Checks at the start and then each second whether the database flushes its commits. An
- * administrator or a failover can change this at any time. The check locks and writes nothing.
+ * Checks at the start and then each second whether the database flushes its commits, and reads its
+ * clock. An administrator or a failover can change both at any time. The check locks and writes
+ * nothing.
  */
 @ApplicationScoped
 public class DatabaseWatch {
   private static final Logger LOG = Logger.getLogger(DatabaseWatch.class);
   private static final String ACCEPT_LOSS = "restante.db.accept-data-loss";
 
+  /** A session can set {@code NOW()}, but not {@code SYSDATE()}. */
+  private static final String TIME =
+      "SELECT CAST(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 AS SIGNED INTEGER) LIMIT 1";
+
+  private ExpiryClock clock;
   private boolean acceptsLoss;
+  private volatile boolean clocksAgreed = true;
 
   /** For the container. */
   protected DatabaseWatch() {}
 
   @Inject
-  DatabaseWatch(SettingsReader settings) {
+  DatabaseWatch(SettingsReader settings, ExpiryClock clock) {
+    this.clock = clock;
     this.acceptsLoss = settings.flag(ACCEPT_LOSS, false);
   }
 
@@ -60,9 +74,32 @@ public class DatabaseWatch {
 
   private Optional<String> examine() {
     try (Connection connection = ConnectionPools.connection()) {
+      clock.synchronize(() -> timeOf(connection));
+      logChangeOfClocks();
       return acceptsLoss ? Optional.empty() : FlushCheck.remedy(connection);
     } catch (SQLException e) {
       throw new IllegalStateException("The database cannot be checked.", e);
     }
+  }
+
+  private static Instant timeOf(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(TIME)) {
+      row.next();
+      return Instant.ofEpochMilli(row.getLong(1));
+    }
+  }
+
+  private void logChangeOfClocks() {
+    ClockReading time = clock.read();
+    if (clocksAgreed && !time.agrees()) {
+      LOG.errorf(
+          "The clocks of this node and the database differ by %d s. The node deletes nothing"
+              + " because of its age until they agree. Correct NTP on both.",
+          Duration.between(time.database(), time.now()).toSeconds());
+    } else if (!clocksAgreed && time.agrees()) {
+      LOG.info("The clocks of this node and the database agree again.");
+    }
+    clocksAgreed = time.agrees();
   }
 }

@@ -5,6 +5,7 @@ import io.restante.platform.database.MixedVersions.NodeBuild;
 import io.restante.platform.database.entity.EntityLookup;
 import io.restante.platform.database.migration.SchemaMigration;
 import io.restante.platform.keys.KeyRing;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -33,6 +34,7 @@ public class NodeRegistry {
   @Inject private SchemaMigration schema;
   @Inject private KeyRing keys;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Records that this node runs. Returns a sentence for each conflict with another node.
@@ -101,7 +103,7 @@ public class NodeRegistry {
   public void forgetOthers() {
     entities
         .createQuery("delete from Node n where n.seenAt < :until")
-        .setParameter("until", clock.instant().minus(ROW_RETENTION))
+        .setParameter("until", expiryClock.deletionTime().minus(ROW_RETENTION))
         .executeUpdate();
   }
 

@@ -15,6 +15,7 @@ import io.restante.identifier.Address;
 import io.restante.mailbox.service.EnvelopeCommands;
 import io.restante.mailbox.service.PreparedEnvelopes;
 import io.restante.platform.time.Deadline;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.protocol.ErrorConditions;
 import io.restante.protocol.lease.LeaseOwner;
 import io.restante.protocol.resource.AmqpAddresses;
@@ -25,7 +26,6 @@ import io.restante.topic.service.PreparedTopicWrites;
 import io.restante.topic.service.TopicCommands;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ class ProducerService {
   @Inject private EnvelopeCommands envelopes;
   @Inject private CommandBus bus;
   @Inject private DeliveryTraces traces;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /** The commit checks the size again, so an outdated limit only changes the time of the error. */
   private final Cache<Address, Integer> limits =
@@ -131,7 +131,10 @@ class ProducerService {
       Caller caller, Address target, AmqpMessage sent, PublisherIdentity publisher) {
     InboundMessage item =
         InboundMessage.of(
-            target, sent, clock.instant(), new InboundMessage.Sender(caller, publisher, targets));
+            target,
+            sent,
+            expiryClock.laterTime(),
+            new InboundMessage.Sender(caller, publisher, targets));
     if (item.message() != null) {
       return TransactedOperation.ofQueue(
           queues.sendAtCommit(caller, item.message(), item.hasDuplicateId()),

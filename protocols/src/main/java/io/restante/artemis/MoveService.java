@@ -9,10 +9,10 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.JmsNames;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.protocol.resource.AmqpAddresses;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ public class MoveService {
   @Inject private MoveTargets targets;
   @Inject private CursorCodec cursors;
   @Inject private LargeMessageMemory large;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /** The queues with a request in flight. No other node reaches them, so memory is enough. */
   private final Set<String> busy = new HashSet<>();
@@ -105,7 +105,7 @@ public class MoveService {
       if (LargeMessageMemory.isLarge(target.limit())) {
         memory = large.incoming().await(target.limit());
       }
-      return new QueueMove(source, target, request, clock)
+      return new QueueMove(source, target, request, expiryClock::deletionTime)
           .run(
               start,
               isDryRun ? DRY_RUN_TIME : MOVE_TIME,

@@ -5,8 +5,8 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.time.Deadline;
 import io.restante.queue.OutgoingMessage;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -47,7 +47,7 @@ final class QueueMove {
 
   private final MoveSource source;
   private final MoveTarget target;
-  private final Clock clock;
+  private final InstantSource clock;
   private final boolean isDryRun;
   private final boolean skipsFailed;
 
@@ -62,7 +62,7 @@ final class QueueMove {
   private long bytes;
   private long browsed;
 
-  QueueMove(MoveSource source, MoveTarget target, MoveRequest request, Clock clock) {
+  QueueMove(MoveSource source, MoveTarget target, MoveRequest request, InstantSource clock) {
     this.source = source;
     this.target = target;
     this.clock = clock;

@@ -3,6 +3,7 @@ package io.restante.access.audit;
 import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.OldestEntryFinder;
 import io.restante.platform.database.TimeIndex;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -32,6 +33,7 @@ public class AuditTrail {
   @PersistenceContext private EntityManager entities;
   @Inject private OldestEntryFinder oldestEntries;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Stores an entry in the transaction of the caller. So a change is committed together with its
@@ -60,7 +62,7 @@ public class AuditTrail {
   /** Deletes up to {@code limit} entries that have reached an age. Returns how many. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public int prune(Duration age, int limit) {
-    return oldestEntries.delete(BY_AGE, clock.instant().minus(age), limit);
+    return oldestEntries.delete(BY_AGE, expiryClock.deletionTime().minus(age), limit);
   }
 
   private void store(AuditEntry entry) {

@@ -14,6 +14,7 @@ import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.job.MaintenanceTask;
 import io.restante.platform.job.RunBudget;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.DelayedEvent;
 import io.restante.queue.message.LeasedMessage;
@@ -33,7 +34,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ class DelayedEventPublisher {
   @Inject private TopicCommands topics;
   @Inject private MoveTransactions transactions;
   @Inject private TransactionRetry retry;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   @Produces
   MaintenanceTask task() {
@@ -126,7 +126,7 @@ class DelayedEventPublisher {
   private PublishDelayedCommand.Item item(QueueEntry queue, LeasedMessage leased) {
     AmqpForm form = leased.body().amqp();
     Instant expiresAt = leased.message().expiresAt();
-    Duration left = expiresAt == null ? null : Duration.between(clock.instant(), expiresAt);
+    Duration left = expiresAt == null ? null : Duration.between(expiryClock.laterTime(), expiresAt);
     DelayedEvent delayed = DelayedEvent.in(queue.address(), form).orElseThrow();
     RequestDecision<OutgoingEvent> event =
         RequestDecision.from(

@@ -16,6 +16,7 @@ import io.restante.error.RestanteException;
 import io.restante.platform.change.ChangeTracker;
 import io.restante.platform.database.AfterCommitAction;
 import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -24,7 +25,6 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -52,7 +52,7 @@ public class CommandTransaction {
   @Inject private Outbox outbox;
   @Inject private AuditTrail audit;
   @Inject private ArrivalNotifier arrivals;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
   @Inject private DispatchGate gate;
   @Inject private ChangeTracker caches;
 
@@ -150,7 +150,7 @@ public class CommandTransaction {
     commands.forEach(command -> command.declare(work));
     List<ResourceId> resources = resources(commands);
     work.lock(resources, waiting);
-    work.read(clock.instant());
+    work.read(expiryClock.read());
     Stream.concat(resources.stream().filter(work::isDeleted), work.deletedReferences())
         .forEach(deleted -> caches.evict(deleted.change()));
     work.open(outbox.lockOpen(work.declaredEvents()));

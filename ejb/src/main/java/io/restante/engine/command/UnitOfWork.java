@@ -6,6 +6,7 @@ import io.restante.engine.prepared.PreparedCommitChanges;
 import io.restante.engine.prepared.PreparedStore;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.time.ClockReading;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +40,7 @@ public final class UnitOfWork {
   private final List<Runnable> afterCommit = new ArrayList<>();
   private final RunMode run;
   private final PreparedCommitChanges prepared;
-  private Instant now;
+  private ClockReading time;
 
   /** The transaction of a unit of work. */
   enum RunMode {
@@ -123,7 +124,12 @@ public final class UnitOfWork {
    * wrong, because the transaction may have waited for the locks for seconds.
    */
   public Instant now() {
-    return now;
+    return time.now();
+  }
+
+  /** Returns {@link #now} with the time of the database, for expiry. */
+  public ClockReading time() {
+    return time;
   }
 
   /** Declares that a command carries out an outbox event. */
@@ -185,8 +191,8 @@ public final class UnitOfWork {
     return ids;
   }
 
-  void read(Instant lockedAt) {
-    now = lockedAt;
+  void read(ClockReading lockedAt) {
+    time = lockedAt;
     participants.values().forEach(UnitOfWorkParticipant::read);
   }
 

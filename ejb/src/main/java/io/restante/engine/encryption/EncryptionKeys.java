@@ -6,11 +6,11 @@ import io.restante.engine.encryption.KeyState.Role;
 import io.restante.engine.idempotency.IdempotencyConfig;
 import io.restante.platform.config.ConfigurationException;
 import io.restante.platform.keys.KeyRing;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +26,7 @@ public class EncryptionKeys {
   @Inject private KeyRing keys;
   @Inject private AccessControl access;
   @Inject private IdempotencyConfig answers;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Stops the start if rows may have a key that this node does not have. The rows are not damaged:
@@ -67,7 +67,7 @@ public class EncryptionKeys {
     if (keys.olderEncryptionKeys().isEmpty()) {
       return List.of();
     }
-    uses.removeOfAnswers(clock.instant().minus(answers.retention()));
+    uses.removeOfAnswers(expiryClock.deletionTime().minus(answers.retention()));
     return uses.ofKeys(keys.olderEncryptionKeys());
   }
 

@@ -7,13 +7,13 @@ import io.restante.platform.database.OldestEntryFinder;
 import io.restante.platform.database.TimeIndex;
 import io.restante.platform.database.entity.EntityRows;
 import io.restante.platform.keys.KeyRing;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
 import java.nio.ByteBuffer;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public class IdempotencyStore {
   @Inject private OldestEntryFinder oldestEntries;
   @Inject private IdempotencyConfig config;
   @Inject private KeyRing keys;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Reads the stored answers of these keys, without a lock. Expired answers are ignored, and
@@ -57,7 +57,7 @@ public class IdempotencyStore {
     Map<ByteBuffer, IdempotencyRecord> found = new HashMap<>();
     List<byte[]> expired = new ArrayList<>();
     if (!wanted.isEmpty()) {
-      Instant now = clock.instant();
+      Instant now = expiryClock.deletionTime();
       for (IdempotencyRecord kept : select(wanted)) {
         // A new answer may get the key of an expired one.
         entities.detach(kept);
@@ -72,7 +72,7 @@ public class IdempotencyStore {
   }
 
   int prune(int limit) {
-    return oldestEntries.delete(BY_EXPIRY, clock.instant(), limit);
+    return oldestEntries.delete(BY_EXPIRY, expiryClock.deletionTime(), limit);
   }
 
   private List<IdempotencyRecord> select(Collection<IdempotencyKey> wanted) {
@@ -89,7 +89,7 @@ public class IdempotencyStore {
           .createQuery(
               "delete from IdempotencyRecord r where r.keyHash in :hashes and r.expiresAt <= :now")
           .setParameter("hashes", expired)
-          .setParameter("now", clock.instant())
+          .setParameter("now", expiryClock.deletionTime())
           .executeUpdate();
     }
   }
@@ -162,7 +162,7 @@ public class IdempotencyStore {
      * @param encrypted whether the answer contains a secret, and so must be encrypted
      */
     public void add(IdempotencyKey key, StoredAnswer answer, boolean encrypted, String resource) {
-      Instant now = clock.instant();
+      Instant now = expiryClock.laterTime();
       Instant end = now.plus(config.retention());
       for (byte[] hash : key.hashes()) {
         StoredAnswer stored = encrypted ? encrypt(hash, answer) : answer;

@@ -1,5 +1,6 @@
 package io.restante.engine.outbox;
 
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -39,6 +40,7 @@ public class OutboxService {
   @Inject @Any private Instance<OutboxFilter> filters;
   @Inject private OutboxConfig config;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * The result of a claim.
@@ -131,7 +133,7 @@ public class OutboxService {
 
   /** Deletes up to {@code limit} old finished events. Returns how many. */
   public int prune(int limit) {
-    Instant now = clock.instant();
+    Instant now = expiryClock.deletionTime();
     int done = store.prune(OutboxEvent.State.DONE, now.minus(config.doneMaxAge()), limit);
     return done + store.prune(OutboxEvent.State.DEAD, now.minus(config.deadMaxAge()), limit - done);
   }

@@ -18,6 +18,7 @@ import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import io.restante.platform.time.Deadline;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -28,7 +29,6 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -60,7 +60,7 @@ public class InboxBean implements Inbox {
   @Inject private InboxDomains domains;
   @Inject private InboxConfig config;
   @Inject private TransactionRetry retry;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
@@ -115,7 +115,8 @@ public class InboxBean implements Inbox {
    */
   private InboxClaim claim(Connection connection, InboxScope scope, InboxMessage message)
       throws SQLException {
-    InboxStore.State state = store.claim(connection, scope, message, clock.instant()).orElse(null);
+    InboxStore.State state =
+        store.claim(connection, scope, message, expiryClock.laterTime()).orElse(null);
     if (state == null) {
       return new InboxClaim.InProgress();
     }
@@ -143,7 +144,7 @@ public class InboxBean implements Inbox {
     Optional<ClaimTransaction> apart = datasourceClaims.current();
     if (apart.isPresent()) {
       apart.get().complete(new MessageKey(scope, id));
-    } else if (!translated(() -> store.complete(scope, id, clock.instant()))) {
+    } else if (!translated(() -> store.complete(scope, id, expiryClock.laterTime()))) {
       throw new NotClaimedException();
     }
   }

@@ -1,9 +1,9 @@
 package io.restante.inbox.service;
 
 import io.restante.engine.prepared.CommitId;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
 
 /**
@@ -12,7 +12,7 @@ import java.util.List;
 @Stateless
 public class InboxReservations {
   @Inject private ReservationStore store;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /** Returns the messages that a commit has reserved. Takes no lock. */
   public List<MessageKey> of(CommitId id) {
@@ -30,7 +30,7 @@ public class InboxReservations {
         && store.run(
             connection ->
                 finishes
-                    ? store.finish(connection, id, messages, clock.instant())
+                    ? store.finish(connection, id, messages, expiryClock.laterTime())
                     : store.abort(connection, id, messages));
   }
 }

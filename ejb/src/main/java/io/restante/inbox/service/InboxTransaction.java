@@ -7,6 +7,7 @@ import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxScope;
 import io.restante.platform.database.OldestEntryFinder;
 import io.restante.platform.database.TimeIndex;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -31,6 +32,7 @@ public class InboxTransaction {
   @Inject private Outbox outbox;
   @Inject private InboxConfig config;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Counts a failure. If the message is dead after it, also stores a reference for administrators.
@@ -77,7 +79,8 @@ public class InboxTransaction {
           case INCOMPLETE -> config.incompleteMaxAge();
           case DEAD -> config.deadMaxAge();
         };
-    return age.map(maxAge -> sweep(sweep, clock.instant().minus(maxAge), limit)).orElse(0);
+    return age.map(maxAge -> sweep(sweep, expiryClock.deletionTime().minus(maxAge), limit))
+        .orElse(0);
   }
 
   private int sweep(InboxStore.PurgeCategory sweep, Instant until, int limit) {
@@ -95,6 +98,7 @@ public class InboxTransaction {
    * @param scope null for all scopes
    */
   public int sweep(InboxStore.PurgeCategory sweep, InboxScope scope, Duration age, int limit) {
-    return store.sweep(sweep, scope, Instant.EPOCH, clock.instant().minus(age), limit);
+    return store.sweep(
+        sweep, scope, Instant.EPOCH, expiryClock.requireAgreedTime().minus(age), limit);
   }
 }

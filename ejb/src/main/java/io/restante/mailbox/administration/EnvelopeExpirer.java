@@ -12,9 +12,9 @@ import io.restante.mailbox.store.PendingEnvelopeStore.Expired;
 import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.database.UnlockedReads;
 import io.restante.platform.job.RunBudget;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,11 +49,14 @@ public class EnvelopeExpirer {
   @Inject private BackgroundCommands commands;
   @Inject private ConsistencyCheck check;
   @Inject private CountStore<MailboxTotals> counters;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   void expire(RunBudget budget) {
     commands.sweep(
-        reads.read(() -> pending.mailboxesWithExpiredQuarantine(clock.instant(), MAX_QUARANTINES)),
+        reads.read(
+            () ->
+                pending.mailboxesWithExpiredQuarantine(
+                    expiryClock.deletionTime(), MAX_QUARANTINES)),
         ExpireQuarantineCommand::new,
         budget,
         LOG);
@@ -68,7 +71,7 @@ public class EnvelopeExpirer {
   private boolean pass(Set<Long> leftOut, RunBudget budget) {
     List<Expired> page =
         reads
-            .read(() -> pending.firstExpiry(clock.instant()))
+            .read(() -> pending.firstExpiry(expiryClock.deletionTime()))
             .map(first -> read(first, leftOut, 0))
             .orElse(List.of());
     boolean hasSkipped = false;
@@ -89,7 +92,9 @@ public class EnvelopeExpirer {
 
   private List<Expired> read(Instant from, Set<Long> leftOut, int skippedPages) {
     return reads.read(
-        () -> pending.expired(from, clock.instant(), leftOut, skippedPages * PAGE_SIZE, PAGE_SIZE));
+        () ->
+            pending.expired(
+                from, expiryClock.deletionTime(), leftOut, skippedPages * PAGE_SIZE, PAGE_SIZE));
   }
 
   /** Returns how many envelopes were removed, and adds the other mailboxes to those left out. */

@@ -10,9 +10,9 @@ import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.PendingEnvelopeStore;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +28,7 @@ public class EnvelopeTtlReducer {
   @Inject private EnvelopeStore envelopes;
   @Inject private MailboxConfig config;
   @Inject private CommandTransaction transaction;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * The result of a batch for one mailbox.
@@ -59,7 +59,7 @@ public class EnvelopeTtlReducer {
     if (ttlSeconds == null || ttlSeconds < min || ttlSeconds > max) {
       throw new ValidationFailedException("ttlSeconds", "must be " + min + " to " + max);
     }
-    return new TtlReduction(clock.instant(), Duration.ofSeconds(ttlSeconds));
+    return new TtlReduction(expiryClock.requireAgreedTime(), Duration.ofSeconds(ttlSeconds));
   }
 
   /**
@@ -84,6 +84,9 @@ public class EnvelopeTtlReducer {
       long after,
       long last,
       int limit) {
+    if (!mailboxes.time().agrees()) {
+      throw ExpiryClock.clocksDiffer();
+    }
     Mailbox mailbox = mailboxes.mailbox(mailboxId);
     List<EnvelopeHead> found =
         pending.acceptedBy(

@@ -7,13 +7,12 @@ import io.restante.access.service.AccessControl;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.store.EnvelopeStore;
 import io.restante.mailbox.store.MailboxConfig;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 
 /**
  * The transactions that delete old tombstones, of committed and discarded envelopes alike.
@@ -27,7 +26,7 @@ public class TombstoneService {
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private MailboxConfig config;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Deletes up to {@code limit} tombstones that are older than the configured age, or none if the
@@ -35,13 +34,16 @@ public class TombstoneService {
    */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public int pruneByConfiguration(int limit) {
-    return config.tombstoneMaxAge().map(age -> prune(age, limit)).orElse(0);
+    return config
+        .tombstoneMaxAge()
+        .map(age -> store.deleteTombstones(expiryClock.deletionTime().minus(age), limit))
+        .orElse(0);
   }
 
   /** Deletes up to {@code limit} tombstones of the age or older. Returns how many. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public int pruneByAge(Duration maxAge, int limit) {
-    return prune(maxAge, limit);
+    return store.deleteTombstones(expiryClock.requireAgreedTime().minus(maxAge), limit);
   }
 
   /**
@@ -57,10 +59,5 @@ public class TombstoneService {
     audit.record(
         AuditEntry.of(caller.principalId(), "tombstone.prune")
             .withDetail("maxAgeSeconds " + maxAgeSeconds));
-  }
-
-  private int prune(Duration maxAge, int limit) {
-    Instant until = clock.instant().minus(maxAge);
-    return store.deleteTombstones(until, limit);
   }
 }

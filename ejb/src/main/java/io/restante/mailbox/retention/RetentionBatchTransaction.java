@@ -4,6 +4,7 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.mailbox.administration.EnvelopeTtlReducer;
 import io.restante.mailbox.retention.RetentionChangeState.Affected;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -32,6 +33,7 @@ public class RetentionBatchTransaction {
   @Inject private EnvelopeTtlReducer reducer;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Returns the next {@link #PAGE_SIZE} confirmed changes, oldest first, read without a lock.
@@ -46,7 +48,7 @@ public class RetentionBatchTransaction {
   /** Returns the previews that were not confirmed in time. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> overdue() {
-    return store.overdue(clock.instant().minus(MAX_CLOCK_SKEW), PAGE_SIZE);
+    return store.overdue(expiryClock.deletionTime().minus(MAX_CLOCK_SKEW), PAGE_SIZE);
   }
 
   /** Returns the next mailbox of a change, read without a lock. */

@@ -79,7 +79,7 @@ record AcknowledgeCommand(
     if (mailboxes.isDamaged(head)) {
       return AcknowledgeResult.STORAGE_DAMAGED;
     }
-    Instant now = mailboxes.now();
+    Instant now = mailboxes.time().laterTime();
     mailboxes.finalizeWith(
         head, isSilent ? Tombstone.silent(head, now) : Tombstone.committed(head, now));
     return AcknowledgeResult.COMMITTED;

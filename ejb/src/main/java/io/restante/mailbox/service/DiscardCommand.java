@@ -48,7 +48,8 @@ record DiscardCommand(
       throw EnvelopeDecryption.storageDamaged(List.of(head.sequence()));
     }
     boolean queued =
-        mailboxes.finalizeWith(head, Tombstone.discarded(head, reason, mailboxes.now()));
+        mailboxes.finalizeWith(
+            head, Tombstone.discarded(head, reason, mailboxes.time().laterTime()));
     return new DiscardReceipt(DiscardStatus.DISCARDED, queued);
   }
 }

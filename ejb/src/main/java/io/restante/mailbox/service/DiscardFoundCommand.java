@@ -34,7 +34,9 @@ public record DiscardFoundCommand(long mailboxId, List<EnvelopeHead> found, Disc
                         .stream())
             .toList();
     pending.forEach(
-        head -> mailboxes.finalizeWith(head, Tombstone.discarded(head, reason, mailboxes.now())));
+        head ->
+            mailboxes.finalizeWith(
+                head, Tombstone.discarded(head, reason, mailboxes.time().laterTime())));
     return pending.size();
   }
 }

@@ -44,7 +44,10 @@ record DrainCommand(
     List<PendingEnvelope> taken = mailboxes.open(address, oldest);
     oldest.stream()
         .map(StoredEnvelope::head)
-        .forEach(head -> mailboxes.finalizeWith(head, Tombstone.committed(head, mailboxes.now())));
+        .forEach(
+            head ->
+                mailboxes.finalizeWith(
+                    head, Tombstone.committed(head, mailboxes.time().laterTime())));
     return taken;
   }
 }

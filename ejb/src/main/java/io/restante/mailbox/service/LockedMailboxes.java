@@ -23,6 +23,7 @@ import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
 import io.restante.platform.config.RateLimitedLog;
+import io.restante.platform.time.ClockReading;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -171,7 +172,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private void removeExpired() {
     List<EnvelopeHead> found =
         heads.values().stream()
-            .filter(head -> head.isExpired(now()) && isConsistent(head.mailboxId()))
+            .filter(head -> head.isExpired(time().deletionTime()) && isConsistent(head.mailboxId()))
             .toList();
     expire(found);
     found.forEach(head -> expired.add(head.identity()));
@@ -205,6 +206,10 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     return work.now();
   }
 
+  public ClockReading time() {
+    return work.time();
+  }
+
   /**
    * Returns a locked mailbox.
    *
@@ -230,7 +235,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   /** Returns a quarantined envelope, unless it has expired. */
   Optional<EnvelopeHead> quarantined(Identity identity) {
-    return Optional.ofNullable(quarantined.get(identity)).filter(head -> !head.isExpired(now()));
+    return Optional.ofNullable(quarantined.get(identity))
+        .filter(head -> !head.isExpired(time().deletionTime()));
   }
 
   Optional<Tombstone> tombstone(Identity identity) {
@@ -286,7 +292,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   /** Removes up to {@code limit} expired envelopes of the mailbox. Returns how many. */
   public int sweepExpired(Mailbox mailbox, int limit) {
     writeEnvelopes();
-    List<EnvelopeHead> found = stores.pending().expired(mailbox.id(), now(), limit);
+    List<EnvelopeHead> found = stores.pending().expired(mailbox.id(), time().deletionTime(), limit);
     expire(found);
     writeEnvelopes();
     return found.size();
@@ -297,7 +303,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     if (!mailbox.hasQuarantined()) {
       return 0;
     }
-    int removed = stores.quarantine().removeExpired(mailbox.id(), now(), limit);
+    int removed = stores.quarantine().removeExpired(mailbox.id(), time().deletionTime(), limit);
     mailbox.leftQuarantine(removed);
     return removed;
   }
@@ -310,7 +316,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   /** Does the same for an envelope whose request may be a broadcast: see {@link WakeUpIntents}. */
   EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft, boolean isBroadcast) {
     wakeUps.add(mailbox, draft, isBroadcast);
-    StoredEnvelope envelope = mailbox.accept(draft, now(), config().maxTtl());
+    StoredEnvelope envelope = mailbox.accept(draft, time().laterTime(), config().maxTtl());
     EnvelopeHead head = envelope.head();
     accepted.put(head.identity(), envelope);
     heads.put(head.identity(), head);

@@ -1,5 +1,6 @@
 package io.restante.monitoring.sample;
 
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -31,6 +32,7 @@ public class Sampler {
   @Inject private LastSampleStore last;
   @Inject private SampleStore samples;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /** Stores the samples of the minute that has ended, unless another node does it. */
   public void storeRound() {
@@ -97,7 +99,10 @@ public class Sampler {
   public int deleteOld(int limit) {
     int deleted = 0;
     for (SampleResolution span : SampleResolution.values()) {
-      deleted += deleted < limit ? samples.deleteOld(span, clock.instant(), limit - deleted) : 0;
+      deleted +=
+          deleted < limit
+              ? samples.deleteOld(span, expiryClock.deletionTime(), limit - deleted)
+              : 0;
     }
     return deleted;
   }

@@ -11,6 +11,7 @@ import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.job.TimerWatchdog;
 import io.restante.platform.time.CachedValue;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.platform.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,8 +32,6 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class ReadinessChecks {
-  private static final Duration MAX_SKEW = Duration.ofSeconds(2);
-
   /**
    * The results are kept for this time, because callers need no token and each check is a query.
    */
@@ -151,7 +150,7 @@ public class ReadinessChecks {
     Duration ahead = Duration.between(after, database);
     Duration skew = behind.compareTo(ahead) > 0 ? behind : ahead;
     String detail = "skew " + Math.max(0, skew.toMillis()) + " ms";
-    return skew.compareTo(MAX_SKEW) > 0
+    return skew.compareTo(ExpiryClock.MAX_SKEW) > 0
         ? HealthCheck.down("clock", detail)
         : HealthCheck.up("clock", detail);
   }

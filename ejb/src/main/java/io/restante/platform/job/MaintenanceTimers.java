@@ -8,6 +8,7 @@ import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.SessionContext;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.Timeout;
@@ -39,6 +40,7 @@ public class MaintenanceTimers {
   @Inject private TimerWatchdog watchdog;
   @Inject private DueWorkMonitor monitor;
   @Resource private TimerService timers;
+  @Resource private SessionContext context;
 
   /** Creates the tasks. So a wrong setting of a task stops the deployment. */
   @PostConstruct
@@ -54,13 +56,20 @@ public class MaintenanceTimers {
   /** Starts the timers and their watchdog. */
   public void start() {
     Map<WatchedTask, Timer> started = new HashMap<>();
-    tasks.forEach(
-        (name, watched) ->
-            started.put(
-                watched,
-                timers.createCalendarTimer(
-                    watched.task().schedule(), new TimerConfig(name, false))));
-    watchdog.watch(started);
+    tasks.forEach((name, watched) -> started.put(watched, create(name)));
+    watchdog.watch(started, context.getBusinessObject(MaintenanceTimers.class)::replace);
+  }
+
+  /** Replaces a timer with one that plans its runs from the current time. */
+  public Timer replace(Timer old) {
+    Timer timer = create((String) old.getInfo());
+    old.cancel();
+    return timer;
+  }
+
+  private Timer create(String name) {
+    return timers.createCalendarTimer(
+        tasks.get(name).task().schedule(), new TimerConfig(name, false));
   }
 
   @Timeout

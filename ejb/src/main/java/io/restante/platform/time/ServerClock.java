@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.function.UnaryOperator;
 
 /**
  * Provides the clock of the application: in UTC and whole milliseconds, like the database.
@@ -18,6 +19,8 @@ import java.time.ZoneId;
  */
 @ApplicationScoped
 public class ServerClock {
+  private static final Clock SYSTEM = Clock.tickMillis(java.time.ZoneOffset.UTC);
+
   private Clock clock;
 
   /** For the container. */
@@ -25,9 +28,8 @@ public class ServerClock {
 
   @Inject
   public ServerClock(SettingsReader settings) {
-    Clock system = Clock.tickMillis(java.time.ZoneOffset.UTC);
     clock =
-        settings.flag("restante.clock.adjustable", false) ? new AdjustableClock(system) : system;
+        settings.flag("restante.clock.adjustable", false) ? new AdjustableClock(SYSTEM) : SYSTEM;
   }
 
   @Produces
@@ -37,6 +39,18 @@ public class ServerClock {
 
   public boolean isAdjustable() {
     return clock instanceof AdjustableClock;
+  }
+
+  /** Returns the clock of the machine, which the timers of the JVM follow. */
+  public Clock system() {
+    return SYSTEM;
+  }
+
+  /**
+   * Returns a function from a current time of {@link #clock} to the time without a test's changes.
+   */
+  public UnaryOperator<Instant> unadjusted() {
+    return isAdjustable() ? adjusted -> SYSTEM.instant() : UnaryOperator.identity();
   }
 
   private static final class AdjustableClock extends Clock {

@@ -1,2 +1,5 @@
-/** Provides the clock of the application, a ticker for durations, and deadlines. */
+/**
+ * Provides the clock of the application, its comparison with the database for expiry, a ticker for
+ * durations, and deadlines.
+ */
 package io.restante.platform.time;

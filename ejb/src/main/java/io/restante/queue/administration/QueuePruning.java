@@ -1,13 +1,13 @@
 package io.restante.queue.administration;
 
 import io.restante.engine.idempotency.StoredReceiveStore;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.redrive.RedriveStore;
 import io.restante.queue.service.QueueConfig;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
-import java.time.Clock;
 
 /**
  * Deletes old stored receives and finished redrive jobs, one batch per transaction. A transaction
@@ -19,13 +19,13 @@ public class QueuePruning {
   @Inject private StoredReceiveStore.OfQueues receives;
   @Inject private RedriveStore redrives;
   @Inject private QueueConfig config;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   public int pruneReceives(int limit) {
-    return receives.prune(clock.instant(), limit);
+    return receives.prune(expiryClock.deletionTime(), limit);
   }
 
   public int pruneRedrives(int limit) {
-    return redrives.prune(clock.instant().minus(config.finishedMaxAge()), limit);
+    return redrives.prune(expiryClock.deletionTime().minus(config.finishedMaxAge()), limit);
   }
 }

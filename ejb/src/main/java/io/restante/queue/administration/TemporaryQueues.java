@@ -5,6 +5,7 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.service.QueueDirectory;
@@ -14,7 +15,6 @@ import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.time.Clock;
 import java.util.UUID;
 
 /**
@@ -35,7 +35,7 @@ public class TemporaryQueues {
   @Inject private QueueDirectory directory;
   @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /** Creates a queue in the domain {@code main}. The caller needs the grant to create it. */
   public QueueEntry create(Caller caller) {
@@ -48,7 +48,7 @@ public class TemporaryQueues {
   }
 
   public void extend(QueueEntry queue) {
-    TemporaryResource.QUEUE.extend(entities, queue.id(), clock.instant());
+    TemporaryResource.QUEUE.extend(entities, queue.id(), expiryClock.laterTime());
   }
 
   public boolean isTemporary(QueueEntry queue) {
@@ -78,7 +78,9 @@ public class TemporaryQueues {
   /** Deletes one queue whose time is over. Returns false if there is none. */
   public boolean deleteAbandoned() {
     return TemporaryResource.QUEUE.deleteAbandoned(
-        entities, clock.instant(), ids -> store.entries(ids).forEach(queue -> delete(queue, null)));
+        entities,
+        expiryClock.deletionTime(),
+        ids -> store.entries(ids).forEach(queue -> delete(queue, null)));
   }
 
   private static QueuePolicy policy(QueuePolicy usual) {

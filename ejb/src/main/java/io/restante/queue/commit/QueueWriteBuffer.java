@@ -10,6 +10,7 @@ import io.restante.platform.database.RowLock;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.metrics.MetricDefinition;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.store.MessageStore;
@@ -18,7 +19,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ public class QueueWriteBuffer {
   @Inject private MessageStore messages;
   @Inject private DispatchGate dispatch;
   @Inject private MeterFactory meters;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock clock;
 
   @PersistenceContext private EntityManager entities;
 
@@ -72,7 +72,7 @@ public class QueueWriteBuffer {
       IntakeStore intake,
       MessageStore messages,
       DispatchGate dispatch,
-      Clock clock,
+      ExpiryClock clock,
       ToLongFunction<Instant> numbers,
       Map<Boolean, Counter> writes) {}
 

@@ -6,6 +6,7 @@ import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.platform.time.ClockReading;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.intake.IntakeRow;
@@ -87,7 +88,12 @@ final class TransactedQueueWrites {
   }
 
   private boolean send(QueueStateSnapshot snapshot) {
-    Instant now = parts.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    ClockReading time = parts.clock().read();
+    // Another node would count the default time to live from the wrong time in the row.
+    if (!time.agrees()) {
+      return false;
+    }
+    Instant now = time.now().truncatedTo(ChronoUnit.MILLIS);
     List<IntakeRow> rows = new ArrayList<>();
     MessageVolume amount = MessageVolume.NONE;
     for (DeferredQueueWrite.Send send : sends) {
@@ -149,7 +155,9 @@ final class TransactedQueueWrites {
     for (DeferredQueueWrite.Ack ack : acks) {
       AcknowledgementMark mark =
           new AcknowledgementMark(
-              ack.message(), ack.fence(), parts.clock().instant().truncatedTo(ChronoUnit.MILLIS));
+              ack.message(),
+              ack.fence(),
+              parts.clock().read().now().truncatedTo(ChronoUnit.MILLIS));
       if (!parts.messages().mark(mark)) {
         throw refusalOf(mark);
       }

@@ -126,8 +126,10 @@ public record MessageTerms(
    * time to live.
    *
    * @param replaced the messages that this one replaces
+   * @param ttlStart the default time to live does not begin earlier
    */
-  public MessageTerms stored(QueuePolicy policy, List<QueueMessage> replaced, Instant sentAt) {
+  public MessageTerms stored(
+      QueuePolicy policy, List<QueueMessage> replaced, Instant sentAt, Instant ttlStart) {
     if (replacement == null && policy.defaultTtlSeconds() == null) {
       return this;
     }
@@ -141,7 +143,8 @@ public record MessageTerms(
     due = Collections.max(List.of(due, sentAt));
     Instant end = expiresAt;
     if (end == null && policy.defaultTtlSeconds() != null) {
-      end = Times.atMostLast(due.plusSeconds(policy.defaultTtlSeconds()));
+      Instant start = Collections.max(List.of(due, ttlStart));
+      end = Times.atMostLast(start.plusSeconds(policy.defaultTtlSeconds()));
     }
     return new MessageTerms(
         messageId, digest, bytes, orderingKey, due, end, origin, keyIfNeeded, subqueue, chain);

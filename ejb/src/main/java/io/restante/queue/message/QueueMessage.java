@@ -294,9 +294,26 @@ public record QueueMessage(
       return this;
     }
     if (state() == MessageState.LEASED) {
-      return isMarked() ? finishMarked(counters) : expireLease(policy, counters, random, now);
+      return isMarked()
+          ? finishMarked(counters)
+          : expireLease(policy, counters, random, now, isExpired(now));
     }
     return isExpired(now) ? expire(policy, counters, now) : ready(counters, now);
+  }
+
+  /**
+   * Ends a lease or a delay that is over, as {@link #applyDueTransition} does, but never expires.
+   */
+  public QueueMessage endLeaseOrDelay(
+      QueuePolicy policy, QueueCounterRow counters, RandomGenerator random, Instant now) {
+    if (state() == MessageState.LEASED && isDue(now)) {
+      return isMarked()
+          ? finishMarked(counters)
+          : expireLease(policy, counters, random, now, false);
+    }
+    return state() == MessageState.SCHEDULED && !status.time().isAfter(now)
+        ? ready(counters, now)
+        : this;
   }
 
   /** Leases the message, which must be ready and not expired. */
@@ -561,13 +578,17 @@ public record QueueMessage(
   }
 
   private QueueMessage expireLease(
-      QueuePolicy policy, QueueCounterRow counters, RandomGenerator random, Instant now) {
+      QueuePolicy policy,
+      QueueCounterRow counters,
+      RandomGenerator random,
+      Instant now,
+      boolean expires) {
     counters.endLease(bytes);
     QueueMessage failed = with(status.withReason(ErrorCode.LEASE_EXPIRED.name()));
     if (attempts() >= policy.maxAttempts()) {
       return failed.park(policy, counters, now);
     }
-    if (isExpired(now)) {
+    if (expires) {
       return failed.expire(policy, counters, now);
     }
     return policy.retryJitter() == RetryJitter.NONE && policy.retryBaseMillis() > 0

@@ -9,16 +9,20 @@ import io.restante.queue.message.QueueScanOffsets;
 import io.restante.queue.replace.LastValueIndex;
 import io.restante.queue.store.LeasedMessageLocks;
 import io.restante.queue.store.MessageChangeSet;
+import io.restante.queue.store.MessageTimer;
 import io.restante.queue.store.TimerStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
  * Applies the timers of a locked queue: expires leases and messages, makes scheduled messages
- * ready, and deletes finished messages at their maximum age.
+ * ready, and deletes finished messages at their maximum age. While the clocks of the node and the
+ * database differ, only leases and delays end.
  */
 public final class DueTransitions {
   /**
@@ -30,6 +34,9 @@ public final class DueTransitions {
   /** How long consumers wait before they look again at a due message that is busy. */
   private static final Duration BUSY_RETRY_DELAY = Duration.ofMillis(250);
 
+  /** The same while the clocks differ. The first timer then stays due. */
+  private static final Duration WRONG_CLOCK_RETRY_DELAY = Duration.ofSeconds(1);
+
   private final TransitionRecorder recorder;
   private final LeaseRateLimiter rate;
   private final QueueCounterRow counters;
@@ -39,7 +46,10 @@ public final class DueTransitions {
   private final LeasedMessageLocks leased;
   private final LastValueIndex replacements;
   private final Instant now;
+  private final boolean mayExpire;
+  private final Executor afterCommit;
   private boolean hasBusyDue;
+  private MessageTimer bookmark;
 
   DueTransitions(
       TransitionRecorder recorder, LeaseRateLimiter rate, QueueTransactionContext shared) {
@@ -52,6 +62,8 @@ public final class DueTransitions {
     this.leased = shared.leased();
     this.replacements = shared.replacements();
     this.now = shared.now();
+    this.mayExpire = shared.time().agrees();
+    this.afterCommit = shared.afterCommit();
   }
 
   /**
@@ -67,6 +79,10 @@ public final class DueTransitions {
       return 0;
     }
     changes.write();
+    if (!mayExpire) {
+      return endLeasesAndDelays(limit);
+    }
+    stores.bookmarks().clear();
     TimerStore.DueMessages due =
         stores.timers().take(counters.queueId(), starts.firstTimer(), now, limit);
     apply(due);
@@ -78,12 +94,7 @@ public final class DueTransitions {
   void apply(TimerStore.DueMessages due) {
     recorder.setModified();
     counters.starts().beginTimersAt(due.next());
-    if (counters.hasGate()) {
-      leased.lock(
-          due.messages().stream().filter(this::hasExpiredLease).map(QueueMessage::key).toList(),
-          false);
-    }
-    replacements.readForDue(due.messages());
+    prepare(due.messages());
     for (QueueMessage read : due.messages()) {
       QueueMessage message = changes.track(read);
       if (message.state().isTerminal()) {
@@ -97,13 +108,51 @@ public final class DueTransitions {
     }
   }
 
+  /** Does what {@link #sweep} does, but leaves all timers for the time when the clocks agree. */
+  private int endLeasesAndDelays(int limit) {
+    MessageTimer after =
+        bookmark == null ? stores.bookmarks().of(counters.queueId(), now) : bookmark;
+    TimerStore.PeekedMessages due = stores.timers().peek(after, now, limit);
+    prepare(due.messages());
+    for (QueueMessage read : due.messages()) {
+      QueueMessage message = changes.track(read);
+      if (hasExpiredLease(message) && leased.isBusy(message.key())) {
+        hasBusyDue = true;
+      } else {
+        applyDueTransition(message);
+      }
+    }
+    if (!hasBusyDue) {
+      bookmark = due.last();
+      afterCommit.execute(() -> stores.bookmarks().set(due.last()));
+    }
+    return due.complete() || hasBusyDue ? Math.min(due.messages().size(), limit - 1) : limit;
+  }
+
+  /** Locks the messages that an application could mark, and reads the replace keys. */
+  private void prepare(List<QueueMessage> due) {
+    if (counters.hasGate()) {
+      leased.lock(
+          due.stream().filter(this::hasExpiredLease).map(QueueMessage::key).toList(), false);
+    }
+    replacements.readForDue(due);
+  }
+
+  /** Returns false while the clocks differ. An expired message is then only withheld. */
+  boolean mayExpire() {
+    return mayExpire;
+  }
+
   private boolean hasExpiredLease(QueueMessage message) {
     return message.state() == MessageState.LEASED && message.isDue(now);
   }
 
   /** Applies the transition of a message, if one is due. */
   void applyDueTransition(QueueMessage message) {
-    QueueMessage after = message.applyDueTransition(policy, counters, stores.random(), now);
+    QueueMessage after =
+        mayExpire
+            ? message.applyDueTransition(policy, counters, stores.random(), now)
+            : message.endLeaseOrDelay(policy, counters, stores.random(), now);
     boolean becomesValue = message.isDeferredValue() && after.state() == MessageState.READY;
     recorder.change(message, becomesValue ? replacements.activated(after, message.dueAt()) : after);
   }
@@ -120,7 +169,8 @@ public final class DueTransitions {
   /** Returns when the next transition may be due, or the rate allows a lease again. */
   Optional<Instant> nextDue() {
     QueueScanOffsets starts = counters.starts();
-    Instant soonest = hasBusyDue ? now.plus(BUSY_RETRY_DELAY) : now;
+    Duration delay = mayExpire ? Duration.ZERO : WRONG_CLOCK_RETRY_DELAY;
+    Instant soonest = now.plus(hasBusyDue ? BUSY_RETRY_DELAY : delay);
     return Stream.concat(
             Stream.ofNullable(starts.isDue(now) ? soonest : starts.firstTimer()),
             rate.blockedUntil(now).stream())

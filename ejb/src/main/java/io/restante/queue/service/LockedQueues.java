@@ -220,7 +220,14 @@ public final class LockedQueues implements UnitOfWorkParticipant {
   public void read() {
     QueueTransactionContext shared =
         new QueueTransactionContext(
-            stores, changes, failures, leased, intake, replacements, work.now());
+            stores,
+            changes,
+            failures,
+            leased,
+            intake,
+            replacements,
+            work.time(),
+            work::afterCommit);
     for (QueueStore.Locked queue : locked) {
       long id = queue.counters().queueId();
       queues.put(id, new LockedQueue(entries.get(id), queue, remembered(queue.counters()), shared));
@@ -270,7 +277,9 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     Set<LockedQueue> swept = new LinkedHashSet<>(wanted.keySet());
     expectedSweeps.forEach(id -> consistent(id).ifPresent(swept::add));
     MultiQueueReader reads = new MultiQueueReader(stores, changes, work.now());
-    reads.sweep(swept);
+    if (work.time().agrees()) {
+      reads.sweep(swept);
+    }
     reads.readUnread(wanted);
   }
 

@@ -55,6 +55,7 @@ class LockedQueuesFactory implements ParticipantFactory {
             places,
             subqueues,
             timers,
+            new TimerBookmarks(),
             replaceable,
             gates,
             intake,

@@ -35,6 +35,7 @@ public final class QueueAdmission {
   private final IntakeDrainer intake;
   private final LastValueIndex replacements;
   private final Instant now;
+  private final Instant passed;
   private boolean hasRestInIntake;
 
   QueueAdmission(
@@ -52,6 +53,7 @@ public final class QueueAdmission {
     this.intake = shared.intake();
     this.replacements = shared.replacements();
     this.now = shared.now();
+    this.passed = shared.time().earlierTime();
   }
 
   /**
@@ -60,7 +62,7 @@ public final class QueueAdmission {
    */
   void requireValid(MessageTerms terms) {
     terms.require(
-        policy, terms.isLate(now) && hasRoom(terms) ? terms.expiresAt().minusMillis(1) : now);
+        policy, terms.isLate(passed) && hasRoom(terms) ? terms.expiresAt().minusMillis(1) : passed);
     replacements.requireUsableKey(counters.queueId(), terms);
   }
 

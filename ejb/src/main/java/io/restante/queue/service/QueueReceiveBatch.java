@@ -40,6 +40,7 @@ final class QueueReceiveBatch {
   private final MessageBodyBuffer bodies;
   private final ReadyMessageCursor plain;
   private final RoundRobinCursor ready;
+  private final List<QueueMessage> withheld = new ArrayList<>();
   private boolean hasWritten;
   private boolean blockedBySize;
 
@@ -131,8 +132,9 @@ final class QueueReceiveBatch {
         break;
       }
       if (message.isExpired(queue.now())) {
-        ready.setAside();
-        queue.timers().applyDueTransition(message);
+        if (!passExpired(message)) {
+          break;
+        }
         continue;
       }
       Optional<MessageBody> body = page.admit(message, () -> ready.body(wanted, room));
@@ -144,7 +146,26 @@ final class QueueReceiveBatch {
         queue.leases().parkDamaged(message);
       }
     }
-    return page.result(!plain.maySetAside());
+    // The next receive would meet the same withheld messages, so it must not follow at once.
+    return page.result(!plain.maySetAside() && withheld.isEmpty());
+  }
+
+  /**
+   * Lets the first message expire, or withholds it while the clocks differ. Returns false if it
+   * stays the first: a subqueue moves on only when its first message changes.
+   */
+  private boolean passExpired(QueueMessage message) {
+    if (queue.timers().mayExpire()) {
+      ready.setAside();
+      queue.timers().applyDueTransition(message);
+      return true;
+    }
+    if (!message.subqueue().isPlain()) {
+      return false;
+    }
+    ready.setAside();
+    withheld.add(message);
+    return true;
   }
 
   /** Begins a page. Refuses it if the queue is paused, or if the lease is too long. */
@@ -241,6 +262,14 @@ final class QueueReceiveBatch {
     queue.memory().takeUnread(plain.leftUnread(), bodies::find, plain.unreadFrom());
     plain.nextUnread().ifPresent(counters.starts()::includeUnread);
     plain.nextPlaced().ifPresent(counters.starts()::includeReady);
+    for (QueueMessage message : withheld) {
+      if (queue.recorder().index().isUnread(message)) {
+        counters.starts().includeUnread(message.sequence());
+        queue.memory().forgetUnread();
+      } else {
+        counters.starts().includeReady(message.place());
+      }
+    }
   }
 
   /**

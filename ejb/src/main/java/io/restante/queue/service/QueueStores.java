@@ -24,6 +24,7 @@ record QueueStores(
     MessagePlaceStore places,
     SubqueueStore subqueues,
     TimerStore timers,
+    TimerBookmarks bookmarks,
     LastValueStore replaceable,
     IntakeGateStore gates,
     IntakeStore intake,

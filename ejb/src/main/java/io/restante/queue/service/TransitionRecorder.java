@@ -4,6 +4,7 @@ import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.engine.failure.FailureChanges;
 import io.restante.engine.outbox.OutboxIntent;
+import io.restante.platform.time.ClockReading;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.MessageTerms;
@@ -42,6 +43,7 @@ final class TransitionRecorder {
   private final MessageRetention retention;
   private final QueueCache memory;
   private final Instant now;
+  private final ClockReading time;
   private final List<OutboxIntent> intents = new ArrayList<>();
   private final long inFlightBefore;
   private final long freeBytesBefore;
@@ -64,6 +66,7 @@ final class TransitionRecorder {
     this.failures = shared.failures();
     this.replacements = shared.replacements();
     this.now = shared.now();
+    this.time = shared.time();
     this.memory =
         remembered.orElseGet(
             () -> new QueueCache(!MessageIndex.isInArrivalOrder(policy) || !counters.hasUnread()));
@@ -71,7 +74,8 @@ final class TransitionRecorder {
         new SubqueueScheduler(counters, policy, stores.subqueues(), memory.subqueues());
     this.index = new MessageIndex(counters, policy, changes, subqueues, memory.timers());
     this.retention =
-        new MessageRetention(counters, index, changes, stores.config().finishedMaxAge(), now);
+        new MessageRetention(
+            counters, index, changes, stores.config().finishedMaxAge(), time.deletionTime());
     this.inFlightBefore = counters.inFlightMessages();
     this.freeBytesBefore = counters.freeBytesInFlight(policy);
     this.wasAtLimit = !counters.hasRoomInFlight(policy.payloadLimitBytes(), policy);
@@ -81,9 +85,10 @@ final class TransitionRecorder {
   QueueMessage add(MessageTerms terms, EncryptedBody body, Instant sentAt) {
     List<QueueMessage> replaced = replacedBy(terms);
     replaced.forEach(this::replace);
+    Instant ttlStart = time.agrees() ? sentAt : time.laterTime();
     QueueMessage message =
         QueueMessage.takeIn(
-            terms.ranked(counters.nextSequence() + 1).stored(policy, replaced, sentAt),
+            terms.ranked(counters.nextSequence() + 1).stored(policy, replaced, sentAt, ttlStart),
             policy,
             counters,
             sentAt);

@@ -51,6 +51,12 @@ public class TimerStore {
               + " WHERE queue_id = ? AND due_at >= ? AND due_at <= ?"
               + " ORDER BY due_at, first_sequence LIMIT ?");
 
+  private static final SqlStatement DUE_AFTER =
+      SqlStatement.numbered(
+          "SELECT queue_id, due_at, first_sequence, last_sequence"
+              + " FROM queue_timer FORCE INDEX (PRIMARY) WHERE queue_id = ?1"
+              + " AND (due_at > ?2 OR due_at = ?2 AND first_sequence > ?3) AND due_at <= ?4"
+              + " ORDER BY due_at, first_sequence LIMIT ?5");
   private static final SqlStatement NEXT =
       new SqlStatement(
           "SELECT due_at FROM queue_timer FORCE INDEX (PRIMARY) WHERE queue_id = ? AND due_at > ?"
@@ -108,6 +114,14 @@ public class TimerStore {
    */
   public record DueMessages(List<QueueMessage> messages, Instant next, boolean complete) {}
 
+  /**
+   * The messages of timers that stay in the table.
+   *
+   * @param last the timer after which the next search continues
+   * @param complete false if more messages are due
+   */
+  public record PeekedMessages(List<QueueMessage> messages, MessageTimer last, boolean complete) {}
+
   void insert(List<MessageTimer> timers) {
     if (timers.size() == 1) {
       MessageTimer one = timers.get(0);
@@ -137,7 +151,7 @@ public class TimerStore {
     }
     List<QueueMessage> found = ofSingleTimers(queueId, timers);
     for (MessageTimer range : MessageTimer.ranges(timers)) {
-      List<QueueMessage> due = dueIn(range, now, limit);
+      List<QueueMessage> due = dueIn(range, now, now, limit);
       found.addAll(due);
       if (due.size() == limit) {
         return new DueMessages(sorted(found), first, false);
@@ -183,13 +197,37 @@ public class TimerStore {
     return all;
   }
 
+  /**
+   * Returns the messages whose leases or delays have ended, and maybe others. Deletes no timer.
+   *
+   * @param limit as in {@link #take}
+   */
+  public PeekedMessages peek(MessageTimer after, Instant now, int limit) {
+    long queueId = after.queueId();
+    List<MessageTimer> timers =
+        DUE_AFTER.list(
+            entities, TimerStore::timer, queueId, after.dueAt(), after.first(), now, limit);
+    if (timers.isEmpty()) {
+      return new PeekedMessages(List.of(), after, true);
+    }
+    List<QueueMessage> found = ofSingleTimers(queueId, timers);
+    for (MessageTimer range : MessageTimer.ranges(timers)) {
+      List<QueueMessage> due = dueIn(range, now, Instant.EPOCH, limit);
+      found.addAll(due);
+      if (due.size() == limit) {
+        return new PeekedMessages(sorted(found), after, false);
+      }
+    }
+    return new PeekedMessages(sorted(found), timers.get(timers.size() - 1), timers.size() < limit);
+  }
+
   /** Returns the leased messages whose leases end up to a time. Takes no lock. */
   public List<QueueMessage> leased(long queueId, Instant until) {
     List<MessageTimer> timers =
         DUE.list(entities, TimerStore::timer, queueId, Instant.EPOCH, until, LEASE_SEARCH_LIMIT);
     List<QueueMessage> found = ofSingleTimers(queueId, timers);
     MessageTimer.ranges(timers)
-        .forEach(range -> found.addAll(dueIn(range, until, LEASE_SEARCH_LIMIT)));
+        .forEach(range -> found.addAll(dueIn(range, until, until, LEASE_SEARCH_LIMIT)));
     return found.stream().filter(message -> message.state() == MessageState.LEASED).toList();
   }
 
@@ -203,7 +241,7 @@ public class TimerStore {
                 .toList()));
   }
 
-  private List<QueueMessage> dueIn(MessageTimer range, Instant now, int limit) {
+  private List<QueueMessage> dueIn(MessageTimer range, Instant now, Instant expiredBy, int limit) {
     return DUE_MESSAGES.list(
         entities,
         MessageStore::message,
@@ -211,7 +249,7 @@ public class TimerStore {
         range.first(),
         range.last(),
         now,
-        now,
+        expiredBy,
         limit);
   }
 

@@ -126,14 +126,16 @@ final class LockedCollections implements UnitOfWorkParticipant {
    */
   int removeExpired(long id, int limit) {
     CollectionRow collection = collections.get(id);
-    if (collection == null || collection.inconsistent() || !collection.mayHaveExpired(work.now())) {
+    if (collection == null
+        || collection.inconsistent()
+        || !collection.mayHaveExpired(work.time().deletionTime())) {
       return 0;
     }
     List<RecordKey> expired = new ArrayList<>();
     Instant next = null;
     for (RecordRow record : records.byExpiry(collection, limit + 1)) {
       if (expired.size() == limit
-          || !record.isExpired(work.now())
+          || !record.isExpired(work.time().deletionTime())
           || !collection.includes(record)) {
         next = record.expiresAt();
         break;
@@ -149,7 +151,7 @@ final class LockedCollections implements UnitOfWorkParticipant {
 
   /**
    * Returns a declared record, unless it has expired. A command calls this before it changes the
-   * record.
+   * record. While the clocks differ, none has expired, so that no conditional write replaces it.
    *
    * @throws RestanteException NOT_FOUND if the collection was deleted; RECOVERY_REQUIRED if its
    *     counters are inconsistent
@@ -158,7 +160,8 @@ final class LockedCollections implements UnitOfWorkParticipant {
     Optional.ofNullable(collections.get(id.collectionId()))
         .orElseThrow(NotFoundException::new)
         .requireConsistent();
-    return Optional.ofNullable(present.get(id)).filter(record -> !record.isExpired(work.now()));
+    return Optional.ofNullable(present.get(id))
+        .filter(record -> !record.isExpired(work.time().deletionTime()));
   }
 
   /** Returns a record that was found, with its value. */
@@ -180,7 +183,7 @@ final class LockedCollections implements UnitOfWorkParticipant {
             value.bytes(),
             digest,
             work.now(),
-            collection.settings().expiry(options, work.now()));
+            collection.settings().expiry(options, work.time().laterTime()));
     collections.put(collection.id(), collection.store(record, present.get(id)));
     present.put(id, record);
     written.put(id, new RecordStore.WithValue(record, value.encrypted()));

@@ -1,6 +1,7 @@
 package io.restante.record.service;
 
 import io.restante.engine.resource.NameRange;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.record.CollectionAddress;
 import io.restante.record.StoredRecord;
 import io.restante.record.store.CollectionRow;
@@ -27,6 +28,7 @@ public class RecordReader {
   @Inject private RecordStore records;
   @Inject private RecordEncryption encryption;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /** Returns a record, unless it has expired. */
   public Optional<StoredRecord> get(RecordKey id) {
@@ -58,6 +60,6 @@ public class RecordReader {
   }
 
   public List<Long> withExpired(long after, int limit) {
-    return collections.withExpired(after, clock.instant(), limit);
+    return collections.withExpired(after, expiryClock.deletionTime(), limit);
   }
 }

@@ -2,21 +2,21 @@ package io.restante.scheduling.saga;
 
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 
 /** Deletes old sagas in a final state. A batch locks only these sagas, which no request changes. */
 @Stateless
 public class SagaPruning {
   @Inject private SagaStore store;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   public int prune(Duration maxAge, int limit) {
-    return store.prune(clock.instant().minus(maxAge), limit);
+    return store.prune(expiryClock.deletionTime().minus(maxAge), limit);
   }
 
   @ApplicationScoped

@@ -2,6 +2,7 @@ package io.restante.scheduling.schedule;
 
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.scheduling.schedule.plan.Timetable;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,13 +21,14 @@ public class ScheduleMaintenance {
   @Inject private ScheduleStore store;
   @Inject private HistoryStore history;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   public int pruneHistory(Duration maxAge, int limit) {
-    return history.prune(clock.instant().minus(maxAge), limit);
+    return history.prune(expiryClock.deletionTime().minus(maxAge), limit);
   }
 
   public int pruneEnded(Duration maxAge, int limit) {
-    return store.prune(clock.instant().minus(maxAge), limit);
+    return store.prune(expiryClock.deletionTime().minus(maxAge), limit);
   }
 
   /** Calculates next instants again if this node has newer time zone data. */

@@ -3,6 +3,7 @@ package io.restante.topic.administration;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.RowLock;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
 import jakarta.ejb.Stateless;
@@ -11,7 +12,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -82,7 +82,7 @@ public class RemovedEventsTransaction {
   @PersistenceContext private EntityManager entities;
   @Inject private EventStore events;
   @Inject private TopicConfig config;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * A topic with rows to delete.
@@ -196,6 +196,6 @@ public class RemovedEventsTransaction {
   }
 
   private Instant forgottenUntil() {
-    return clock.instant().minus(config.idMaxAge());
+    return expiryClock.deletionTime().minus(config.idMaxAge());
   }
 }

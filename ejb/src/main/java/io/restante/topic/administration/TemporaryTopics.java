@@ -5,6 +5,7 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -19,7 +20,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -43,7 +43,7 @@ public class TemporaryTopics {
   @Inject private GroupDirectory groupDirectory;
   @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /** Creates a topic in the domain {@code main}. The caller needs the grant to create it. */
   public TopicAddress create(Caller caller) {
@@ -51,13 +51,14 @@ public class TemporaryTopics {
     TopicAddress address = TopicAddress.of(TemporaryResource.PREFIX + UUID.randomUUID());
     administration.put(caller, address, TemporaryTopics::settings, null);
     TemporaryResource.TOPIC.extend(
-        entities, store.find(address).orElseThrow().id(), clock.instant());
+        entities, store.find(address).orElseThrow().id(), expiryClock.laterTime());
     return address;
   }
 
   public void extend(TopicAddress address) {
     find(address)
-        .ifPresent(topic -> TemporaryResource.TOPIC.extend(entities, topic.id(), clock.instant()));
+        .ifPresent(
+            topic -> TemporaryResource.TOPIC.extend(entities, topic.id(), expiryClock.laterTime()));
   }
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
@@ -87,7 +88,7 @@ public class TemporaryTopics {
   public boolean deleteAbandoned() {
     return TemporaryResource.TOPIC.deleteAbandoned(
         entities,
-        clock.instant(),
+        expiryClock.deletionTime(),
         ids -> store.entries(ids).forEach(topic -> delete(topic.address(), null)));
   }
 

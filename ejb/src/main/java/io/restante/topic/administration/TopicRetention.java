@@ -3,6 +3,7 @@ package io.restante.topic.administration;
 import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.service.TopicTruncation;
@@ -56,6 +57,7 @@ public class TopicRetention {
   @Inject private EventStore events;
   @Inject private TopicTruncation truncation;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Returns topics with old events, by ascending id.
@@ -64,7 +66,8 @@ public class TopicRetention {
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> topicsWithOldEvents(long after, int limit) {
-    return WITH_OLD_EVENTS.list(entities, ResultRow::number, after, clock.instant(), limit);
+    return WITH_OLD_EVENTS.list(
+        entities, ResultRow::number, after, expiryClock.deletionTime(), limit);
   }
 
   /**
@@ -123,7 +126,8 @@ public class TopicRetention {
       return false;
     }
     long old =
-        events.publishedUntil(before, clock.instant().minusSeconds(settings.retainSeconds()));
+        events.publishedUntil(
+            before, expiryClock.deletionTime().minusSeconds(settings.retainSeconds()));
     long through = truncation.limit(before, settings, old).through();
     TopicCounters after = truncation.remove(before, settings, through, limit);
     if (after.equals(before)) {

@@ -3,6 +3,7 @@ package io.restante.topic.group;
 import io.restante.engine.body.PageMemory;
 import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.error.NotFoundException;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -42,6 +43,7 @@ public class GroupReader {
   @Inject private EventEncryption encryption;
   @Inject private PageMemory memory;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   public Optional<GroupEntry> find(GroupAddress address) {
     return store.find(address);
@@ -112,7 +114,7 @@ public class GroupReader {
   /** Deletes up to {@code limit} old stored receives. Returns how many. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public int pruneReceives(int limit) {
-    return receives.prune(clock.instant(), limit);
+    return receives.prune(expiryClock.deletionTime(), limit);
   }
 
   public GroupSettings settings(GroupEntry group) {

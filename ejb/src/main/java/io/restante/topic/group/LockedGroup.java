@@ -4,6 +4,7 @@ import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.engine.failure.FailureChanges;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.time.ClockReading;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.RetryJitter;
@@ -43,6 +44,10 @@ public final class LockedGroup {
   private final StoredGroup stored;
   private final GroupSettings settings;
   private final Instant now;
+
+  /** The due time of an event that is ready now. A clock that is ahead must not hold it back. */
+  private final Instant readyAt;
+
   private final GroupWorkingSet events;
   private final StrictKeyOrder order;
   private final EventFilterEvaluator selection;
@@ -59,12 +64,13 @@ public final class LockedGroup {
   private long parkedEvents;
   private boolean modified;
 
-  LockedGroup(GroupStores stores, StoredGroup stored, FailureChanges failures, Instant now) {
+  LockedGroup(GroupStores stores, StoredGroup stored, FailureChanges failures, ClockReading time) {
     this.failures = failures;
     this.stores = stores;
     this.stored = stored;
     this.settings = stored.group().settings();
-    this.now = now;
+    this.now = time.now();
+    this.readyAt = time.earlierTime();
     this.events = new GroupWorkingSet(stored.progress(), now);
     this.selection =
         new EventFilterEvaluator(settings.filter(), stores.events(), stores.encryption());
@@ -222,7 +228,7 @@ public final class LockedGroup {
         yield MessageState.LEASED;
       }
       case RELEASE -> {
-        change(event.release(now));
+        change(event.release(readyAt));
         notifyConsumers();
         yield MessageState.READY;
       }
@@ -358,9 +364,9 @@ public final class LockedGroup {
   private void redrive(DeadEvent redriven, StoredEvent event) {
     UnfinishedEvent held = events.find(event.position());
     if (held == null) {
-      add(row(event, 0).redrive(redriven, now));
+      add(row(event, 0).redrive(redriven, readyAt));
     } else {
-      change(held.redrive(redriven, now));
+      change(held.redrive(redriven, readyAt));
     }
     events.park(redriven);
     notifyConsumers();
@@ -387,7 +393,7 @@ public final class LockedGroup {
   /** Makes an event available that has waited for its key. */
   private void makeReady(UnfinishedEvent waiting) {
     events.track(UnfinishedEventRange.of(waiting));
-    change(waiting.ready(now));
+    change(waiting.ready(readyAt));
     notifyConsumers();
   }
 
@@ -452,7 +458,7 @@ public final class LockedGroup {
 
   private UnfinishedEvent row(StoredEvent event, long number) {
     return UnfinishedEvent.create(
-        new UnfinishedEvent.Key(id(), event.position()), order.keyOf(event), number, now);
+        new UnfinishedEvent.Key(id(), event.position()), order.keyOf(event), number, readyAt);
   }
 
   private UnfinishedEvent add(UnfinishedEvent event) {

@@ -83,7 +83,7 @@ public final class LockedGroups implements UnitOfWorkParticipant {
     locked.forEach(
         group ->
             groups.put(
-                group.progress().groupId(), new LockedGroup(stores, group, failures, work.now())));
+                group.progress().groupId(), new LockedGroup(stores, group, failures, work.time())));
     track(expectedEvents);
     storedReceives.read();
   }

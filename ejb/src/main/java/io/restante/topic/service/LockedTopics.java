@@ -241,7 +241,7 @@ public final class LockedTopics implements UnitOfWorkParticipant {
 
   private StoredEvent store(EventDraft event) {
     LockedTopic topic = topics.get(event.topic().id());
-    EventTotals totals = topic.add(event.bytes(), work.now());
+    EventTotals totals = topic.add(event.bytes(), work.time().laterTime());
     StoredEvent stored =
         new StoredEvent(
             event.topic().id(),

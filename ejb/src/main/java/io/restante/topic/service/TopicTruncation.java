@@ -3,6 +3,7 @@ package io.restante.topic.service;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
@@ -15,7 +16,6 @@ import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TruncationPoint;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ public class TopicTruncation {
   @Inject private EventStore events;
   @Inject private LatestEventStore latest;
   @Inject private GroupStore groups;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * The end of a truncation, as the groups allow it.
@@ -215,6 +215,7 @@ public class TopicTruncation {
   private long beyondPinSeconds(TopicCounters topic, TopicSettings settings) {
     return settings.pinSeconds() == 0
         ? 0
-        : events.publishedUntil(topic, clock.instant().minusSeconds(settings.pinSeconds()));
+        : events.publishedUntil(
+            topic, expiryClock.deletionTime().minusSeconds(settings.pinSeconds()));
   }
 }

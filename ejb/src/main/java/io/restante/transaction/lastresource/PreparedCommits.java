@@ -14,7 +14,9 @@ import io.restante.node.ThisNode;
 import io.restante.platform.config.HeapShare;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.time.ClockReading;
 import io.restante.platform.time.Deadline;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import io.restante.transaction.lastresource.table.DecidingTransaction;
 import io.restante.transaction.lastresource.table.DecisionLookup;
@@ -62,6 +64,7 @@ public class PreparedCommits {
   @Inject private DispatchGate gate;
   @Inject private ThisNode node;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry registry;
@@ -254,10 +257,10 @@ public class PreparedCommits {
     readFeature();
     databases.compareIds();
     databases.renewMarkers();
-    Instant now = clock.instant();
+    ClockReading time = expiryClock.read();
     List<PreparedCommit> prepared = batches.commits(Instant.EPOCH);
-    if (prepared.size() < SharedCommitBatches.MAX_COMMITS) {
-      databases.prune(database -> unneededBefore(database, prepared, now));
+    if (time.agrees() && prepared.size() < SharedCommitBatches.MAX_COMMITS) {
+      databases.prune(database -> unneededBefore(database, prepared, time.now()));
     }
   }
 

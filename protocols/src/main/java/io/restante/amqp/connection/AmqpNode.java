@@ -24,6 +24,7 @@ import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.job.NamedThreads;
 import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.platform.time.ShutdownTimeout;
 import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.FeedFactory;
@@ -37,7 +38,6 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -79,7 +79,7 @@ public class AmqpNode {
   @Inject private LargeMessageMemory large;
   @Inject private ClientIds clientIds;
   @Inject private MeterFactory meters;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock clock;
   @Inject private Ticker ticker;
   @Resource private ManagedThreadFactory threadFactory;
 
@@ -129,7 +129,7 @@ public class AmqpNode {
                 rates,
                 metrics,
                 transactions,
-                clock,
+                clock.laterClock(),
                 ticker),
             authenticator,
             new ConnectionLimits(config),

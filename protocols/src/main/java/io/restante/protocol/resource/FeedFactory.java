@@ -10,6 +10,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.EnvelopeReader;
 import io.restante.mailbox.service.EnvelopeService;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.protocol.ErrorConditions;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.selection.QueueBrowsers;
@@ -52,6 +53,7 @@ public class FeedFactory {
   @Inject private TransactionRetry retry;
   @Inject private ProtectedContent protectedContent;
   @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /** What the feeds use. */
   record Services(
@@ -67,7 +69,8 @@ public class FeedFactory {
       EnvelopeReader mail,
       ArrivalNotifier arrivals,
       ProtectedContent protectedContent,
-      Clock clock) {}
+      Clock clock,
+      ExpiryClock expiryClock) {}
 
   /** Opens a source, if it exists and the caller may receive from it. */
   public MessageFeed open(Caller caller, FeedRequest request) {
@@ -85,7 +88,8 @@ public class FeedFactory {
             mail,
             arrivals,
             protectedContent,
-            clock);
+            clock,
+            expiryClock);
     Address source = request.source();
     if (source instanceof TopicAddress topic) {
       TopicEntry entry = topics.requireReaderOfCurrent(caller, topic);
@@ -107,7 +111,7 @@ public class FeedFactory {
     MessageFeed feed =
         source instanceof QueueAddress queue
             ? new QueueFeed(services, queue, request)
-            : new GroupFeed(groups, (GroupAddress) source, request, clock);
+            : new GroupFeed(groups, (GroupAddress) source, request, expiryClock);
     access.require(caller, feed.capability(), source);
     feed.readSettings();
     requireContent(caller, request);

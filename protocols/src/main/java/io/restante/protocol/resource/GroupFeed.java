@@ -5,14 +5,14 @@ import io.restante.access.Capability;
 import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.identifier.Address;
+import io.restante.platform.time.ClockReading;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupService;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +27,9 @@ import java.util.concurrent.Executor;
 final class GroupFeed extends LeasedFeed {
   private final GroupService groups;
   private final GroupAddress group;
-  private final Clock clock;
+  private final ExpiryClock clock;
 
-  GroupFeed(GroupService groups, GroupAddress group, FeedRequest request, Clock clock) {
+  GroupFeed(GroupService groups, GroupAddress group, FeedRequest request, ExpiryClock clock) {
     super(request);
     this.groups = groups;
     this.group = group;
@@ -65,27 +65,33 @@ final class GroupFeed extends LeasedFeed {
 
   /**
    * Continues after a page of expired events, because an empty one would end a drain. It then asks
-   * for a full page, and releases the events beyond the demand.
+   * for a full page, and releases the events beyond the demand. While the clocks differ, it
+   * releases the expired events too, and fails if there are no others, so that the consumer backs
+   * off.
    */
   private CompletionStage<List<OutboundDelivery>> withoutExpired(
       Caller caller, Demand demand, List<OutboundDelivery> page) {
-    Instant now = clock.instant();
+    ClockReading time = clock.read();
     List<OutboundDelivery> expired = new ArrayList<>();
     List<OutboundDelivery> wanted = new ArrayList<>();
     List<OutboundDelivery> surplus = new ArrayList<>();
     for (OutboundDelivery event : page) {
-      (event.isExpired(now) ? expired : wanted.size() < demand.messages() ? wanted : surplus)
+      (event.isExpired(time.now()) ? expired : wanted.size() < demand.messages() ? wanted : surplus)
           .add(event);
     }
     if (wanted.size() == page.size()) {
       return CompletableFuture.completedStage(page);
     }
     Executor executor = demand.client().executor(Runnable::run);
+    Settlement ofExpired = time.agrees() ? Settlement.ACK : Settlement.RELEASE;
     CompletionStage<?> settled =
         CompletableFuture.completedStage(page)
-            .thenComposeAsync(same -> settleAll(caller, Settlement.ACK, expired), executor)
+            .thenComposeAsync(same -> settleAll(caller, ofExpired, expired), executor)
             .thenComposeAsync(
                 acknowledged -> settleAll(caller, Settlement.RELEASE, surplus), executor);
+    if (wanted.isEmpty() && !time.agrees()) {
+      return settled.thenCompose(done -> CompletableFuture.failedStage(ExpiryClock.clocksDiffer()));
+    }
     // After a failure, the leases of the other events expire.
     return wanted.isEmpty()
         ? settled.thenComposeAsync(
@@ -117,7 +123,7 @@ final class GroupFeed extends LeasedFeed {
   }
 
   private OutboundDelivery outgoing(EventDelivery delivery) {
-    return OutboundDelivery.of(delivery.event(), clock.instant())
+    return OutboundDelivery.of(delivery.event(), clock.read().now())
         .leased(delivery.attempt(), delivery.fence())
         .annotate("token", shown(delivery.token()))
         .build(OutboundDelivery.content(delivery.event()), delivery.token(), 0);

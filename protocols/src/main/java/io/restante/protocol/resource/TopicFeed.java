@@ -9,6 +9,8 @@ import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.selector.MessageFields;
 import io.restante.engine.selector.Selector;
 import io.restante.identifier.Address;
+import io.restante.platform.time.ClockReading;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
@@ -129,7 +131,8 @@ final class TopicFeed extends CursorFeed {
                   needed.set(LargeMessageMemory.isLarge(bytes) && bytes > memory ? bytes : 0);
                   return needed.get() == 0;
                 });
-    Instant now = services.clock().instant();
+    ClockReading time = services.expiryClock().read();
+    Instant now = time.now();
     List<OutboundDelivery> events =
         shownTo(caller, entry, page.events()).stream()
             .filter(this::selects)
@@ -141,9 +144,13 @@ final class TopicFeed extends CursorFeed {
                             OutboundDelivery.content(event),
                             Long.toString(event.position()),
                             event.position()))
-            .filter(event -> !event.isExpired(now))
             .toList();
-    return new Page(events, page.position(), page.hasMore(), page.lastPosition() + 1, needed.get());
+    List<OutboundDelivery> alive = events.stream().filter(event -> !event.isExpired(now)).toList();
+    // The position would pass an event for good that only a wrong clock takes for expired.
+    if (alive.size() < events.size() && !time.agrees()) {
+      throw ExpiryClock.clocksDiffer();
+    }
+    return new Page(alive, page.position(), page.hasMore(), page.lastPosition() + 1, needed.get());
   }
 
   private List<PublishedEvent> shownTo(

@@ -8,6 +8,7 @@ import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.NotFoundException;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupStart;
@@ -18,7 +19,6 @@ import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -49,7 +49,7 @@ public class TemporaryGroups {
   @Inject private GroupAdministration administration;
   @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock expiryClock;
 
   /**
    * Adds a consumer to a group. Creates the group at the end of its topic, or else gives it the
@@ -74,7 +74,8 @@ public class TemporaryGroups {
   public void extend(GroupAddress address) {
     store
         .find(address)
-        .ifPresent(group -> TemporaryResource.GROUP.extend(entities, group.id(), clock.instant()));
+        .ifPresent(
+            group -> TemporaryResource.GROUP.extend(entities, group.id(), expiryClock.laterTime()));
   }
 
   /** Removes a consumer from its group. Deletes the group if that was the last one. */
@@ -93,7 +94,7 @@ public class TemporaryGroups {
   public boolean deleteAbandoned() {
     return TemporaryResource.GROUP.deleteAbandoned(
         entities,
-        clock.instant(),
+        expiryClock.deletionTime(),
         ids ->
             store
                 .entries(ids)

@@ -1,0 +1,118 @@
+package io.restante.platform.time;
+
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Gives the time to all code that deletes because of age, or that starts a time to live. A deletion
+ * cannot be undone, so it needs two clocks that agree: those of the node and of the database.
+ *
+ * <p>The database's time is that of the last query, plus the monotonic time since then. So a
+ * reading costs no statement, and yet sees a step of the node's clock at once.
+ */
+@ApplicationScoped
+public class ExpiryClock {
+  /** The greatest difference at which two clocks agree. */
+  public static final Duration MAX_SKEW = Duration.ofSeconds(2);
+
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+
+  private InstantSource node;
+  private UnaryOperator<Instant> unadjusted;
+  private LongSupplier nanos;
+  private volatile Sample last;
+
+  /** The database had this time at some moment between two monotonic times. */
+  private record Sample(Instant time, long before, long after) {}
+
+  /** A query for the time of the database. */
+  public interface TimeQuery<E extends Exception> {
+    Instant run() throws E;
+  }
+
+  /** For the container. */
+  protected ExpiryClock() {}
+
+  @Inject
+  ExpiryClock(ServerClock clock) {
+    this(clock.clock(), clock.unadjusted(), System::nanoTime);
+  }
+
+  ExpiryClock(InstantSource node, UnaryOperator<Instant> unadjusted, LongSupplier nanos) {
+    this.node = node;
+    this.unadjusted = unadjusted;
+    this.nanos = nanos;
+  }
+
+  /** Learns the time of the database. Until the first call, the clocks do not agree. */
+  public <E extends Exception> void synchronize(TimeQuery<E> query) throws E {
+    long before = nanos.getAsLong();
+    Instant time = query.run();
+    last = new Sample(time, before, nanos.getAsLong());
+  }
+
+  public ClockReading read() {
+    Sample sample = last;
+    // Two monotonic times enclose the reading, so that a pause of this thread is no skew.
+    long before = nanos.getAsLong();
+    Instant now = node.instant();
+    Instant system = unadjusted.apply(now);
+    long after = nanos.getAsLong();
+    if (sample == null) {
+      return new ClockReading(now, now, false);
+    }
+    Instant earliest = sample.time().plusNanos(before - sample.after());
+    Instant latest = sample.time().plusNanos(after - sample.before());
+    return system.isBefore(earliest.minus(MAX_SKEW)) || system.isAfter(latest.plus(MAX_SKEW))
+        ? new ClockReading(now, earliest.truncatedTo(ChronoUnit.MILLIS), false)
+        : new ClockReading(now, now, true);
+  }
+
+  /** See {@link ClockReading#deletionTime}. */
+  public Instant deletionTime() {
+    return read().deletionTime();
+  }
+
+  /** See {@link ClockReading#laterTime}. */
+  public Instant laterTime() {
+    return read().laterTime();
+  }
+
+  /** Returns a clock that shows {@link #laterTime}. */
+  public Clock laterClock() {
+    InstantSource later = this::laterTime;
+    return later.withZone(ZoneOffset.UTC);
+  }
+
+  /**
+   * Returns the time for a request whose purpose is to delete by age.
+   *
+   * @throws RestanteException UNAVAILABLE while the clocks differ
+   */
+  public Instant requireAgreedTime() {
+    ClockReading time = read();
+    if (!time.agrees()) {
+      throw clocksDiffer();
+    }
+    return time.now();
+  }
+
+  /** Returns the refusal of work that depends on the age of items. */
+  public static RestanteException clocksDiffer() {
+    return new RestanteException(
+        ErrorCode.UNAVAILABLE,
+        "The clocks of this node and the database differ, so the age of items is unknown. Try again"
+            + " when an administrator has corrected the clocks.",
+        RETRY_AFTER);
+  }
+}

@@ -1,0 +1,88 @@
+package io.restante.platform.time;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+class ExpiryClockTest {
+  private static final Duration STEP = Duration.ofDays(8);
+
+  private Instant right = Instant.parse("2027-01-01T00:00:00Z");
+  private Duration error = Duration.ZERO;
+  private long nanos;
+  private final ExpiryClock clock =
+      new ExpiryClock(this::node, UnaryOperator.identity(), () -> nanos);
+
+  @Test
+  void nothingIsOldBeforeTheFirstComparison() {
+    assertThat(clock.deletionTime()).isEqualTo(Instant.EPOCH);
+    assertThat(clock.laterTime()).isEqualTo(right);
+  }
+
+  @Test
+  void stepAndCorrectionCountWithoutAnotherQuery() {
+    clock.synchronize(() -> right);
+    pass(Duration.ofHours(1));
+    assertThat(clock.deletionTime()).isEqualTo(right);
+
+    error = STEP;
+    assertThat(clock.deletionTime()).isEqualTo(Instant.EPOCH);
+    assertThat(clock.read().earlierTime()).isEqualTo(right);
+    assertThat(clock.laterTime()).isEqualTo(node());
+    assertThatThrownBy(clock::requireAgreedTime).hasMessageContaining("clocks");
+
+    error = STEP.negated();
+    assertThat(clock.deletionTime()).isEqualTo(Instant.EPOCH);
+    assertThat(clock.laterTime()).isEqualTo(right);
+
+    error = Duration.ofSeconds(2);
+    assertThat(clock.requireAgreedTime()).isEqualTo(node());
+  }
+
+  @Test
+  void slowQueryIsNoSkew() {
+    clock.synchronize(
+        () -> {
+          pass(Duration.ofSeconds(5));
+          Instant answer = right;
+          pass(Duration.ofSeconds(5));
+          return answer;
+        });
+
+    assertThat(clock.read().agrees()).isTrue();
+  }
+
+  @Test
+  void clockForTestsIsExempt() {
+    ExpiryClock adjusted = new ExpiryClock(() -> right.plus(STEP), time -> right, () -> nanos);
+    adjusted.synchronize(() -> right);
+
+    assertThat(adjusted.deletionTime()).isEqualTo(right.plus(STEP));
+  }
+
+  @Test
+  void eachStepIsNoticedOnce() {
+    ClockSteps steps = new ClockSteps(this::node, () -> nanos);
+    pass(Duration.ofHours(1));
+    assertThat(steps.hasStepped()).isFalse();
+
+    for (Duration next : new Duration[] {STEP, Duration.ZERO}) {
+      error = next;
+      assertThat(steps.hasStepped()).isTrue();
+      assertThat(steps.hasStepped()).isFalse();
+    }
+  }
+
+  private Instant node() {
+    return right.plus(error);
+  }
+
+  private void pass(Duration time) {
+    right = right.plus(time);
+    nanos += time.toNanos();
+  }
+}
