@@ -253,6 +253,7 @@ CREATE TABLE `inbox` (
   `generation` int(11) NOT NULL DEFAULT 0,
   `last_error` varchar(2048) DEFAULT NULL,
   `reserved_by` varchar(30) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `redrives` varchar(544) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`domain`,`scope`,`message_id`),
   KEY `inbox_completed_at` (`completed_at`),
   KEY `inbox_dead` (`domain`,`scope`,`dead_at`,`message_id`),

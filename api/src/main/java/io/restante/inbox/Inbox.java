@@ -24,14 +24,18 @@ import javax.sql.DataSource;
  *   <tr><td>processed, or completed</td><td>commit</td><td>acknowledge</td></tr>
  *   <tr><td>already completed</td><td>roll back</td><td>acknowledge</td></tr>
  *   <tr><td>in progress</td><td>roll back</td><td>deliver again later</td></tr>
- *   <tr><td>dead</td><td>roll back</td><td>acknowledge</td></tr>
+ *   <tr><td>dead</td><td>roll back</td><td>keep it as a dead letter</td></tr>
  *   <tr><td>the handler failed</td><td>roll back, then call {@link #fail}</td>
- *       <td>deliver again; if it is dead now, acknowledge</td></tr>
+ *       <td>deliver again; if it is dead now, keep it as a dead letter</td></tr>
  *   <tr><td>the inbox failed</td><td>roll back, and do not call {@code fail}</td>
  *       <td>deliver again</td></tr>
  *   <tr><td>the commit failed</td><td>has ended; do not call {@code fail}</td>
  *       <td>deliver again</td></tr>
  * </table>
+ *
+ * <p>The inbox stores no payload, so the acknowledgement of a dead message would lose it. If a
+ * claim finds the message dead in the delivery to a message-driven bean, the inbox marks the
+ * transaction of the delivery for rollback.
  *
  * <p>If a commit fails, it may have taken place all the same: the next claim then returns {@link
  * InboxClaim.AlreadyCompleted}.
@@ -91,8 +95,9 @@ public interface Inbox {
    * message stays open, and the next claim succeeds again.
    *
    * <p>All results but {@code Claimed} have written nothing, so the transaction can still commit
-   * its other changes. A claim waits for another transaction only as {@link #commitWith} allows. It
-   * can be repeated in the same transaction, with the same result.
+   * its other changes, unless it would acknowledge a dead message. A claim waits for another
+   * transaction only as {@link #commitWith} allows. It can be repeated in the same transaction,
+   * with the same result.
    */
   InboxClaim claim(InboxScope scope, InboxMessage message);
 
@@ -121,7 +126,7 @@ public interface Inbox {
   /**
    * Records a failed attempt, in a transaction of its own. Call it after the consumer's transaction
    * has ended and before the message is delivered again, so that the next claim sees the failure.
-   * Each call counts one attempt.
+   * Each call counts one attempt, unless an outage of a database has caused the failure.
    *
    * <p>When the attempts reach the setting {@code restante.inbox.max-attempts}, the message is
    * dead, and a reference to it is put on the queue {@code restante.dlq.inbox}.

@@ -25,8 +25,8 @@ public sealed interface InboxClaim {
   record InProgress() implements InboxClaim {}
 
   /**
-   * The message has failed too often and waits for an operator. Roll back and acknowledge the
-   * message.
+   * The message has failed too often and waits for an operator. Roll back, and keep the message as
+   * a dead letter.
    */
   record Dead() implements InboxClaim {}
 }

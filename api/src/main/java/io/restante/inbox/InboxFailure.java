@@ -3,14 +3,14 @@ package io.restante.inbox;
 /** The result of {@link Inbox#fail}. */
 public sealed interface InboxFailure {
   /**
-   * The failure is recorded. Have the message delivered again.
+   * The failure is recorded, unless it was an outage. Have the message delivered again.
    *
    * @param attempts the number of recorded failures
    */
   record Retry(int attempts) implements InboxFailure {}
 
   /**
-   * The message is dead, since this failure or an earlier one. Acknowledge it.
+   * The message is dead, since this failure or an earlier one. Keep it as a dead letter.
    *
    * @param attempts the number of recorded failures
    */

@@ -26,8 +26,8 @@ public sealed interface InboxOutcome<T> {
   record InProgress<T>() implements InboxOutcome<T> {}
 
   /**
-   * The message has failed too often and waits for an operator. Roll back and acknowledge the
-   * message.
+   * The message has failed too often and waits for an operator. Roll back, and keep the message as
+   * a dead letter.
    */
   record Dead<T>() implements InboxOutcome<T> {}
 }

@@ -23,6 +23,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +90,9 @@ class CallersTransaction {
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry registry;
 
+  @Resource(lookup = "java:jboss/TransactionManager")
+  private TransactionManager transactions;
+
   private final MemoryBudget memory = HeapShare.waitingWrites();
   private volatile CommitPathChooser.CommitProtocol protocol;
 
@@ -127,6 +133,27 @@ class CallersTransaction {
       case Status.STATUS_ACTIVE -> State.ACTIVE;
       case Status.STATUS_MARKED_ROLLBACK -> State.MARKED;
       default -> State.ENDED;
+    };
+  }
+
+  /**
+   * Returns an action that marks the thread's transaction for rollback, also from within another.
+   */
+  Runnable rollbackMarker() {
+    Transaction current;
+    try {
+      current = transactions.getTransaction();
+    } catch (SystemException failure) {
+      throw new IllegalStateException(failure);
+    }
+    return () -> {
+      try {
+        if (current.getStatus() == Status.STATUS_ACTIVE) {
+          current.setRollbackOnly();
+        }
+      } catch (SystemException failure) {
+        throw new IllegalStateException(failure);
+      }
     };
   }
 

@@ -23,6 +23,12 @@ import java.util.function.Predicate;
 record FailedDelivery(String reason, String detail, String shown, Fault fault) {
   static final String TIMED_OUT = "The transaction has timed out while the bean was at work.";
 
+  static final FailedDelivery DEAD_IN_INBOX =
+      saying(
+          "DEAD_IN_INBOX",
+          "The message is dead in the inbox, whose record has the last error. Correct the cause, and redrive this dead letter.",
+          Fault.DELIVERY);
+
   private static final Set<String> OUTAGE_CODES =
       Set.of(ErrorCode.UNAVAILABLE.name(), ErrorCode.OVERLOADED.name());
 

@@ -6,6 +6,7 @@ import io.restante.engine.resource.MessageVolume;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.inbox.service.MdbDelivery;
 import io.restante.jms.spi.Delivery;
 import io.restante.platform.time.Deadline;
 import io.restante.protocol.lease.ConsumerLeases;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * Settles one leased message of a JMS consumer or an MDB, at once or by the outcome of the
@@ -30,6 +32,7 @@ import java.util.function.Supplier;
  */
 final class LeasedDelivery implements Delivery {
 
+  private static final Logger LOG = Logger.getLogger(LeasedDelivery.class);
   private static final Duration ACKNOWLEDGE_TIMEOUT = Duration.ofSeconds(30);
 
   /** How long a message waits after its target has refused for now. */
@@ -41,6 +44,7 @@ final class LeasedDelivery implements Delivery {
   private final DeliveryBatches.Batch.Member inBatch;
   private final byte[] message;
   private final DatabaseOutages.ReceivedMessageId identity;
+  private final MdbDelivery inbox;
   private final AtomicBoolean settled = new AtomicBoolean();
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean joined;
@@ -52,6 +56,10 @@ final class LeasedDelivery implements Delivery {
   private volatile Supplier<List<String>> datasources = List::of;
   private volatile CallersTransaction.TransactionEnd end;
   private volatile TransactedOperation acknowledgement;
+  private volatile ReportedFailure reported;
+
+  /** A failure that the bean or its guard has given to the inbox, and may not have thrown. */
+  private record ReportedFailure(Throwable error, FailedDelivery judged) {}
 
   LeasedDelivery(
       ConsumerSource source,
@@ -65,6 +73,10 @@ final class LeasedDelivery implements Delivery {
     this.message = message.sections().array();
     this.identity = source.identify(message);
     this.inBatch = inBatch;
+    this.inbox =
+        new MdbDelivery(
+            message.redrive() == null ? null : source.address() + " " + message.redrive(),
+            this::report);
     var unused = done.whenComplete((nothing, failure) -> inBatch.settled());
   }
 
@@ -85,7 +97,7 @@ final class LeasedDelivery implements Delivery {
 
   @Override
   public Optional<Failure> traced(Supplier<Optional<Failure>> call) {
-    return source.traced(message, call);
+    return inbox.run(() -> source.traced(message, call));
   }
 
   @Override
@@ -114,6 +126,7 @@ final class LeasedDelivery implements Delivery {
     pause = source.pause();
     if (transaction.state() != CallersTransaction.State.NONE) {
       joined = true;
+      inbox.rollsBackBy(transaction.rollbackMarker());
       datasources = pause.watch();
       Thread ofBean = Thread.currentThread();
       AdapterErrors.translated(
@@ -157,6 +170,13 @@ final class LeasedDelivery implements Delivery {
       var unused = forget();
       return Optional.empty();
     }
+    if (ofBean == null && reported != null) {
+      // The container logs only the exceptions that reach it.
+      LOG.error("A message-driven bean has reported a failure to the inbox.", reported.error());
+    }
+    if (inbox.isDead()) {
+      return Optional.of(park());
+    }
     if (!joined && ofBean == null && ofCommit == null) {
       return Optional.ofNullable(acknowledgeNow().refusal())
           .map(
@@ -168,14 +188,42 @@ final class LeasedDelivery implements Delivery {
       // The commit may be prepared after all.
       source.expectPins();
     }
+    return Optional.of(
+        settleFailed(
+            reported == null ? failureOf(ofBean, ofCommit) : reported.judged(), mayPostpone));
+  }
+
+  /**
+   * Returns true if a failure costs an attempt. Keeps the answer, because a second could differ.
+   */
+  private boolean report(Throwable error) {
+    reported = new ReportedFailure(error, failureOf(error, null));
+    return reported.judged().fault() == FailedDelivery.Fault.DELIVERY;
+  }
+
+  /** Makes the message a dead letter, although it has attempts left. */
+  private Delivery.Failure park() {
+    FailedDelivery failure =
+        reported != null && reported.judged().fault() == FailedDelivery.Fault.DELIVERY
+            ? reported.judged()
+            : FailedDelivery.DEAD_IN_INBOX;
+    BoundedWait.decision(
+        settle(
+            Settlement.NACK,
+            new DeliverySettlement(
+                lease.token(), null, failure.reason(), true, null, failure.detail())),
+        Deadline.in(CallersTransaction.NACK_TIMEOUT));
+    return new Delivery.Failure(failure.shown(), false);
+  }
+
+  private FailedDelivery failureOf(Throwable ofBean, Throwable ofCommit) {
     Map<Address, MessageVolume> sent = end == null ? Map.of() : end.sent();
     FailedDelivery failure =
         FailedDelivery.of(
             ofBean,
             ofCommit,
             target -> !sent.containsKey(target) || source.couldTake(target, sent.get(target)));
-    return Optional.of(
-        settleFailed(judged(failure, ofBean == null ? ofCommit : ofBean), mayPostpone));
+    return judged(failure, ofBean == null ? ofCommit : ofBean);
   }
 
   /** Corrects the fault by the state of the databases, which an error alone does not show. */

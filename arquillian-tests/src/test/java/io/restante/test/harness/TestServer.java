@@ -104,6 +104,12 @@ public final class TestServer {
     return ADMIN_TOKEN;
   }
 
+  /** Returns the database, for its address and its user. */
+  public static EmbeddedMariaDb database() {
+    start();
+    return DATABASE;
+  }
+
   /** Opens a connection to the database as the user of the server. The caller must close it. */
   public static Connection openDatabase() throws SQLException {
     start();

@@ -8,6 +8,7 @@ import io.restante.test.harness.FaultServer;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.RestClient;
+import io.restante.test.jms.Application;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -39,22 +40,24 @@ class DeadInboxMessageIT {
   }
 
   @Test
-  void deadMessageIsHandledAfterARetryOverRestAndANewDelivery() {
+  void deadMessageIsHandledAfterARetryOverRestWhileTheBrokerStillHasIt() {
     RestClient admin = own.admin(0);
     String path = "/domains/main/inbox/orders";
     order("order=poison&trouble=always");
-    shop.awaitEmpty();
 
-    JsonNode dead = admin.get(path + "/dead").expect(200).json().path("messages").path(0);
+    JsonNode dead =
+        Application.patiently()
+            .until(
+                () -> admin.get(path + "/dead").expect(200).json().path("messages").path(0),
+                JsonNode::isObject);
     assertThat(dead.path("messageId").asText()).isEqualTo("poison");
     assertThat(dead.path("attempts").asInt()).isEqualTo(5);
     assertThat(dead.path("lastError").asText()).contains("OrderRefusedException").endsWith("[cut]");
     assertThat(shop.client().get("/orders?order=poison").expect(200).bytes())
         .isEqualTo("5".getBytes(US_ASCII));
 
-    admin.post(path + "/dead/retry", Map.of("ids", List.of("poison"))).expect(200);
     shop.client().delete("/orders?order=poison").expect(200);
-    order("order=poison&trouble=always");
+    admin.post(path + "/dead/retry", Map.of("ids", List.of("poison"))).expect(200);
     shop.awaitEmpty();
     assertThat(admin.get(path + "/messages/poison").expect(200).text("state"))
         .isEqualTo("COMPLETED");

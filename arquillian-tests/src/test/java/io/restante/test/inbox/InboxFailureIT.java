@@ -196,11 +196,10 @@ class InboxFailureIT extends InboxCase {
   @Test
   void documentedBeansRetryADeadPayment() throws Exception {
     String payment = scope.name();
-    for (int attempt = 1; attempt < 5; attempt++) {
+    for (int attempt = 1; attempt <= 5; attempt++) {
       assertThat(receiver.receive(payment, null)).isFalse();
     }
-    assertThat(receiver.receive(payment, null)).isTrue();
-    assertThat(receiver.receive(payment, payment)).isTrue();
+    assertThat(receiver.receive(payment, payment)).isFalse();
     assertThat(bookings.count(payment)).isZero();
 
     assertThat(operation.retry()).contains(new MessageId(payment));

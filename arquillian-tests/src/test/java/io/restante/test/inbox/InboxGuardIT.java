@@ -3,6 +3,7 @@ package io.restante.test.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.inbox.Inbox;
+import io.restante.inbox.InboxDeadLetters;
 import io.restante.inbox.InboxRecord;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
@@ -19,6 +20,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.awaitility.Awaitility;
@@ -40,6 +42,9 @@ class InboxGuardIT {
 
   @EJB(lookup = Inbox.JNDI_NAME)
   private Inbox inbox;
+
+  @EJB(lookup = InboxDeadLetters.JNDI_NAME)
+  private InboxDeadLetters deadMessages;
 
   @EJB private Bookings bookings;
   @EJB private OrderFailures trouble;
@@ -146,10 +151,10 @@ class InboxGuardIT {
     String neighbour = "neighbour-" + order;
     send(orders, order, "always");
     send(orders, neighbour, "");
-    awaitEmpty();
+    awaitCompleted(neighbour);
+    Awaitility.await().atMost(LIMIT).until(() -> found(order).map(InboxRecord::deadAt).isPresent());
 
     InboxRecord dead = found(order).orElseThrow();
-    assertThat(dead.deadAt()).isNotNull();
     assertThat(dead.attempts()).isEqualTo(5);
     assertThat(dead.lastError()).contains("OrderRefusedException: refused xxx").endsWith(" [cut]");
     assertThat(trouble.runs(order)).isEqualTo(5);
@@ -157,9 +162,10 @@ class InboxGuardIT {
     assertThat(found(neighbour).orElseThrow().attempts()).isZero();
     assertThat(bookings.count(neighbour)).isEqualTo(1);
 
-    send(orders, order, "always");
+    trouble.heal(order);
+    deadMessages.retry(ORDERS, List.of(new MessageId(order)));
     awaitEmpty();
-    assertThat(trouble.runs(order)).isEqualTo(5);
+    assertThat(bookings.count(order)).isEqualTo(1);
   }
 
   @Test
@@ -167,7 +173,6 @@ class InboxGuardIT {
   void referenceOpensADeadMessageOnlyOnce() throws JMSException {
     send(orders, order, "always");
     Message reference = takeReference();
-    awaitEmpty();
     assertThat(reference.getStringProperty("domain")).isEqualTo("main");
     assertThat(reference.getStringProperty("resource")).isEqualTo("inbox/orders");
     assertThat(reference.getStringProperty("generation")).isEqualTo("0");
@@ -175,12 +180,8 @@ class InboxGuardIT {
     assertThat(found(order).orElseThrow().deadAt()).isNotNull();
 
     move(reference);
-    Awaitility.await().atMost(LIMIT).until(() -> found(order).orElseThrow().deadAt() == null);
-    assertThat(found(order).orElseThrow().attempts()).isZero();
-
-    send(orders, order, "always");
-    assertThat(takeReference().getStringProperty("generation")).isEqualTo("1");
-    awaitEmpty();
+    Message second = takeReference();
+    assertThat(second.getStringProperty("generation")).isEqualTo("1");
     InboxRecord dead = found(order).orElseThrow();
     move(reference);
     Awaitility.await()
@@ -188,6 +189,11 @@ class InboxGuardIT {
         .until(() -> ServerFigures.count(ServerFigures.REDRIVE, "messageCount") == 0);
     assertThat(found(order)).contains(dead);
     assertThat(trouble.runs(order)).isEqualTo(10);
+
+    trouble.heal(order);
+    move(second);
+    awaitEmpty();
+    assertThat(bookings.count(order)).isEqualTo(1);
   }
 
   /** Takes the reference of the order from the queue {@code restante.dlq.inbox}. */

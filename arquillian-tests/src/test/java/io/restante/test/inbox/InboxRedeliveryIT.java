@@ -13,6 +13,7 @@ import io.restante.test.shop.ShopArchive;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
@@ -29,6 +30,7 @@ import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -75,6 +77,18 @@ class InboxRedeliveryIT {
     return ShopArchive.with(InboxRedeliveryIT.class, ServerFigures.class);
   }
 
+  @AfterEach
+  void removeDeadLetters() throws JMSException {
+    int letters = deadLetters();
+    try (JMSContext context = factory.createContext();
+        JMSConsumer consumer =
+            context.createConsumer(deadLettersOfWildFly, "orderId LIKE '" + order + "%'")) {
+      for (int i = 0; i < letters; i++) {
+        assertThat(consumer.receive(LIMIT.toMillis())).isNotNull();
+      }
+    }
+  }
+
   @Test
   void copiesOfAMessageAreAcknowledgedAndHandledOnce() throws JMSException {
     send(withSettingsOfWildFly, Collections.nCopies(COPIES, order), "");
@@ -87,13 +101,13 @@ class InboxRedeliveryIT {
   }
 
   @Test
-  void copiesOfADeadMessageAreAcknowledgedAndNotHandled() throws JMSException {
+  void copiesOfADeadMessageAreDeadLettersAndNotHandled() throws JMSException {
     inbox.fail(ORDERS, InboxMessage.of(order, "order"), new Exception(), 1);
 
-    send(withSettingsOfWildFly, Collections.nCopies(COPIES, order), "");
+    send(withSettingsOfWildFly, Collections.nCopies(POISON, order), "");
     awaitEmpty();
 
-    assertThat(deadLetters()).isZero();
+    assertThat(deadLetters()).isEqualTo(POISON);
     assertThat(trouble.runs(order)).isZero();
   }
 
@@ -104,7 +118,7 @@ class InboxRedeliveryIT {
     send(withSettingsOfWildFly, orders, "always");
     awaitEmpty();
 
-    assertThat(deadLetters()).isZero();
+    assertThat(deadLetters()).isEqualTo(POISON);
     assertThat(orders).extracting(trouble::runs).containsOnly(3);
     assertThat(orders).extracting(this::found).extracting(InboxRecord::attempts).containsOnly(3);
     assertThat(orders).extracting(this::found).allMatch(record -> record.deadAt() != null);

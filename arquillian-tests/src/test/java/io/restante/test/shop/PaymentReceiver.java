@@ -25,7 +25,7 @@ public class PaymentReceiver {
   @EJB private Bookings bookings;
   @Resource private UserTransaction transaction;
 
-  /** Books a payment. Returns false if the sender must send it again. */
+  /** Books a payment. Returns false if the sender must keep it, and send it again. */
   public boolean receive(String paymentId, String order) throws Exception {
     InboxMessage message = InboxMessage.of(paymentId, "payment.received");
     Throwable failure;
@@ -41,8 +41,9 @@ public class PaymentReceiver {
               });
       if (outcome instanceof InboxOutcome.Processed) {
         transaction.commit();
+        return true;
       }
-      return !(outcome instanceof InboxOutcome.InProgress);
+      return outcome instanceof InboxOutcome.AlreadyCompleted;
     } catch (HandlerFailedException e) {
       failure = e.getCause();
     } finally {
@@ -50,6 +51,6 @@ public class PaymentReceiver {
         transaction.rollback();
       }
     }
-    return !(inbox.fail(PAYMENTS, message, failure, 5) instanceof InboxFailure.Retry);
+    return inbox.fail(PAYMENTS, message, failure, 5) instanceof InboxFailure.Ignored;
   }
 }

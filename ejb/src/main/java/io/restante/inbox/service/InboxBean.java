@@ -43,6 +43,8 @@ import javax.sql.DataSource;
  * the completed row and the changes of the caller remain. If a crash prevents the call of {@link
  * #fail}, the attempt is not counted. After {@link #commitWith}, a {@link ClaimTransaction} has the
  * claims instead.
+ *
+ * <p>The inbox has no payload. So it keeps an MDB from acknowledging a dead message.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.MANDATORY)
@@ -55,6 +57,7 @@ public class InboxBean implements Inbox {
   @Inject private InboxClaims claims;
   @Inject private DatasourceClaims datasourceClaims;
   @Inject private ApplicationDecisions decisions;
+  @Inject private ConsumerResources resources;
   @Inject private ReservationProbe probe;
   @Inject private OutsideTransaction outside;
   @Inject private InboxDomains domains;
@@ -86,6 +89,10 @@ public class InboxBean implements Inbox {
   @Override
   public InboxClaim claim(InboxScope scope, InboxMessage message) {
     requireNotTimedOut(null);
+    // This has its own commit, so that a failure of the handler does not undo it.
+    MdbDelivery.ofThread()
+        .flatMap(MdbDelivery::redrive)
+        .ifPresent(redrive -> outside.run(() -> transactions.reopen(scope, message.id(), redrive)));
     InboxTable.Work<InboxClaim> work = connection -> claim(connection, scope, message);
     Optional<ClaimTransaction> apart = datasourceClaims.current();
     InboxClaim claim;
@@ -93,16 +100,24 @@ public class InboxBean implements Inbox {
       claim = datasourceClaims.claim(apart.get(), new MessageKey(scope, message.id()), work);
     } else {
       CallersConnectionInterceptor.joinCaller();
-      domains.require(scope.domain());
-      claim = translated(() -> claimWithCaller(work));
+      claim = translated(() -> claimWithCaller(scope, work));
     }
     if (claim instanceof InboxClaim.Claimed) {
+      if (!claims.hasBegun()) {
+        resources.watch(scope);
+      }
       claims.add(scope, message.id());
+    } else if (claim instanceof InboxClaim.Dead) {
+      MdbDelivery.ofThread().ifPresent(MdbDelivery::markDead);
+      if (resources.isDeliveryOfArtemis()) {
+        transaction.setRollbackOnly();
+      }
     }
     return claim;
   }
 
-  private InboxClaim claimWithCaller(InboxTable.Work<InboxClaim> work) {
+  private InboxClaim claimWithCaller(InboxScope scope, InboxTable.Work<InboxClaim> work) {
+    domains.require(scope.domain());
     InboxClaim claim = store.run(work);
     if (claim instanceof InboxClaim.Claimed && !claims.hasBegun()) {
       decisions.warnOfOtherDatasources();
@@ -189,9 +204,35 @@ public class InboxBean implements Inbox {
     if (maxAttempts < 1 || maxAttempts > MAX_ATTEMPTS) {
       throw new ValidationFailedException("maxAttempts", "must be 1 to " + MAX_ATTEMPTS);
     }
+    Optional<MdbDelivery> delivery = MdbDelivery.ofThread();
+    boolean counts =
+        delivery.map(own -> own.costsAttempt(failure)).orElse(true)
+            && !resources.isOutage(scope, failure);
     domains.require(scope.domain());
     String error = ErrorText.of(failure);
-    return retry.call(() -> transactions.fail(scope, message, error, maxAttempts));
+    InboxFailure result =
+        retry.call(
+            () ->
+                counts
+                    ? transactions.fail(scope, message, error, maxAttempts)
+                    : uncounted(scope, message.id()));
+    if (result instanceof InboxFailure.NowDead) {
+      delivery.ifPresent(MdbDelivery::markDead);
+    }
+    return result;
+  }
+
+  private InboxFailure uncounted(InboxScope scope, MessageId id) {
+    InboxRecord found = store.find(scope, id).orElse(null);
+    if (found == null) {
+      return new InboxFailure.Retry(0);
+    }
+    if (found.completedAt() != null) {
+      return new InboxFailure.Ignored();
+    }
+    return found.deadAt() == null
+        ? new InboxFailure.Retry(found.attempts())
+        : new InboxFailure.NowDead(found.attempts());
   }
 
   @Override

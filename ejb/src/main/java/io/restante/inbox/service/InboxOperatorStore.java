@@ -60,6 +60,24 @@ class InboxOperatorStore extends InboxTable {
       "UPDATE inbox SET dead_at = NULL, attempts = 0, generation = generation + 1, updated_at = ?"
           + OF_GENERATION;
 
+  private static final String DIGEST = "CONCAT(LEFT(SHA2(?, 256), 16), ' ')";
+
+  private static final String NOT_REOPENED_BY =
+      " WHERE domain = ? AND scope = ? AND message_id = ? AND dead_at IS NOT NULL AND LOCATE("
+          + DIGEST
+          + ", IFNULL(redrives, '')) = 0";
+
+  /** Several copies of a message can be redriven together, so the row keeps the last 32 digests. */
+  private static final String REOPEN_ONCE =
+      "UPDATE inbox SET dead_at = NULL, attempts = 0, generation = generation + 1, updated_at = ?,"
+          + " redrives = RIGHT(CONCAT(IFNULL(redrives, ''), "
+          + DIGEST
+          + "), 544)"
+          + NOT_REOPENED_BY;
+
+  private static final String DEAD_BEFORE_REDRIVE =
+      "SELECT " + RECORD + " FROM inbox" + NOT_REOPENED_BY;
+
   private static final String DEAD_OF_GENERATION =
       "SELECT " + RECORD + " FROM inbox" + OF_GENERATION;
 
@@ -135,6 +153,23 @@ class InboxOperatorStore extends InboxTable {
     return update(
             REDRIVE, BulkInsert.utc(now), scope.domain(), scope.name(), id.value(), generation)
         == 1;
+  }
+
+  /**
+   * Opens a dead message again, at most once for each redrive of a dead letter. Reads first,
+   * because the update would wait for a handler that has claimed an open message.
+   */
+  void reopenOnce(InboxScope scope, MessageId id, String redrive, Instant now) {
+    if (!list(DEAD_BEFORE_REDRIVE, scope.domain(), scope.name(), id.value(), redrive).isEmpty()) {
+      update(
+          REOPEN_ONCE,
+          BulkInsert.utc(now),
+          redrive,
+          scope.domain(),
+          scope.name(),
+          id.value(),
+          redrive);
+    }
   }
 
   boolean isDead(InboxScope scope, MessageId id, int generation) {

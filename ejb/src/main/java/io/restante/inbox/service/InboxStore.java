@@ -145,8 +145,7 @@ class InboxStore extends InboxTable {
    *       that it does not meet. Only {@link #sweep} deletes it, when the message is not expected
    *       again.
    *   <li>A dead message may be retried at the same time. With the lock, the retry would only wait
-   *       for the acknowledgement of this delivery. In both cases the operator has the message
-   *       delivered again after the retry.
+   *       for the end of this delivery. In both cases the broker keeps the message.
    * </ul>
    */
   Optional<State> claim(Connection connection, InboxScope scope, InboxMessage message, Instant now)

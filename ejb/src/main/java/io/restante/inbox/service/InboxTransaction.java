@@ -5,6 +5,7 @@ import io.restante.engine.prepared.CommitId;
 import io.restante.inbox.InboxFailure;
 import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxScope;
+import io.restante.inbox.MessageId;
 import io.restante.platform.database.OldestEntryFinder;
 import io.restante.platform.database.TimeIndex;
 import io.restante.platform.time.ExpiryClock;
@@ -18,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Records failures and deletes old records, each in its own transaction. */
+/** Records failures, reopens records and deletes old ones, each in its own transaction. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class InboxTransaction {
@@ -26,6 +27,7 @@ public class InboxTransaction {
   static final TimeIndex COMPLETED = TimeIndex.of("inbox", "inbox_completed_at", "completed_at");
 
   @Inject private InboxStore store;
+  @Inject private InboxOperatorStore operators;
   @Inject private ReservationStore reservations;
   @Inject private ReservationProbe probe;
   @Inject private OldestEntryFinder oldestEntries;
@@ -57,6 +59,15 @@ public class InboxTransaction {
       outbox.insert(List.of(InboxReference.of(scope, message.id(), state).intent(now)));
     }
     return new InboxFailure.NowDead(state.attempts());
+  }
+
+  /**
+   * Opens a dead message again, unless this redrive has done so before. Locks only the row of a
+   * dead message. After a crash, the record is open and has the redrive, or the next delivery
+   * reopens it.
+   */
+  public void reopen(InboxScope scope, MessageId id, String redrive) {
+    operators.reopenOnce(scope, id, redrive, clock.instant());
   }
 
   private boolean isCommittedOrReopen(CommitId reservedBy, MessageKey message) {

@@ -91,6 +91,22 @@ public record MessageStatus(
         null);
   }
 
+  /** Returns the same version, in another generation. */
+  MessageStatus inGeneration(int number) {
+    return new MessageStatus(
+        state,
+        version,
+        number,
+        attempts,
+        fence,
+        holder,
+        time,
+        place,
+        keyPlace,
+        reason,
+        forwardFence);
+  }
+
   /** Returns the same version, with another fence and end of its lease. */
   MessageStatus withLease(long leaseFence, Instant until) {
     return new MessageStatus(

@@ -639,6 +639,11 @@ public record QueueMessage(
     return with(status.become(end, now));
   }
 
+  /** Returns this new message as the next generation of a message in another queue. */
+  public QueueMessage redrivenFrom(QueueMessage original) {
+    return with(status.inGeneration(original.generation() + 1));
+  }
+
   private QueueMessage with(MessageStatus next) {
     return with(next, finishedBy, markedAt);
   }

@@ -5,7 +5,6 @@ import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.ResourceId;
-import io.restante.error.RestanteException;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.MessageVersion;
@@ -43,10 +42,7 @@ record RedriveToSourceCommand<T>(
       QueueMessage copy = queue.track(read);
       copy.requireMovable(expected);
       Send send = sends.get(copy.sequence()).require();
-      RestanteException refusal = send.command().execute(work).get(0).refusal();
-      if (refusal != null) {
-        throw RedriveToQueue.refusedBy(send.source(), refusal);
-      }
+      RedriveToQueue.send(work, send.command(), send.source(), copy);
       return LockedQueues.of(work).decide(() -> queue.actions().moved(copy));
     }
   }

@@ -6,6 +6,7 @@ import io.restante.engine.body.MessageBody;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.command.UnitOfWork;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -113,12 +114,34 @@ public final class RedriveToQueue {
             content.contentType(),
             content.amqp(),
             message.subqueue());
-    RestanteException refusal = sends.apply(copy).execute(work).get(0).refusal();
-    if (refusal != null) {
-      throw refusedBy(target.address(), refusal);
-    }
+    send(work, sends.apply(copy), target.address(), message);
     // If the counters of the source prove wrong, the copy must not be committed.
     return queues.decide(() -> source.actions().moved(parked));
+  }
+
+  /**
+   * Runs the send of a redrive. The new message gets the next generation, which tells it from a
+   * duplicate of the original.
+   *
+   * @throws RestanteException if the target refuses it. Then nothing was changed
+   */
+  public static void send(
+      UnitOfWork work,
+      ItemsCommand<EnqueueReceipt> send,
+      QueueAddress target,
+      QueueMessage original) {
+    RequestDecision<EnqueueReceipt> sent = send.execute(work).get(0);
+    if (sent.refusal() != null) {
+      throw refusedBy(target, sent.refusal());
+    }
+    if (!sent.result().duplicate()) {
+      EnqueueCommand.Item item = ((EnqueueCommand) send).items().get(0);
+      LockedQueues queues = LockedQueues.of(work);
+      queues
+          .queue(item.queue())
+          .recorder()
+          .addedByRedrive(queues.sent(item.id()).orElseThrow(), original);
+    }
   }
 
   /** Names the target in a refusal, because the caller would take it for one of the source. */

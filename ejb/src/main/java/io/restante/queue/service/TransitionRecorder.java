@@ -106,6 +106,12 @@ final class TransitionRecorder {
     return message;
   }
 
+  /** Records that a message that was just added is the redrive of one in another queue. */
+  void addedByRedrive(QueueMessage added, QueueMessage original) {
+    changes.change(added.redrivenFrom(original));
+    memory.forgetUnread();
+  }
+
   /** Records a changed message. A new dead letter also gets a reference in the broker. */
   QueueMessage change(QueueMessage before, QueueMessage after) {
     if (before.version().equals(after.version())) {

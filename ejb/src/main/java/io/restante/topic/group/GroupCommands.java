@@ -35,8 +35,10 @@ import io.restante.topic.store.TopicEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** The factory of commands for groups. It checks grants, finds the groups, and decrypts tokens. */
 @ApplicationScoped
@@ -176,6 +178,22 @@ public class GroupCommands {
         ? null
         : tokens.encryptPage(
             command.group(), command.principalId(), page, received.progress().generation());
+  }
+
+  /** Identifies the redrives of a receive. After a replay, an event counts its redrives anew. */
+  static Map<Long, String> redrives(ReceiveEventsCommand.Received received) {
+    return received.page().leased().stream()
+        .map(LeasedEvent::lease)
+        .filter(event -> event.redrives() > 0)
+        .collect(
+            Collectors.toMap(
+                UnfinishedEvent::position,
+                event ->
+                    event.position()
+                        + " "
+                        + event.firstAt().toEpochMilli()
+                        + " "
+                        + event.redrives()));
   }
 
   /** Returns the deliveries of a receive, with their tokens. */

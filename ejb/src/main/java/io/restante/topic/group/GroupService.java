@@ -30,6 +30,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -57,8 +58,10 @@ public class GroupService {
    * The result of a receive.
    *
    * @param pageToken settles all deliveries at once; null if there are none
+   * @param redrives identifies the last redrive of each event that had one, by its position
    */
-  public record Deliveries(DeliveryPage<EventDelivery> page, String pageToken) {}
+  public record Deliveries(
+      DeliveryPage<EventDelivery> page, String pageToken, Map<Long, String> redrives) {}
 
   /** A receive, which is repeated until it gets events or its time is over. */
   private record Poll(
@@ -195,7 +198,8 @@ public class GroupService {
   private CompletionStage<Deliveries> poll(Poll poll, ExcludedEventRange excluded) {
     boolean waits = poll.time().waits();
     if (poll.time().isAbandoned()) {
-      return CompletableFuture.completedStage(new Deliveries(DeliveryPage.of(List.of()), null));
+      return CompletableFuture.completedStage(
+          new Deliveries(DeliveryPage.of(List.of()), null, Map.of()));
     }
     Supplier<ReceiveEventsCommand> checked =
         () ->
@@ -225,7 +229,8 @@ public class GroupService {
                   () ->
                       new Deliveries(
                           commands.deliveries(command, received),
-                          commands.pageToken(command, received));
+                          commands.pageToken(command, received),
+                          GroupCommands.redrives(received));
               if (attempt.hasMessages() || !(waits || poll.continuesAfter(received))) {
                 return CompletableFuture.completedStage(answer.get());
               }

@@ -15,6 +15,7 @@ import io.restante.topic.GroupAddress;
 import io.restante.topic.group.GroupService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -59,7 +60,11 @@ final class GroupFeed extends LeasedFeed {
   private CompletionStage<List<OutboundDelivery>> next(Caller caller, Demand demand, int limit) {
     return groups
         .receive(caller, group, request(limit), demand.timeout(), demand.client())
-        .thenApply(received -> received.page().deliveries().stream().map(this::outgoing).toList())
+        .thenApply(
+            received ->
+                received.page().deliveries().stream()
+                    .map(each -> outgoing(each, received.redrives()))
+                    .toList())
         .thenCompose(page -> withoutExpired(caller, demand, page));
   }
 
@@ -122,9 +127,10 @@ final class GroupFeed extends LeasedFeed {
     return groups.postpone(caller, group, delivery).thenApply(answer -> null);
   }
 
-  private OutboundDelivery outgoing(EventDelivery delivery) {
+  private OutboundDelivery outgoing(EventDelivery delivery, Map<Long, String> redrives) {
     return OutboundDelivery.of(delivery.event(), clock.read().now())
         .leased(delivery.attempt(), delivery.fence())
+        .redrive(redrives.get(delivery.event().position()))
         .annotate("token", shown(delivery.token()))
         .build(OutboundDelivery.content(delivery.event()), delivery.token(), 0);
   }

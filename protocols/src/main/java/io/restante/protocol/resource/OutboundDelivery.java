@@ -24,10 +24,17 @@ import org.apache.qpid.proton.amqp.messaging.Properties;
  * @param token settles it
  * @param position its place in a topic or mailbox, or 0
  * @param expiresAt null if it does not expire
+ * @param redrive identifies its last redrive in its source, or null if it had none
  * @param sections the encoded message
  */
 public record OutboundDelivery(
-    String id, String token, long position, int attempt, Instant expiresAt, ByteBuffer sections) {
+    String id,
+    String token,
+    long position,
+    int attempt,
+    Instant expiresAt,
+    String redrive,
+    ByteBuffer sections) {
 
   boolean isExpired(Instant now) {
     return expiresAt != null && !expiresAt.isAfter(now);
@@ -46,6 +53,7 @@ public record OutboundDelivery(
     private int priority = Subqueue.DEFAULT_PRIORITY;
     private Instant expiresAt;
     private UnsignedInteger ttl;
+    private String redrive;
 
     Builder(String id, Instant createdAt) {
       this.id = id;
@@ -76,6 +84,11 @@ public record OutboundDelivery(
       return attempt(number).annotate("fence", fence);
     }
 
+    Builder redrive(String identity) {
+      redrive = identity;
+      return this;
+    }
+
     /** Sets the priority. A message from an AMQP client keeps its own instead. */
     Builder priority(int value) {
       priority = value;
@@ -102,7 +115,7 @@ public record OutboundDelivery(
     OutboundDelivery build(byte[] sections, String token, long position) {
       byte[] message = AmqpMessage.forReceiver(sections, this::complete, annotations);
       return new OutboundDelivery(
-          id, token, position, attempt, expiresAt, ByteBuffer.wrap(message));
+          id, token, position, attempt, expiresAt, redrive, ByteBuffer.wrap(message));
     }
 
     private void complete(Header header) {

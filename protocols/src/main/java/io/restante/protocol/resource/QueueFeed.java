@@ -101,6 +101,7 @@ final class QueueFeed extends LeasedFeed {
     message.properties().setGroupId(delivery.orderingKey());
     return message
         .leased(delivery.attempt(), delivery.fence())
+        .redrive(redriveOf(timed))
         .priority(delivery.subqueue().priority())
         .expires(timed.expiresAt(), services.clock().instant())
         .annotate("generation", delivery.generation())
@@ -116,6 +117,14 @@ final class QueueFeed extends LeasedFeed {
                 delivery.subqueue()),
             delivery.token(),
             0);
+  }
+
+  /** The time tells the message from that of an earlier queue with the same name. */
+  private static String redriveOf(TimedDelivery timed) {
+    int generation = timed.delivery().generation();
+    return generation == 1
+        ? null
+        : timed.sequence() + " " + timed.enqueuedAt().toEpochMilli() + " " + generation;
   }
 
   /** Adds the fairness key. A message from an AMQP client has it already. */

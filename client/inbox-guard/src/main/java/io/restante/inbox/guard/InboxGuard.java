@@ -35,14 +35,16 @@ import javax.sql.DataSource;
  * completes the message. There are these exceptions:
  *
  * <ul>
- *   <li>If the message is completed or dead, it is acknowledged, and the bean does not run.
+ *   <li>If the message is completed, it is acknowledged, and the bean does not run.
+ *   <li>If the message is dead, the guard rolls back, and the bean does not run. On Restante, the
+ *       message becomes a dead letter at once. Artemis moves it to its dead-letter queue after its
+ *       last delivery.
  *   <li>If another transaction is handling the message, the guard waits for up to a second. Then it
  *       rolls back, and the broker delivers the message again. The broker counts this as an
  *       attempt, and the inbox does not. With {@link InboxGuarded#datasource}, the guard waits for
  *       20 seconds, also for a database that is unavailable.
- *   <li>If the bean throws an exception, the guard rolls back and then records the failure with
- *       {@link Inbox#fail}. It does not throw the exception on. An {@link Error} is recorded and
- *       thrown on.
+ *   <li>If the bean throws an exception, the guard throws it on. After the rollback, it records the
+ *       failure with {@link Inbox#fail}.
  *   <li>If the bean marks the transaction for rollback and returns, no failure is recorded.
  *   <li>If the commit fails, no failure is recorded.
  *   <li>If the inbox throws an exception, the guard throws it on, and no failure is recorded.
@@ -100,7 +102,7 @@ public class InboxGuard {
       }
       InboxClaim claim = inbox.claim(scope, delivered.message());
       claimed = claim instanceof InboxClaim.Claimed;
-      if (claim instanceof InboxClaim.InProgress) {
+      if (claim instanceof InboxClaim.InProgress || claim instanceof InboxClaim.Dead) {
         transaction.setRollbackOnly();
       }
     } finally {
@@ -117,12 +119,9 @@ public class InboxGuard {
     Object result;
     try {
       result = delivery.proceed();
-    } catch (Exception failure) {
+    } catch (Exception | Error failure) {
       failures.handlerFailed(failure);
       rollBack();
-      return null;
-    } catch (Error failure) {
-      failures.handlerFailed(failure);
       throw failure;
     }
     if (!transaction.getRollbackOnly()) {

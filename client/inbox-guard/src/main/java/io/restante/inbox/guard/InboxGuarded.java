@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 
 /**
  * The settings of {@link InboxGuard} for a message-driven bean. The bean also names the guard with
- * {@code @Interceptors}.
+ * {@code @Interceptors}. Otherwise its deployment fails.
  */
 @Target(ElementType.TYPE)
 @Inherited

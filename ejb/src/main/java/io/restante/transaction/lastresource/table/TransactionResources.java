@@ -155,6 +155,19 @@ public final class TransactionResources {
     }
   }
 
+  /**
+   * Returns true if Artemis has enlisted in the thread's transaction to deliver a message to an
+   * MDB. The connections of applications belong to pools instead.
+   */
+  public boolean hasDeliveryOfArtemis() {
+    try {
+      return server.resources(server.transaction()).stream()
+          .anyMatch(resource -> resource.getClass().getName().contains(".activemq."));
+    } catch (ServerInternals.Missing missing) {
+      return false;
+    }
+  }
+
   private EnlistedResources unfit(List<Object> resources, String obstacle, boolean isXa) {
     return new EnlistedResources.Unfit(
         "The transaction uses %s. %s"

@@ -72,6 +72,7 @@ public final class MdbReceiver implements Registry.Bean {
       throws ResourceException {
     this.activation = activation;
     this.workers = workers;
+    InboxGuardCheck.require(endpoints.getEndpointClass());
     this.bean = endpoints.getEndpointClass().getName();
     this.slots = new DeliverySlots(activation.slots(), System::nanoTime);
     this.error = new LastError(bean + " of " + application);
