@@ -66,6 +66,9 @@ public class TransactionRetry {
     if (failure instanceof RestanteException) {
       return failure;
     }
+    if (DatabaseErrors.isOfSecondDatasource(failure)) {
+      return secondDatasource(failure);
+    }
     if (!DatabaseErrors.isUnavailable(failure) && !DatabaseErrors.isUnknownOutcome(failure)) {
       return failure;
     }
@@ -119,6 +122,18 @@ public class TransactionRetry {
         ErrorCode.UNAVAILABLE,
         cause + " Nothing was changed. Try again.",
         Duration.ofSeconds(1),
+        failure);
+  }
+
+  /** Returns the error for a transaction that has refused {@code RestanteDS}. No retry helps. */
+  private static RestanteException secondDatasource(Throwable failure) {
+    return new RestanteException(
+        ErrorCode.UNSUPPORTED_CAPABILITY,
+        "RestanteDS cannot join this transaction, because it has used another datasource without XA."
+            + " Keep the application's tables on java:jboss/datasources/RestanteDS, use an XA"
+            + " datasource, or call Restante outside this transaction. Only JMS, and the inbox after"
+            + " commitWith, commit with a datasource without XA.",
+        null,
         failure);
   }
 

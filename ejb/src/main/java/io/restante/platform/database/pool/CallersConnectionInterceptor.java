@@ -1,5 +1,7 @@
 package io.restante.platform.database.pool;
 
+import io.restante.platform.database.DatabaseErrors;
+import io.restante.platform.database.TransactionRetry;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 
@@ -11,7 +13,13 @@ public class CallersConnectionInterceptor {
   @AroundInvoke
   Object join(InvocationContext call) throws Exception {
     joinCaller();
-    return call.proceed();
+    try {
+      return call.proceed();
+    } catch (RuntimeException failure) {
+      throw DatabaseErrors.isOfSecondDatasource(failure)
+          ? TransactionRetry.translate(failure)
+          : failure;
+    }
   }
 
   /** Does the same for one call of a bean that does not always use that connection. */
