@@ -200,7 +200,24 @@ class InboxContractIT {
 
     run("open Restante");
     Ledger.awaitEmpty(shop.queue);
-    assertThat(shop.postgres.rows("Restante:")).containsExactly("Restante:1");
+    assertThat(shop.postgres.rows("Restante:1")).containsExactly("Restante:1");
+  }
+
+  @Test
+  void deadMessageOfRestanteIsADeadLetterWhoseRedriveReopensTheRecord() {
+    shop.column(
+        "INSERT INTO inbox (domain, scope, message_id, message_type, message_version,"
+            + " conversation_id, received_at, updated_at, dead_at, attempts)"
+            + " VALUES ('main', 'Restante', '7', 'order', 1, '7', NOW(), NOW(), NOW(), 10)");
+    run("send Restante 7 8");
+    String letters = shop.queue.path() + "/dead-letters";
+    patiently().until(() -> host.admin().get(letters).json().path("deadLetters").size() == 1);
+
+    shop.queue.startRedrive(Map.of("max", 1)).expect(202);
+
+    patiently().until(() -> !shop.postgres.rows("Restante:7").isEmpty());
+    Ledger.awaitEmpty(shop.queue);
+    assertThat(shop.postgres.rows("Restante:7")).containsExactly("Restante:7");
   }
 
   @Test
