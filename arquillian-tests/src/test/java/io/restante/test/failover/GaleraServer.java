@@ -92,6 +92,11 @@ final class GaleraServer implements AutoCloseable {
     awaitSynced();
   }
 
+  /** Stops in an orderly way, so that the other servers keep their quorum. */
+  void leave() {
+    program.stop();
+  }
+
   void awaitSynced() {
     program.awaitThat(() -> statusIfRunning("wsrep_local_state_comment").equals("Synced"));
   }
@@ -111,9 +116,12 @@ final class GaleraServer implements AutoCloseable {
     return dataSource("").getConnection();
   }
 
+  /** Its sessions see all commits of the other servers, as those of the nodes do. */
   DataSource dataSource(String database) throws SQLException {
     MariaDbDataSource source =
-        new MariaDbDataSource("jdbc:mariadb://127.0.0.1:%d/%s".formatted(port, database));
+        new MariaDbDataSource(
+            "jdbc:mariadb://127.0.0.1:%d/%s?sessionVariables=wsrep_sync_wait=7"
+                .formatted(port, database));
     source.setUser("administrator");
     source.setPassword(password);
     return source;

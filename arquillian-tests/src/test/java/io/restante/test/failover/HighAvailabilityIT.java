@@ -244,6 +244,8 @@ class HighAvailabilityIT {
               new PrimaryDriver().connect("jdbc:mariadb://" + relay.address(), login);
           Statement locking = lost.createStatement()) {
         locking.execute("DO GET_LOCK('lost', 0)");
+        // As on a server whose operator lets all sessions wait.
+        statement.execute("SET GLOBAL wsrep_sync_wait = 7");
         statement.execute("SET SESSION wsrep_sync_wait = 0");
         statement.execute("FLUSH TABLES WITH READ LOCK");
         TestDomain.newDomain(own.admin(0));

@@ -38,8 +38,21 @@ class SharedSessionClient extends TransactionGuardClient {
       """
           .formatted(String.join("', '", SessionState.VARIABLES));
 
+  /**
+   * Lets a transaction begin only when the server has applied all earlier commits of its cluster,
+   * whether it begins with a read or a write. Otherwise, a new writer could answer with stale rows.
+   */
+  private static final String WAIT_FOR_CLUSTER = "SET wsrep_sync_wait = @@wsrep_sync_wait | 7";
+
+  /**
+   * After a reset of the session, MariaDB 10.11 shows the variable, but no longer waits. So a new
+   * session waits once. Afterwards, the server stays current for as long as it is the writer.
+   */
+  private static final String CATCH_UP = "SELECT 1";
+
   private final SessionState state = new SessionState();
   private boolean isQuiet;
+  private boolean waitsForCluster;
 
   /** Statements of the driver or of the pool. */
   interface Steps {
@@ -64,12 +77,21 @@ class SharedSessionClient extends TransactionGuardClient {
     state.loggedIn(values);
     if ("ON".equals(values.get("wsrep_on"))) {
       runsOnGalera();
+      waitsForCluster = !urlSets("wsrep_sync_wait");
     }
     if ("ON".equals(values.get("innodb_rollback_on_timeout"))) {
       transaction().timeoutRollsBack();
     }
     readCounters();
+    if (waitsForCluster) {
+      send(WAIT_FOR_CLUSTER);
+      send(CATCH_UP);
+    }
     send(TRACK_STATE_CHANGES);
+  }
+
+  private boolean urlSets(String variable) {
+    return Objects.toString(getContext().getConf().sessionVariables(), "").contains(variable);
   }
 
   /** Gives a session that only Restante uses its variables for good. */
@@ -113,6 +135,9 @@ class SharedSessionClient extends TransactionGuardClient {
     statements.addAll(List.of(Objects.toString(initSql, "").split(";", 0)));
     // The reset takes the global values, which may have changed since the login.
     statements.add(TRACK_STATE_CHANGES + ", " + state.restrictions());
+    if (waitsForCluster) {
+      statements.add(WAIT_FOR_CLUSTER);
+    }
     statements.addAll(state.reset());
     for (String sql : statements) {
       if (sql != null && !sql.isBlank()) {
