@@ -114,7 +114,7 @@ public class QuarantineService {
           quarantine.release(envelope);
           mailboxes.readmit(envelope);
         });
-    // Restarts the streams with content, on all nodes.
+    // Lets the streams and links of all nodes find the envelope below their positions.
     changes.record(ResourceKind.MAILBOX.resource(id).change());
     record(caller, address, "envelope.release", sequence);
   }

@@ -123,11 +123,19 @@ public class MailWatchService {
     /** The next sequence of the mailbox at the last notification, or 0 to notify in any case. */
     private long seen;
 
+    /** When the last read began. */
+    private long readAt = changes.now();
+
     NotificationWatch(Caller caller, MailboxAddress address) {
       super(caller, address);
       SequenceRange range = reader.range(mailbox.id());
       boolean empty = range.first() == range.end() || reader.count(mailbox.id(), null) == 0;
       seen = empty ? range.end() : 0;
+    }
+
+    private boolean hasMail() {
+      SequenceRange range = reader.range(mailbox.id());
+      return range.first() != range.end();
     }
 
     @Override
@@ -142,11 +150,15 @@ public class MailWatchService {
 
     @Override
     public CompletionStage<Attempt<Boolean>> read(ResourceId resource) {
+      long began = changes.now();
+      // A release from quarantine does not raise the sequence, but it is in the change log.
+      boolean mayHaveReleased = changes.hasChangedSince(mailbox.change(), readAt) && hasMail();
       return pulls
           .nextSequence(resource.id())
           .thenApply(
               next -> {
-                boolean hasNewMail = next != seen;
+                boolean hasNewMail = next != seen || mayHaveReleased;
+                readAt = began;
                 seen = next;
                 return new Attempt<>(hasNewMail, hasNewMail, next);
               });

@@ -106,6 +106,11 @@ abstract class CursorFeed implements MessageFeed {
     position = Math.min(position, message.position() - 1);
   }
 
+  /** Forgets the position. A read that calls this must begin at the start itself. */
+  final void restart() {
+    position = 0;
+  }
+
   /** Ends the wait of the last receive. */
   final void wake() {
     endOfWait.run();

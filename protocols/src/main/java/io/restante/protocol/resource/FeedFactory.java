@@ -9,6 +9,7 @@ import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.EnvelopeReader;
 import io.restante.mailbox.service.EnvelopeService;
+import io.restante.platform.change.ChangeTracker;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.protocol.ErrorConditions;
@@ -48,6 +49,7 @@ public class FeedFactory {
   @Inject private TopicReader events;
   @Inject private GroupService groups;
   @Inject private EnvelopeService envelopes;
+  @Inject private ChangeTracker changes;
   @Inject private EnvelopeReader mail;
   @Inject private ArrivalNotifier arrivals;
   @Inject private TransactionRetry retry;
@@ -102,7 +104,7 @@ public class FeedFactory {
             "An envelope has no headers, so a mailbox takes no selector.");
       }
       return new MailboxFeed(
-          services, mailbox, envelopes.requireReceiverOfCurrent(caller, mailbox));
+          services, changes, mailbox, envelopes.requireReceiverOfCurrent(caller, mailbox));
     }
     if (source instanceof QueueAddress queue && request.browses()) {
       return new BrowserFeed(

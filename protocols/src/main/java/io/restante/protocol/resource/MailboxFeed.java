@@ -15,6 +15,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.service.SequenceRange;
+import io.restante.platform.change.ChangeTracker;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.Settlement;
 import java.util.ArrayList;
@@ -27,16 +28,28 @@ import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.amqp.messaging.AmqpValue;
 import org.apache.qpid.proton.amqp.messaging.Data;
 
-/** The pending envelopes of a mailbox. Each link gets each of them once. */
+/**
+ * The pending envelopes of a mailbox. Each link gets each of them once. A release from quarantine
+ * puts an envelope below the position, so the feed reads from the start after each change of the
+ * mailbox, and leaves out the envelopes that it has sent.
+ */
 final class MailboxFeed extends CursorFeed {
   /** No identifier has this character. */
   private static final char SEPARATOR = ' ';
 
   private final MailboxAddress mailbox;
+  private final ChangeTracker changes;
+  private final SentSequences sent = new SentSequences();
 
-  MailboxFeed(FeedFactory.Services services, MailboxAddress mailbox, long id) {
+  /** When the last read began. */
+  private volatile long readAt;
+
+  MailboxFeed(
+      FeedFactory.Services services, ChangeTracker changes, MailboxAddress mailbox, long id) {
     super(services, ResourceKind.MAILBOX.resource(id), 0);
     this.mailbox = mailbox;
+    this.changes = changes;
+    this.readAt = changes.now();
   }
 
   @Override
@@ -53,18 +66,37 @@ final class MailboxFeed extends CursorFeed {
   Page read(Caller caller, long after, int limit, int memory) {
     long id = services.envelopes().requireReceiver(caller, mailbox);
     requireSame(id);
+    long began = changes.now();
+    boolean restarts = changes.hasChangedSince(ResourceKind.MAILBOX.resource(id).change(), readAt);
     SequenceRange range = services.mail().range(id);
-    EnvelopePage page = services.mail().page(id, new PullQuery(mailbox, after, limit, null), range);
+    PullQuery query = new PullQuery(mailbox, sent.skip(restarts ? 0 : after), limit, null);
+    EnvelopePage page = services.mail().page(id, query, range);
+    readAt = began;
+    if (restarts) {
+      restart();
+    }
     List<OutboundDelivery> envelopes = new ArrayList<>();
     long bytes = 0;
     for (PendingEnvelope envelope : page.envelopes()) {
       if (bytes >= PAGE_BYTES) {
         return new Page(envelopes, envelope.sequence() - 1, true, range.end(), 0);
       }
-      envelopes.add(outgoing(envelope));
-      bytes += envelope.body() == null ? 0 : envelope.body().length;
+      if (!sent.contains(envelope.sequence())) {
+        envelopes.add(outgoing(envelope));
+        // A damaged envelope comes again after its repair.
+        if (envelope.body() != null) {
+          sent.add(envelope.sequence());
+          bytes += envelope.body().length;
+        }
+      }
     }
     return new Page(envelopes, page.position(), page.hasMore(), range.end(), 0);
+  }
+
+  @Override
+  public void rewind(OutboundDelivery message) {
+    sent.remove(message.position());
+    super.rewind(message);
   }
 
   @Override

@@ -45,7 +45,7 @@ final class MailboxWorker extends Worker {
     this.settings = settings;
     this.mailbox = settings.mailbox();
     this.requests = new MailboxRequests(context.transport());
-    this.backlog = new MailboxBacklog(settings.concurrency(), settings.order());
+    this.backlog = new MailboxBacklog(settings.concurrency(), settings.order(), System::nanoTime);
     this.handlers =
         new HandlerThreads(
             settings.executor(), context.threadName("handler"), settings.concurrency());
