@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,6 +27,7 @@ import java.util.regex.Pattern;
  */
 public final class Payloads {
   private static final int LONGEST_TYPE = 128;
+  private static final int QUOTED_AT_ONCE = 1 << 16;
   private static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
   private static final Pattern MEDIA_TYPE = Pattern.compile(TOKEN + "/" + TOKEN + " *(;[ -~]*)?");
   private static final Pattern JSON = Pattern.compile("(?i)application/json *(;.*)?");
@@ -92,8 +94,18 @@ public final class Payloads {
     if (type != null && !isText(type)) {
       return '"' + Base64.getEncoder().encodeToString(bytes) + '"';
     }
+    return ofText(type, decode(type, bytes));
+  }
+
+  /**
+   * Returns bytes as text, in the charset of a content type. The default is UTF-8.
+   *
+   * @throws ValidationFailedException if the charset is unknown, or the bytes are not in it
+   */
+  public static String decode(String contentType, byte[] bytes) {
     try {
-      return ofText(type, charset(type).newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+      return UnicodeText.require(
+          "payload", charset(contentType).newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
     } catch (CharacterCodingException malformed) {
       throw new ValidationFailedException("payload", "must be text in the charset of contentType");
     }
@@ -158,7 +170,19 @@ public final class Payloads {
 
   /** Returns a text as a JSON string. */
   public static String quote(String text) {
-    StringBuilder json = new StringBuilder(text.length() + 16).append('"');
+    if (text.length() <= QUOTED_AT_ONCE) {
+      return '"' + escape(text) + '"';
+    }
+    // One buffer for a text of megabytes would be doubled again and again.
+    StringJoiner json = new StringJoiner("", "\"", "\"");
+    for (int start = 0; start < text.length(); start += QUOTED_AT_ONCE) {
+      json.add(escape(text.substring(start, Math.min(text.length(), start + QUOTED_AT_ONCE))));
+    }
+    return json.toString();
+  }
+
+  private static String escape(String text) {
+    StringBuilder json = new StringBuilder();
     int copied = 0;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -173,7 +197,7 @@ public final class Payloads {
         copied = i + 1;
       }
     }
-    return json.append(copied == 0 ? text : text.substring(copied)).append('"').toString();
+    return copied == 0 ? text : json.append(text.substring(copied)).toString();
   }
 
   private static String unquote(String payload) {

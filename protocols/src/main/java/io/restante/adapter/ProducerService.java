@@ -70,7 +70,7 @@ class ProducerService {
     try {
       resources.ensure(caller, target, isTemporary);
       int room = requireSize(target, message.length + FRAMING_BYTES);
-      AmqpMessage sent = AmqpMessage.read(message);
+      AmqpMessage sent = AmqpMessage.readSent(message);
       return command(
           caller,
           target,

@@ -147,7 +147,7 @@ class MoveTargets {
     /** With an origin and no replace key, an old message never replaces a newer one. */
     @Override
     public Converted convert(WaitingMessage waiting) {
-      AmqpMessage sent = AmqpMessage.read(waiting.amqp().apply(limit()));
+      AmqpMessage sent = AmqpMessage.readSent(waiting.amqp().apply(limit()));
       OutgoingMessage message =
           InboundMessage.moved(queue, waiting.id(), sent, clock.instant()).toBuilder()
               .origin(new MessageOrigin(waiting.id(), 0))

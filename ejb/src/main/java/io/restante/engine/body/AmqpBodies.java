@@ -138,18 +138,24 @@ public final class AmqpBodies {
     if (type == null && JsonText.isValid(text)) {
       return new Payload(null, text);
     }
-    return new Payload(Payloads.isText(type) ? type : TEXT, Payloads.quote(text));
+    return new Payload(Payloads.isText(type) ? type : TEXT, AmqpValues.quote(text));
   }
 
   /** Bytes that are not the text or JSON which their type promises are only bytes. */
   private static Payload ofBytes(String type, byte[] bytes) {
-    String json;
+    if (type != null && !Payloads.isText(type)) {
+      return new Payload(type, Payloads.ofBytes(type, bytes));
+    }
+    String text;
     try {
-      json = Payloads.ofBytes(type, bytes);
+      text = Payloads.decode(type, bytes);
     } catch (ValidationFailedException notText) {
       return ofBytes(BYTES, bytes);
     }
-    return type != null || JsonText.isValid(json) ? new Payload(type, json) : ofBytes(BYTES, bytes);
+    if (type != null) {
+      return new Payload(type, AmqpValues.quote(text));
+    }
+    return JsonText.isValid(text) ? new Payload(null, text) : ofBytes(BYTES, bytes);
   }
 
   private static Object value(List<Object> body) {

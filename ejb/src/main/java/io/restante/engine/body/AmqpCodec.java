@@ -30,6 +30,8 @@ public final class AmqpCodec {
   /** The encoder asks for more room than some values need. */
   private static final int SPARE_BYTES = 64;
 
+  private static final int MAX_KEPT_BYTES = 256 << 10;
+
   private static final byte MAP8 = (byte) 0xc1;
   private static final byte MAP32 = (byte) 0xd1;
 
@@ -43,6 +45,9 @@ public final class AmqpCodec {
 
   private final DecoderImpl decoder = new DecoderImpl();
   private final EncoderImpl encoder = new EncoderImpl(decoder);
+
+  /** The encoder keeps its last string, list and map. After large ones, it is not used again. */
+  private boolean keepsLargeValue;
 
   /** A value, and its place in the bytes of a message. */
   record DecodedValue(Object value, int start, int end) {}
@@ -58,6 +63,7 @@ public final class AmqpCodec {
         codec -> {
           DroppingWritableBuffer counted = new DroppingWritableBuffer();
           codec.write(counted, values);
+          codec.keepsLargeValue = counted.position() > MAX_KEPT_BYTES;
           ByteBuffer bytes = ByteBuffer.allocate(counted.position() + SPARE_BYTES);
           codec.write(new WritableBuffer.ByteBufferWrapper(bytes), values);
           return Arrays.copyOf(bytes.array(), bytes.position());
@@ -74,9 +80,13 @@ public final class AmqpCodec {
       return use(codec -> codec.read(ByteBuffer.wrap(bytes, start, end - start), wanted));
     } catch (RuntimeException malformed) {
       // The decoder has many types of exceptions, and their texts may quote the message.
-      throw new ValidationFailedException(
-          "message", "must be well-formed AMQP with at most " + MAX_DEPTH + " levels");
+      throw malformed();
     }
+  }
+
+  static ValidationFailedException malformed() {
+    return new ValidationFailedException(
+        "message", "must be well-formed AMQP with at most " + MAX_DEPTH + " levels");
   }
 
   /**
@@ -169,7 +179,9 @@ public final class AmqpCodec {
     T result = work.apply(codec);
     codec.decoder.setBuffer(null);
     codec.encoder.setByteBuffer((WritableBuffer) null);
-    IDLE.add(codec);
+    if (!codec.keepsLargeValue) {
+      IDLE.add(codec);
+    }
     return result;
   }
 

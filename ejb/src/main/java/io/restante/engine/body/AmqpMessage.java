@@ -70,6 +70,16 @@ public final class AmqpMessage {
   }
 
   /**
+   * Reads a message that a producer sends. A stored message may have more values.
+   *
+   * @throws ValidationFailedException if it is malformed, or has too many values
+   */
+  public static AmqpMessage readSent(byte[] bytes) {
+    AmqpValueCount.require(bytes);
+    return read(bytes);
+  }
+
+  /**
    * Reads a message.
    *
    * @throws ValidationFailedException if it is malformed

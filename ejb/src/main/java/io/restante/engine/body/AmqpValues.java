@@ -20,6 +20,9 @@ import org.apache.qpid.proton.amqp.Symbol;
 
 /** AMQP values as text and as JSON. Bytes become base64, and times RFC 3339. */
 public final class AmqpValues {
+  /** The characters that JSON needs for most control characters. */
+  private static final int LONG_ESCAPE = 6;
+
   private AmqpValues() {}
 
   /** Returns a simple value as text. Returns null for null, and for a list, a map or an array. */
@@ -48,6 +51,23 @@ public final class AmqpValues {
     return simple ? value.toString() : null;
   }
 
+  /** Returns a text as a JSON string. Refuses it before its escapes can fill the heap. */
+  static String quote(String text) {
+    if (text.length() > MessageBody.MAX_PAYLOAD_LENGTH / LONG_ESCAPE
+        && text.chars().mapToLong(AmqpValues::escapedLength).sum()
+            > MessageBody.MAX_PAYLOAD_LENGTH) {
+      throw MessageBody.growsTooMuch();
+    }
+    return Payloads.quote(text);
+  }
+
+  private static int escapedLength(int character) {
+    if (character >= ' ') {
+      return character == '"' || character == '\\' ? 2 : 1;
+    }
+    return "\b\f\n\r\t".indexOf(character) >= 0 ? 2 : LONG_ESCAPE;
+  }
+
   static String json(Object value) {
     StringBuilder json = new StringBuilder();
     append(json, value);
@@ -69,7 +89,10 @@ public final class AmqpValues {
           text == null
               || value instanceof Boolean
               || (value instanceof Number number && Double.isFinite(number.doubleValue()));
-      json.append(literal ? text : Payloads.quote(text));
+      json.append(literal ? text : quote(text));
+    }
+    if (json.length() > MessageBody.MAX_PAYLOAD_LENGTH) {
+      throw MessageBody.growsTooMuch();
     }
   }
 
@@ -81,7 +104,7 @@ public final class AmqpValues {
         (key, value) -> {
           String name = String.valueOf(text(key));
           if (names.add(name)) {
-            json.append(names.size() > 1 ? "," : "").append(Payloads.quote(name)).append(':');
+            json.append(names.size() > 1 ? "," : "").append(quote(name)).append(':');
             append(json, value);
           }
         });

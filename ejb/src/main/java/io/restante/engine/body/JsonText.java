@@ -3,24 +3,13 @@ package io.restante.engine.body;
 import io.restante.content.AmqpForm;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.UnicodeText;
-import jakarta.json.Json;
-import jakarta.json.JsonArray;
+import io.restante.queue.QueuePolicy;
 import jakarta.json.JsonException;
-import jakarta.json.JsonNumber;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import jakarta.json.JsonValue;
-import jakarta.json.stream.JsonParser;
-import jakarta.json.stream.JsonParserFactory;
-import java.io.StringReader;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
 
-/** Validates JSON texts with the limits of the REST API, and compares them. */
+/**
+ * Validates JSON texts with the limits of the REST API, and compares them. It builds no values, so
+ * its memory is only that for the names of the open objects.
+ */
 public final class JsonText {
   /** The most levels of arrays and objects in a payload or value. */
   public static final int MAX_DEPTH = 64;
@@ -28,12 +17,19 @@ public final class JsonText {
   /** The most levels that builds before migration 018 accept. */
   public static final int FORMER_MAX_DEPTH = 16;
 
+  /** The most characters of an array or an object. No queue or topic can allow more. */
+  public static final int MAX_LENGTH = QueuePolicy.LARGEST_PAYLOAD_LIMIT;
+
+  /** The most characters of a string: base64 of the largest message, with line breaks. */
+  public static final int MAX_STRING_LENGTH = 22 << 20;
+
+  /** The rule that a payload breaks if no target could take it. */
+  public static final String LENGTH_RULE =
+      "must have at most " + MAX_LENGTH + " bytes, the highest payloadLimitBytes";
+
   // The limits of the parser of REST requests.
   private static final int MAX_NAME_LENGTH = 50_000;
-  private static final int MAX_NUMBER_LENGTH = 1_000;
-
-  /** The methods of {@code Json} look up the provider with each call. */
-  private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
+  static final int MAX_NUMBER_LENGTH = 1_000;
 
   private JsonText() {}
 
@@ -41,27 +37,26 @@ public final class JsonText {
    * Requires that a text is one JSON value that REST accepts too. Otherwise a peer would refuse
    * each batch in which it is forwarded.
    *
-   * @throws ValidationFailedException if it is not, if it has too many levels, a repeated or huge
-   *     name, or a huge number, or if a string in it has a lone surrogate
+   * @throws ValidationFailedException if it is not, if it is too long for any target, if it has too
+   *     many levels, a repeated or huge name, or a huge number, or if a string in it has a lone
+   *     surrogate
    */
   public static void require(String field, String text) {
-    try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
-      Deque<Set<String>> levels = new ArrayDeque<>();
-      while (parser.hasNext()) {
-        switch (parser.next()) {
-          case KEY_NAME -> requireName(field, parser.getString(), levels.element());
-          case VALUE_STRING -> UnicodeText.require(field, parser.getString());
-          case VALUE_NUMBER -> requireNumber(field, parser.getString());
-          case START_ARRAY, START_OBJECT -> {
-            levels.push(new HashSet<>());
-            requireDepth(field, levels.size());
-          }
-          case END_ARRAY, END_OBJECT -> levels.pop();
-          default -> {}
-        }
-      }
-    } catch (JsonException notJson) {
-      throw new ValidationFailedException(field, "must be a JSON value");
+    if (text.length() > MAX_LENGTH && !isStringWithinLimits(text)) {
+      throw new ValidationFailedException(field, LENGTH_RULE);
+    }
+    requireSyntax(field, new JsonCursor(text));
+  }
+
+  /** A string may be base64, or text with escapes. Then it is longer than its stored form. */
+  private static boolean isStringWithinLimits(String text) {
+    JsonCursor json = new JsonCursor(text);
+    try {
+      return text.length() <= MessageBody.MAX_PAYLOAD_LENGTH
+          && json.peek() == '"'
+          && json.skipString() <= MAX_STRING_LENGTH;
+    } catch (JsonException malformed) {
+      return false;
     }
   }
 
@@ -73,11 +68,11 @@ public final class JsonText {
     require("payload", payload);
   }
 
-  /** Returns true if {@link #require} accepts a text. */
+  /** Returns true if {@link #require} accepts a text, whatever its length is. */
   static boolean isValid(String text) {
     try {
-      require("payload", text);
-      return !text.isBlank();
+      requireSyntax("payload", new JsonCursor(text));
+      return true;
     } catch (ValidationFailedException invalid) {
       return false;
     }
@@ -85,18 +80,7 @@ public final class JsonText {
 
   /** Returns the levels of arrays and objects in a well-formed text. */
   public static int depth(String text) {
-    int deepest = 0;
-    try (JsonParser parser = Json.createParser(new StringReader(text))) {
-      for (int depth = 0; parser.hasNext(); deepest = Math.max(deepest, depth)) {
-        depth +=
-            switch (parser.next()) {
-              case START_ARRAY, START_OBJECT -> 1;
-              case END_ARRAY, END_OBJECT -> -1;
-              default -> 0;
-            };
-      }
-    }
-    return deepest;
+    return new JsonCursor(text).skipValue();
   }
 
   /**
@@ -104,46 +88,58 @@ public final class JsonText {
    * members and the spelling of numbers make no difference.
    */
   public static boolean areEqual(String first, String second) {
-    try (JsonReader one = Json.createReader(new StringReader(first));
-        JsonReader other = Json.createReader(new StringReader(second))) {
-      return areEqual(one.readValue(), other.readValue());
-    } catch (JsonException | NumberFormatException | UnsupportedOperationException hugeNumber) {
+    try {
+      return new JsonComparison(first, second).isEqual();
+    } catch (JsonException | NumberFormatException malformedOrHugeNumber) {
       return false;
     }
   }
 
-  private static boolean areEqual(JsonValue first, JsonValue second) {
-    if (first instanceof JsonNumber one && second instanceof JsonNumber other) {
-      return one.bigDecimalValue().compareTo(other.bigDecimalValue()) == 0;
+  private static void requireSyntax(String field, JsonCursor json) {
+    try {
+      requireValue(field, json, 1);
+    } catch (JsonException malformed) {
+      throw notJson(field);
     }
-    if (first instanceof JsonArray one && second instanceof JsonArray other) {
-      return one.size() == other.size()
-          && IntStream.range(0, one.size()).allMatch(i -> areEqual(one.get(i), other.get(i)));
+    if (json.peek() != JsonCursor.END) {
+      throw notJson(field);
     }
-    if (first instanceof JsonObject one && second instanceof JsonObject other) {
-      return one.keySet().equals(other.keySet())
-          && one.keySet().stream().allMatch(name -> areEqual(one.get(name), other.get(name)));
+    if (json.hasLoneSurrogate()) {
+      throw new ValidationFailedException(field, UnicodeText.RULE);
     }
-    return first.equals(second);
   }
 
-  private static void requireDepth(String field, int depth) {
-    if (depth > MAX_DEPTH) {
+  private static void requireValue(String field, JsonCursor json, int level) {
+    int kind = json.peek();
+    if (kind != '[' && kind != '{') {
+      int start = json.skipScalar();
+      if (JsonCursor.beginsNumber(kind) && json.position() - start > MAX_NUMBER_LENGTH) {
+        throw new ValidationFailedException(
+            field, "must have numbers with at most 1,000 characters");
+      }
+      return;
+    }
+    if (level > MAX_DEPTH) {
       throw new ValidationFailedException(field, "must have at most " + MAX_DEPTH + " levels");
     }
+    char closing = kind == '[' ? ']' : '}';
+    NameTable names = kind == '[' ? null : new NameTable();
+    for (boolean hasMore = json.enter(closing); hasMore; hasMore = json.hasNext(closing)) {
+      if (names != null) {
+        requireName(field, json.name(), names);
+      }
+      requireValue(field, json, level + 1);
+    }
   }
 
-  private static void requireName(String field, String name, Set<String> earlier) {
-    UnicodeText.require(field, name);
+  private static void requireName(String field, String name, NameTable earlier) {
     if (name.length() > MAX_NAME_LENGTH || !earlier.add(name)) {
       throw new ValidationFailedException(
           field, "must have names that are unique in their object, with at most 50,000 characters");
     }
   }
 
-  private static void requireNumber(String field, String number) {
-    if (number.length() > MAX_NUMBER_LENGTH) {
-      throw new ValidationFailedException(field, "must have numbers with at most 1,000 characters");
-    }
+  private static ValidationFailedException notJson(String field) {
+    return new ValidationFailedException(field, "must be a JSON value");
   }
 }

@@ -13,9 +13,11 @@ import jakarta.json.JsonString;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,6 +43,13 @@ public record MessageBody(
 
   private static final int GROWTH_MARGIN_BYTES = 64 << 10;
 
+  /** The most characters of the payload of the largest message. */
+  static final int MAX_PAYLOAD_LENGTH =
+      MAX_GROWTH_FACTOR * JsonText.MAX_LENGTH + GROWTH_MARGIN_BYTES;
+
+  /** The JDK needs three bytes for each character while it encodes a text beyond Latin-1. */
+  private static final int ENCODED_AT_ONCE = 1 << 16;
+
   /** Creates content with a JSON payload. */
   public MessageBody(String payload, Map<String, String> headers) {
     this(payload, headers, null, null);
@@ -55,18 +64,25 @@ public record MessageBody(
    * Returns the stored form. For JSON, this is the length of the headers, the headers as JSON, and
    * the payload. Other content is an AMQP message.
    *
-   * @throws ValidationFailedException if the payload does not fit the content type
+   * @throws ValidationFailedException if the payload does not fit the content type, or any target
    */
   public byte[] bytes() {
     if (isJson()) {
-      return asJson(payload);
+      if (payload.length() > JsonText.MAX_LENGTH) {
+        throw new ValidationFailedException("payload", JsonText.LENGTH_RULE);
+      }
+      return asJson("", payload);
     }
     byte[] message = amqp == null ? AmqpBodies.stored(this) : amqp.bytes();
     if (payload.length() > (long) MAX_GROWTH_FACTOR * message.length + GROWTH_MARGIN_BYTES) {
-      throw new ValidationFailedException(
-          "payload", "must have at most three times its size and 64 KiB if it is written as JSON");
+      throw growsTooMuch();
     }
     return ByteBuffer.allocate(Integer.BYTES + message.length).putInt(AMQP).put(message).array();
+  }
+
+  static ValidationFailedException growsTooMuch() {
+    return new ValidationFailedException(
+        "payload", "must have at most three times its size and 64 KiB if it is written as JSON");
   }
 
   /**
@@ -79,8 +95,9 @@ public record MessageBody(
     }
     // No JSON text begins with a media type.
     return Optional.of(
-        withoutTrace()
-            .asJson(contentType == null ? payload : contentType + '\n' + payloadAsRead()));
+        contentType == null
+            ? withoutTrace().asJson("", payload)
+            : withoutTrace().asJson(contentType + '\n', payloadAsRead()));
   }
 
   /**
@@ -121,14 +138,19 @@ public record MessageBody(
     return new MessageBody(payload, others, contentType, amqp);
   }
 
-  private byte[] asJson(String text) {
+  private byte[] asJson(String prefix, String text) {
     byte[] first = headers.isEmpty() ? new byte[0] : headersAsJson(headers).getBytes(UTF_8);
-    byte[] second = text.getBytes(UTF_8);
-    return ByteBuffer.allocate(Integer.BYTES + first.length + second.length)
-        .putInt(first.length)
-        .put(first)
-        .put(second)
-        .array();
+    List<byte[]> parts = new ArrayList<>(List.of(first, prefix.getBytes(UTF_8)));
+    for (int start = 0, end; start < text.length(); start = end) {
+      end = Math.min(text.length(), start + ENCODED_AT_ONCE);
+      end += end < text.length() && Character.isLowSurrogate(text.charAt(end)) ? 1 : 0;
+      parts.add(text.substring(start, end).getBytes(UTF_8));
+    }
+    ByteBuffer all =
+        ByteBuffer.allocate(Integer.BYTES + parts.stream().mapToInt(part -> part.length).sum())
+            .putInt(first.length);
+    parts.forEach(all::put);
+    return all.array();
   }
 
   public static String headersAsJson(Map<String, String> headers) {

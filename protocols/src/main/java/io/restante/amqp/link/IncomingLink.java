@@ -178,7 +178,7 @@ abstract class IncomingLink extends AmqpLink {
     if (delivery.getMessageFormat() != 0) {
       throw ErrorConditions.unsupported("Only the message-format 0 is supported.");
     }
-    return AmqpMessage.read(bytes);
+    return AmqpMessage.readSent(bytes);
   }
 
   private RestanteException tooLarge() {

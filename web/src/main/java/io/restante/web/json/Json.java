@@ -32,6 +32,8 @@ import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -43,7 +45,7 @@ import java.util.Optional;
  *   <li>numbers in strings, or strings in numbers
  *   <li>malformed UTF-8, or text with lone surrogates
  *   <li>content after the end of the document
- *   <li>a payload or value with more than 64 levels
+ *   <li>a payload or value with more than 64 levels, or one that is too large for any target
  *   <li>more than 100,000 tokens outside its payloads
  * </ul>
  *
@@ -66,9 +68,9 @@ public final class Json {
       JsonMapper.builder(
               JsonFactory.builder()
                   .disable(JsonFactory.Feature.CHARSET_DETECTION)
-                  // If names collide, the parser continues without its table of names.
-                  // Otherwise valid payloads could fail the batch of a forward.
-                  .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+                  // The table of names outlives a request. It would keep thousands of names of
+                  // payloads, each with up to 50,000 characters.
+                  .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                   .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
                   .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
                   .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
@@ -220,11 +222,13 @@ public final class Json {
   }
 
   static byte[] sha256(ObjectWriter writer, Object request) {
+    MessageDigest digest = Sha256.newDigest();
     try {
-      return Sha256.of(writer.writeValueAsBytes(request));
-    } catch (JsonProcessingException e) {
+      writer.writeValue(new DigestOutputStream(OutputStream.nullOutputStream(), digest), request);
+    } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    return digest.digest();
   }
 
   /** Decodes a short text at once, which needs no buffers and is much faster. */

@@ -27,22 +27,23 @@ public record QuotedJson(Object value) {
           .writeValue(escapingTo(json), quoted.value());
       json.writeRaw('"');
     }
+  }
 
-    private static Writer escapingTo(JsonGenerator json) {
-      return new Writer() {
-        @Override
-        public void write(char[] text, int offset, int length) throws IOException {
-          char[] escaped =
-              JsonStringEncoder.getInstance().quoteAsString(CharBuffer.wrap(text, offset, length));
-          json.writeRaw(escaped, 0, escaped.length);
-        }
+  /** Returns a writer of the content of a string, whose quotes the caller writes. */
+  static Writer escapingTo(JsonGenerator json) {
+    return new Writer() {
+      @Override
+      public void write(char[] text, int offset, int length) throws IOException {
+        char[] escaped =
+            JsonStringEncoder.getInstance().quoteAsString(CharBuffer.wrap(text, offset, length));
+        json.writeRaw(escaped, 0, escaped.length);
+      }
 
-        @Override
-        public void flush() {}
+      @Override
+      public void flush() {}
 
-        @Override
-        public void close() {}
-      };
-    }
+      @Override
+      public void close() {}
+    };
   }
 }

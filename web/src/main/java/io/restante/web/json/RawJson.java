@@ -1,9 +1,7 @@
 package io.restante.web.json;
 
-import com.fasterxml.jackson.core.JsonGenerationException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -12,9 +10,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.restante.content.Payloads;
-import io.restante.engine.body.JsonText;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
@@ -73,19 +69,7 @@ public record RawJson(String text) {
 
     @Override
     public RawJson deserialize(JsonParser json, DeserializationContext context) throws IOException {
-      return new RawJson(text(json, JsonText.MAX_DEPTH));
-    }
-
-    /** Returns the text of the value at which the parser is. */
-    static String text(JsonParser json, int maxDepth) throws IOException {
-      StringWriter text = new StringWriter();
-      try (JsonGenerator copy = json.getCodec().getFactory().createGenerator(text)) {
-        copy.enable(JsonGenerator.Feature.STRICT_DUPLICATE_DETECTION);
-        ((BoundedParser) json).readPayload(unchecked -> copyValue(unchecked, copy, maxDepth));
-      } catch (JsonGenerationException repeated) {
-        throw new BrokenRule(json, "must not have a name twice in one object");
-      }
-      return WellFormedText.require(json, text.toString());
+      return new RawJson(JsonCopier.ofPayload(json));
     }
 
     /** Returns the value of a field that is {@code null}. */
@@ -98,25 +82,6 @@ public record RawJson(String text) {
     @Override
     public Object getAbsentValue(DeserializationContext context) {
       return null;
-    }
-
-    private static void copyValue(JsonParser json, JsonGenerator copy, int maxDepth)
-        throws IOException {
-      int depth = 0;
-      for (JsonToken token = json.currentToken(); ; token = json.nextToken()) {
-        if (token.isNumeric()) {
-          copy.writeNumber(json.getText());
-        } else {
-          copy.copyCurrentEvent(json);
-        }
-        depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-        if (depth > maxDepth) {
-          throw new BrokenRule(json, "must have at most " + maxDepth + " levels");
-        }
-        if (depth == 0) {
-          return;
-        }
-      }
     }
   }
 }

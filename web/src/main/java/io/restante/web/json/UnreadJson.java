@@ -93,7 +93,7 @@ public record UnreadJson(String text) {
     @Override
     public UnreadJson deserialize(JsonParser json, DeserializationContext context)
         throws IOException {
-      return new UnreadJson(RawJson.Deserializer.text(json, Integer.MAX_VALUE));
+      return new UnreadJson(JsonCopier.ofAnyValue(json));
     }
 
     @Override

@@ -32,7 +32,7 @@ public class McpResource {
 
   /** Answers one message. A call of a tool counts for the limit of its route, others as reads. */
   @POST
-  @BodyLimit(LIMIT)
+  @BodyLimit(value = LIMIT, large = BodyLimit.Large.IN_A_TOOL_CALL)
   @Limited(value = RateLimit.READ, countsItself = true)
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(hidden = true)

@@ -24,6 +24,9 @@ public @interface BodyLimit {
      */
     IF_THE_PATH_ALLOWS,
     /** The body names its targets, and the limit has room for one. */
-    IN_A_BATCH
+    IN_A_BATCH,
+
+    /** The body is copied once for each level around its payloads, so 1 MiB is large already. */
+    IN_A_TOOL_CALL
   }
 }

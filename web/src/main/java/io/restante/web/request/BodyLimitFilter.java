@@ -1,5 +1,6 @@
 package io.restante.web.request;
 
+import io.restante.engine.body.LargeMessageMemory;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.web.connection.SlowClients;
@@ -61,7 +62,12 @@ public class BodyLimitFilter implements ContainerRequestFilter {
       this.statedSize = statedSize;
       this.kind = declared == null ? BodyLimit.Large.NEVER : declared.large();
       this.largest = limitOf(route);
-      this.checked = kind == BodyLimit.Large.IN_A_BATCH ? SlowClients.USUAL_BATCH : largest;
+      this.checked =
+          switch (kind) {
+            case IN_A_BATCH -> SlowClients.USUAL_BATCH;
+            case IN_A_TOOL_CALL -> LargeMessageMemory.THRESHOLD_BYTES;
+            case NEVER, IF_THE_PATH_ALLOWS -> largest;
+          };
     }
 
     @Override
