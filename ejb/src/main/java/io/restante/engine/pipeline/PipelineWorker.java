@@ -59,11 +59,23 @@ final class PipelineWorker<Q, R> implements Runnable {
 
   @Override
   public void run() {
-    List<RequestTicket<Q, R>> batch = backlog.take();
-    while (!batch.isEmpty()) {
-      run(batch, false);
-      batch = backlog.take();
+    boolean goesOn = true;
+    while (goesOn) {
+      goesOn = runNextBatch();
     }
+  }
+
+  /**
+   * Returns false after a stop. A variable of the loop would keep the last batch with its messages
+   * while the worker waits for the next one.
+   */
+  private boolean runNextBatch() {
+    List<RequestTicket<Q, R>> batch = backlog.take();
+    if (batch.isEmpty()) {
+      return false;
+    }
+    run(batch, false);
+    return true;
   }
 
   private void run(List<RequestTicket<Q, R>> batch, boolean waitingForLocks) {

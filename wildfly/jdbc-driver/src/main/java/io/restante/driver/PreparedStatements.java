@@ -16,6 +16,7 @@ import org.mariadb.jdbc.Connection;
 import org.mariadb.jdbc.ServerPreparedStatement;
 import org.mariadb.jdbc.client.Completion;
 import org.mariadb.jdbc.client.Context;
+import org.mariadb.jdbc.client.result.Result;
 import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.client.util.Parameters;
 import org.mariadb.jdbc.export.Prepare;
@@ -27,7 +28,7 @@ import org.mariadb.jdbc.util.constants.Capabilities;
 import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
- * The prepared statements of one connection. They differ from those of Connector/J in three ways.
+ * The prepared statements of one connection. They differ from those of Connector/J in four ways.
  *
  * <p><b>Bulk.</b> By default, Connector/J sends only a batch of inserts in one message. Its option
  * {@code useBulkStmts} does it for all statements, and so would change the results of applications.
@@ -42,6 +43,10 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
  * this for no batch, and forgets the timeout and the limit of rows. A statement that reads {@code
  * ROW_COUNT()} or the like is always text, because a refused preparation or the ping after one
  * would overwrite its answer.
+ *
+ * <p><b>Results.</b> Connector/J keeps the rows of a closed result until the statement runs again.
+ * The pool keeps each statement open, so an idle node would keep the last page of each. Here {@code
+ * clearParameters}, which the pool calls when a statement returns, also drops a closed result.
  */
 final class PreparedStatements {
   private static final String BULK = "/* bulk */";
@@ -108,6 +113,10 @@ final class PreparedStatements {
     return failure.getErrorCode() == 0 && "HY000".equals(failure.getSQLState());
   }
 
+  private static Completion unlessClosed(Completion result) {
+    return result instanceof Result rows && rows.isClosed() ? null : result;
+  }
+
   private static Context withBulk(Context usual, boolean on) {
     Configuration options =
         usual.getConf().toBuilder().useBulkStmts(on).useBulkStmtsForInserts(on).build();
@@ -169,6 +178,12 @@ final class PreparedStatements {
       }
       executeTextBatch();
       return BatchTypeState.Normal;
+    }
+
+    @Override
+    public void clearParameters() throws SQLException {
+      super.clearParameters();
+      currResult = unlessClosed(currResult);
     }
 
     @Override
@@ -277,6 +292,12 @@ final class PreparedStatements {
           type,
           concurrency,
           usual.getConf().defaultFetchSize());
+    }
+
+    @Override
+    public void clearParameters() throws SQLException {
+      super.clearParameters();
+      currResult = unlessClosed(currResult);
     }
 
     @Override

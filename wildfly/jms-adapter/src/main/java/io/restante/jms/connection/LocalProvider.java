@@ -88,6 +88,7 @@ final class LocalProvider extends AmqpProvider {
             ServerSession session = session(envelope.getProducerId().getParentId());
             Place target = DestinationMapper.placeOf(envelope.getDestination());
             byte[] message = ByteBufUtil.getBytes((ByteBuf) envelope.getPayload());
+            ThreadEncoder.forget(message);
             session.store(target, message);
           } finally {
             envelope.getMessage().onSendComplete();
