@@ -12,6 +12,25 @@ public record PageLimit(ReceiveRequest request, int memory) {
   /** The memory of a caller that does not ask for any, because it runs on its own thread. */
   public static final int OWN_MEMORY = Integer.MAX_VALUE;
 
+  /**
+   * The memory of a slow receive, which runs in the pipeline of large commands so that it delays no
+   * small command. It needs no share of {@link LargeMessageMemory}, and fits no large message.
+   */
+  public static final int SLOW_RECEIVE = LargeMessageMemory.THRESHOLD_BYTES;
+
+  /** A worker reads and decrypts such a page in about 50 ms. */
+  private static final int MAX_QUICK_BYTES = 2 << 20;
+
+  /** Returns true if the receive shares its worker with small commands, and can be repeated. */
+  public boolean mustBeQuick() {
+    return memory == 0;
+  }
+
+  /** Returns true if a page of about this size must be repeated as a {@link #SLOW_RECEIVE}. */
+  public boolean isTooSlow(long expectedBytes) {
+    return mustBeQuick() && Math.min(expectedBytes, request.maxBytes()) > MAX_QUICK_BYTES;
+  }
+
   /** Returns true if a message fits behind those that the page has. */
   public boolean fits(long used, int bytes) {
     return isAllowed(used, bytes) && (!LargeMessageMemory.isLarge(bytes) || used + bytes <= memory);
@@ -25,13 +44,17 @@ public record PageLimit(ReceiveRequest request, int memory) {
   /**
    * Returns the memory without which a receive has got nothing, or 0.
    *
-   * @param neededBytes the size of the first message if it has not fitted, else null
+   * @param neededBytes the size of the first message if it has not fitted, or {@link
+   *     #SLOW_RECEIVE}, or null
    */
   public static int missingMemory(ReceiveRequest request, boolean postponed, Integer neededBytes) {
-    return postponed && neededBytes != null ? Math.max(request.maxBytes(), neededBytes) : 0;
+    if (!postponed || neededBytes == null) {
+      return 0;
+    }
+    return neededBytes == SLOW_RECEIVE ? SLOW_RECEIVE : Math.max(request.maxBytes(), neededBytes);
   }
 
-  /** Returns true if the page has memory for a large message from the node. */
+  /** Returns true if the receive is slow, or has memory for a large message from the node. */
   public boolean isLarge() {
     return memory > 0 && memory != OWN_MEMORY;
   }

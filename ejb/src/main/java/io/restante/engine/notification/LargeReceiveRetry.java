@@ -2,6 +2,7 @@ package io.restante.engine.notification;
 
 import io.restante.engine.body.ByteSemaphore;
 import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.body.PageLimit;
 import io.restante.platform.config.DedicatedExecutor;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
@@ -11,9 +12,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/** Repeats a receive that has met a large message, as soon as the node has memory for it. */
+/**
+ * Repeats a receive in the pipeline of large commands: at once if it is slow, and as soon as the
+ * node has memory if it has met a large message.
+ */
 @ApplicationScoped
 public class LargeReceiveRetry {
   @Inject private LargeMessageMemory memory;
@@ -48,16 +53,22 @@ public class LargeReceiveRetry {
     if (bytes == 0) {
       return CompletableFuture.completedStage(first);
     }
+    Function<Object, CompletionStage<R>> again =
+        turn -> {
+          client.authenticate();
+          return attempt.apply(bytes);
+        };
+    if (bytes == PageLimit.SLOW_RECEIVE) {
+      return CompletableFuture.completedStage(first)
+          .thenComposeAsync(again, client.executor(executor))
+          .exceptionallyCompose(LongPollRunner::unavailableIfStopping)
+          .thenCompose(second -> orAgain(second, client, attempt));
+    }
     ByteSemaphore.Share share = memory.outgoing().ask(bytes);
     shares.add(share);
     return share
         .granted()
-        .thenComposeAsync(
-            granted -> {
-              client.authenticate();
-              return attempt.apply(bytes);
-            },
-            client.executor(executor))
+        .thenComposeAsync(again, client.executor(executor))
         .whenComplete(
             (result, failure) -> {
               shares.remove(share);

@@ -308,6 +308,10 @@ public class QueueCounterRow {
     return storedMessages - inFlightMessages - deadLetterMessages;
   }
 
+  public long averageWaitingBytes() {
+    return (storedBytes - inFlightBytes - deadLetterBytes) / Math.max(1, waitingMessages());
+  }
+
   /**
    * Returns the next number for a message, or for a place or a turn behind all others. If it is for
    * a message that is leased in the order of arrival, call {@link QueueScanOffsets#includeUnread}.

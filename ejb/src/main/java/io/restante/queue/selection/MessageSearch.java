@@ -1,8 +1,10 @@
 package io.restante.queue.selection;
 
 import io.restante.access.Protection;
+import io.restante.engine.selector.SelectorTimer;
 import io.restante.error.NotFoundException;
 import io.restante.platform.keys.Sha256;
+import io.restante.platform.time.Deadline;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
@@ -34,7 +36,8 @@ public class MessageSearch {
   @Inject private CorrelationIdIndex correlations;
 
   /**
-   * Decides the next messages, at most 1,000 or 4 MiB. Returns the counters as they were before.
+   * Decides the next messages, at most 1,000 or 4 MiB, for a limited time. Returns the counters as
+   * they were before.
    *
    * @param hidden the protected parts that the caller does not get
    * @throws NotFoundException if the queue was deleted
@@ -107,6 +110,7 @@ public class MessageSearch {
         heads.first(
             found.messages().stream().filter(message -> !message.state().isTerminal()).toList(),
             found.end());
+    Deadline end = Deadline.in(SelectorTimer.LIMIT);
     for (MessageHeadReader.MessageWithHead read : step.read()) {
       if (selector.selects(read)) {
         if (selection.room() == 0) {
@@ -114,6 +118,10 @@ public class MessageSearch {
           return;
         }
         selection.add(read.message().sequence(), read.message().subqueue().priority());
+      }
+      if (end.isOver() && read.message().sequence() < step.last()) {
+        selection.decidedThrough(read.message().sequence());
+        return;
       }
     }
     selection.decidedThrough(step.last());

@@ -60,6 +60,7 @@ final class QueueReceiveBatch {
       Integer neededBytes,
       List<Long> gone) {
     static final Page POSTPONED = new Page(List.of(), true, false, null, List.of());
+    static final Page SLOW = new Page(List.of(), true, false, PageLimit.SLOW_RECEIVE, List.of());
 
     static Page of(List<LeasedMessage> leased) {
       return new Page(leased, false, false, null, List.of());
@@ -117,6 +118,9 @@ final class QueueReceiveBatch {
   Page receive(PageBuilder page) {
     if (bodies.room() == 0) {
       return Page.POSTPONED;
+    }
+    if (page.isTooSlowWith(counters.averageWaitingBytes())) {
+      return Page.SLOW;
     }
     if (!queue.recorder().isReceiving()) {
       beginFirstReceive();
@@ -198,6 +202,16 @@ final class QueueReceiveBatch {
       return ended == null && leased.size() < limit.request().maxMessages();
     }
 
+    /**
+     * Estimates the page from the size of one message, before the bodies are read. A forward limits
+     * its batches itself.
+     */
+    private boolean isTooSlowWith(long messageBytes) {
+      long available = Math.min(counters.waitingMessages(), counters.freeInFlight(queue.policy()));
+      return !forwards
+          && limit.isTooSlow(messageBytes * Math.min(available, limit.request().maxMessages()));
+    }
+
     MessageVolume wanted() {
       return new MessageVolume(
           limit.request().maxMessages() - leased.size(), limit.request().maxBytes() - bytes);
@@ -215,6 +229,8 @@ final class QueueReceiveBatch {
               || message.bytes() > counters.freeBytesInFlight(queue.policy());
       if (leased.isEmpty() && !limit.fits(0, message.bytes())) {
         ended = Page.needing(message.bytes(), limit);
+      } else if (leased.isEmpty() && isTooSlowWith(message.bytes())) {
+        ended = Page.SLOW;
       } else if (!limit.fits(bytes, message.bytes())
           || queue.rate().free(queue.now()) == 0
           || !counters.hasRoomInFlight(message.bytes(), queue.policy())) {

@@ -10,6 +10,7 @@ import io.restante.topic.store.EventFilterEvaluator;
 import io.restante.topic.store.StoredEvent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,9 @@ final class EventReceive {
 
   private boolean mayExamine() {
     return group.selection().hasSelector()
-        ? examined < MAX_DECRYPTED && decrypted < EventFilterEvaluator.MAX_DECRYPTED_BYTES
+        ? examined < MAX_DECRYPTED
+            && decrypted < EventFilterEvaluator.MAX_DECRYPTED_BYTES
+            && group.selection().hasTime()
         : examined < MAX_EXAMINED;
   }
 
@@ -124,6 +127,10 @@ final class EventReceive {
             .limit(request.maxMessages())
             .toList();
     Map<Long, StoredEvent> events = groups.cache().stored(group.topicId(), available);
+    if (isTooSlow(events.values())) {
+      repeatAsSlowReceive();
+      return;
+    }
     for (UnfinishedEvent event : available) {
       StoredEvent stored = events.get(event.position());
       boolean last = event.attempts() > 0 && event.attempts() + 1 >= group.settings().maxAttempts();
@@ -148,6 +155,10 @@ final class EventReceive {
         run.events().stream().filter(event -> event.position() > issued).toList();
     EventFilterEvaluator.FilterResult part = decideFirst(unexamined, limit);
     List<StoredEvent> selected = part.selected();
+    if (isTooSlow(selected)) {
+      repeatAsSlowReceive();
+      return;
+    }
     StrictKeyOrder order = group.order();
     order.read(selected);
     for (StoredEvent event : selected) {
@@ -180,8 +191,12 @@ final class EventReceive {
               .selection()
               .first(
                   events.subList(0, Math.min(most, events.size())),
-                  EventFilterEvaluator.MAX_DECRYPTED_BYTES - decrypted);
+                  EventFilterEvaluator.MAX_DECRYPTED_BYTES - decrypted,
+                  examined == 0 && !pageLimit.mustBeQuick());
       examined += part.decided();
+      if (examined == 0 && !group.selection().hasTime()) {
+        repeatAsSlowReceive();
+      }
       decrypted += part.bytes();
       return part;
     } catch (MissingKeyException missing) {
@@ -191,6 +206,21 @@ final class EventReceive {
       ended = true;
       return new EventFilterEvaluator.FilterResult(List.of(), 0, 0);
     }
+  }
+
+  /**
+   * Returns true if the page is still empty, and would be too slow with the first of some events.
+   */
+  private boolean isTooSlow(Collection<StoredEvent> events) {
+    return leased.isEmpty()
+        && pageLimit.isTooSlow(
+            events.stream().limit(request.maxMessages()).mapToLong(StoredEvent::bytes).sum());
+  }
+
+  private void repeatAsSlowReceive() {
+    ended = true;
+    postponed = true;
+    neededBytes = PageLimit.SLOW_RECEIVE;
   }
 
   /** Counts the bytes of an event. If it exceeds the response or the memory, ends the receive. */

@@ -82,8 +82,8 @@ public class GroupReader {
 
   /**
    * Extends a range over a segment, also past the events that a selector excludes. It decrypts a
-   * limited number of bytes. It ignores a selector that names a protected header, because the
-   * checkpoint would show each administrator of the group which event matches.
+   * limited number of bytes, for a limited time. It ignores a selector that names a protected
+   * header, because the checkpoint would show each administrator of the group which event matches.
    */
   public ExcludedEventRange extend(ExcludedEventRange excluded, TopicSegment run) {
     EventFilter filter = excluded.filter();
@@ -103,8 +103,8 @@ public class GroupReader {
             PageMemory.MAX_PAGE_BYTES,
             () ->
                 new EventFilterEvaluator(filter, events, encryption)
-                    .first(next, PageMemory.MAX_PAGE_BYTES));
-    long last = next.get(part.decided() - 1).position();
+                    .first(next, PageMemory.MAX_PAGE_BYTES, false));
+    long last = part.decided() == 0 ? excluded.through() : next.get(part.decided() - 1).position();
     Set<Long> selected =
         part.selected().stream().map(StoredEvent::position).collect(Collectors.toSet());
     return excluded.extend(

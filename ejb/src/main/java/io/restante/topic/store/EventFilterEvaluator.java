@@ -5,14 +5,18 @@ import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.body.MessageHead;
 import io.restante.engine.selector.MessageFields;
 import io.restante.engine.selector.Selector;
+import io.restante.engine.selector.SelectorTimer;
 import io.restante.topic.EventFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Decides which events of a topic a filter selects. For a selector, it reads and decrypts them. An
  * event that cannot be decrypted is selected, so that it becomes a dead letter and is not skipped.
+ *
+ * <p>An evaluator serves one transaction or one read, and its searches share one time limit.
  */
 public final class EventFilterEvaluator {
   /** The most bytes that are decrypted at once, unless one event has more. */
@@ -22,6 +26,7 @@ public final class EventFilterEvaluator {
   private final Selector selector;
   private final EventStore store;
   private final EventEncryption encryption;
+  private final SelectorTimer timer = new SelectorTimer();
 
   /**
    * The first events of a list.
@@ -54,12 +59,26 @@ public final class EventFilterEvaluator {
         && Selector.parse(filter.selector()).filter(found -> found.reads(parts)).isPresent();
   }
 
+  /** Returns false if the selector has used up its time, so that a search must continue later. */
+  public boolean hasTime() {
+    return timer.hasTime();
+  }
+
   /**
-   * Decides the first event, and as many of the next ones as fit into some bytes.
+   * Decides as many events as fit into the time and some bytes. The first event always fits into
+   * the bytes.
    *
+   * @param finishesFirst true to decide the first event, however long that takes
    * @throws io.restante.platform.keys.MissingKeyException if this node lacks the key of one of them
    */
-  public FilterResult first(List<StoredEvent> events, long mostBytes) {
+  public FilterResult first(List<StoredEvent> events, long mostBytes, boolean finishesFirst) {
+    return decide(events, mostBytes, finishesFirst ? 1 : 0);
+  }
+
+  /**
+   * @param untimed how many events the selector decides without a time limit
+   */
+  private FilterResult decide(List<StoredEvent> events, long mostBytes, int untimed) {
     List<StoredEvent> matching = new ArrayList<>();
     long bytes = 0;
     int decided = 0;
@@ -73,8 +92,24 @@ public final class EventFilterEvaluator {
       }
       decided++;
     }
-    return new FilterResult(
-        hasSelector() && !matching.isEmpty() ? bySelector(matching) : matching, decided, bytes);
+    if (!hasSelector() || matching.isEmpty()) {
+      return new FilterResult(matching, decided, bytes);
+    }
+    Map<Long, EncryptedBody> bodies =
+        store.bodies(
+            matching.get(0).topicId(), matching.stream().map(StoredEvent::position).toList());
+    List<StoredEvent> selected = new ArrayList<>();
+    for (int i = 0; i < matching.size(); i++) {
+      StoredEvent event = matching.get(i);
+      Optional<Boolean> isSelected = selects(event, bodies.get(event.position()), i >= untimed);
+      if (isSelected.isEmpty()) {
+        return new FilterResult(selected, events.indexOf(event), bytes);
+      }
+      if (isSelected.get()) {
+        selected.add(event);
+      }
+    }
+    return new FilterResult(selected, decided, bytes);
   }
 
   /** Returns the events that the filter selects, and stops to decrypt when it has enough. */
@@ -82,24 +117,21 @@ public final class EventFilterEvaluator {
     List<StoredEvent> selected = new ArrayList<>();
     int decided = 0;
     while (decided < events.size() && selected.size() < enough) {
-      FilterResult part = first(events.subList(decided, events.size()), MAX_DECRYPTED_BYTES);
+      FilterResult part =
+          decide(events.subList(decided, events.size()), MAX_DECRYPTED_BYTES, events.size());
       selected.addAll(part.selected());
       decided += part.decided();
     }
     return selected;
   }
 
-  private List<StoredEvent> bySelector(List<StoredEvent> events) {
-    Map<Long, EncryptedBody> bodies =
-        store.bodies(events.get(0).topicId(), events.stream().map(StoredEvent::position).toList());
-    return events.stream()
-        .filter(
-            event ->
-                encryption
-                    .head(event, bodies.get(event.position()))
-                    .map(head -> selector.matches(fields(event, head)))
-                    .orElse(true))
-        .toList();
+  /** Returns nothing if the time is over. */
+  private Optional<Boolean> selects(StoredEvent event, EncryptedBody body, boolean isTimed) {
+    return encryption
+        .head(event, body)
+        .map(head -> fields(event, head))
+        .map(fields -> timer.matches(selector, fields, isTimed))
+        .orElse(Optional.of(true));
   }
 
   private static MessageFields fields(StoredEvent event, MessageHead head) {
