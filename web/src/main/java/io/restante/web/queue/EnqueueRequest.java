@@ -85,6 +85,6 @@ public record EnqueueRequest(
     byte[] sections =
         Base64Text.decode(amqp)
             .orElseThrow(() -> new ValidationFailedException("amqp", "must be base64"));
-    return AmqpBodies.content(AmqpMessage.read(sections));
+    return AmqpBodies.content(AmqpMessage.readSent(sections));
   }
 }

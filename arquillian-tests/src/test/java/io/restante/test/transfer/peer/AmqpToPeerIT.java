@@ -18,6 +18,9 @@ import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -105,6 +108,19 @@ class AmqpToPeerIT extends PeerCase {
     }
 
     transfer.target().caller().post(messages(), item(Map.of("amqp", valid))).expect(201);
+  }
+
+  @Test
+  void encodingWithTooManyValuesIsRefusedBeforeItIsDecoded() {
+    int nulls = 500_001;
+    // The section amqp-value with a list, whose size includes its count.
+    ByteBuffer section = ByteBuffer.allocate(12 + nulls).putInt(0x005377d0);
+    section.putInt(4 + nulls).putInt(nulls);
+    Arrays.fill(section.array(), 12, section.capacity(), (byte) 0x40);
+    String amqp = Base64.getEncoder().encodeToString(section.array());
+
+    assertThat(transfer.target().caller().post(messages(), item(Map.of("amqp", amqp))).text())
+        .contains("at most 500,000 values");
   }
 
   private String messages() {
