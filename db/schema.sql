@@ -219,6 +219,12 @@ CREATE TABLE `first_token` (
   PRIMARY KEY (`token_hash`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `flush_marker` (
+  `id` bigint(20) NOT NULL,
+  `number` bigint(20) unsigned NOT NULL,
+  PRIMARY KEY (`id`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `idempotency_record` (
   `key_hash` binary(32) NOT NULL,
   `fingerprint` binary(32) NOT NULL,

@@ -5,7 +5,7 @@ import { startMock } from "./mock.mjs";
 
 const never = new Promise(() => {});
 const end = (reason, problem) => `event: end\ndata: ${JSON.stringify({ reason, problem })}\n\n`;
-/** All envelopes have one sequence, as two of them can after a crash of the database. */
+/** All envelopes have one sequence, as two of them can after a restore of the database. */
 const mail = (messageId, sender = "a") => `data: ${JSON.stringify({ sender, messageId, sequence: 1, body: "" })}\n\n`;
 
 /** Returns a device that skips its pauses. `expire` ends its time limits of a given length at once. */

@@ -316,7 +316,7 @@ export class Device {
    * @param {Handler} handler
    */
   async #handleOnce(envelope, handler) {
-    // The sequence is no identity: after a crash of the database, another envelope can get the same one.
+    // The sequence is no identity: after a restore of the database, another envelope can get the same one.
     const identity = `${envelope.sender} ${envelope.messageId}`;
     if (this.#handled.has(identity)) return;
     try {

@@ -12,6 +12,7 @@ import io.restante.platform.database.StartupGate;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.migration.OlderNodesException;
 import io.restante.platform.database.migration.SchemaMigration;
+import io.restante.platform.flush.FlushBarrier;
 import io.restante.platform.job.MaintenanceTimers;
 import io.restante.platform.job.NamedThreads;
 import io.restante.platform.server.InternalsCheck;
@@ -82,6 +83,7 @@ public class NodeStart {
   @Inject private NotificationThreads notifications;
   @Inject private ChangePoller changes;
   @Inject private DeviceMailboxGuard deviceMailboxes;
+  @Inject private FlushBarrier barrier;
   @Resource private ManagedThreadFactory threads;
 
   /** The current run of the migrations, on a thread of its own. */
@@ -161,6 +163,7 @@ public class NodeStart {
   private void attempt(Duration limit) throws TimeoutException {
     if (migration == null) {
       database.requireSafe();
+      barrier.startThreads();
       migration =
           CompletableFuture.runAsync(
               schema::migrate,

@@ -42,6 +42,7 @@ public final class OwnServer implements AutoCloseable {
   private final Path directory;
   private final Path keyFile;
   private final List<String> databaseOptions;
+  private final Map<String, String> databaseEnvironment;
   private final boolean isDatabaseInstalled;
   private final EmbeddedMariaDb database;
   private final List<EmbeddedMariaDb> databases = new ArrayList<>();
@@ -56,6 +57,7 @@ public final class OwnServer implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     databaseOptions = List.copyOf(builder.databaseOptions);
+    databaseEnvironment = builder.databaseEnvironment;
     isDatabaseInstalled = builder.isDatabaseInstalled;
     database = mariaDb("mariadb").build();
     databases.add(database);
@@ -68,6 +70,7 @@ public final class OwnServer implements AutoCloseable {
   private EmbeddedMariaDb.Builder mariaDb(String name) {
     EmbeddedMariaDb.Builder mariaDb = TestDatabase.in(directory.resolve(name));
     databaseOptions.forEach(mariaDb::option);
+    mariaDb.environment(databaseEnvironment);
     if (isDatabaseInstalled) {
       mariaDb.installed();
     }
@@ -276,6 +279,7 @@ public final class OwnServer implements AutoCloseable {
     private final Map<Integer, Consumer<WildFlyServer.Builder>> changes = new LinkedHashMap<>();
     private UnaryOperator<String> databaseUrl = UnaryOperator.identity();
     private final Map<Integer, String> databaseUrls = new LinkedHashMap<>();
+    private Map<String, String> databaseEnvironment = Map.of();
     private boolean isDatabaseInstalled;
     private int nodes = 1;
 
@@ -289,6 +293,12 @@ public final class OwnServer implements AutoCloseable {
     /** Adds an option of {@code mariadbd}. */
     public Builder databaseOption(String option) {
       databaseOptions.add(option);
+      return this;
+    }
+
+    /** Sets more environment variables of {@code mariadbd}. */
+    public Builder databaseEnvironment(Map<String, String> variables) {
+      databaseEnvironment = variables;
       return this;
     }
 

@@ -147,6 +147,9 @@ final class StoredRows {
       if (table.equals("retired_sequence")) {
         statement.execute("INSERT INTO retired_sequence VALUES (UNHEX(REPEAT('00', 32)), 1)");
       }
+      if (table.equals("flush_marker")) {
+        statement.execute("INSERT INTO flush_marker VALUES (-1, 0)");
+      }
       if (table.equals("restante_decision")) {
         statement.execute("INSERT INTO restante_decision VALUES ('1', 'test', 'aborted', 0)");
       }
@@ -181,6 +184,7 @@ final class StoredRows {
       case "admitted_build", "feature", "first_token", "change_counter", "change_log" -> "TRUE";
       case "amqp_client" -> "client_hash = UNHEX(SHA2('" + domain + "', 256))";
       case "retired_sequence" -> "name_hash = UNHEX(REPEAT('00', 32))";
+      case "flush_marker" -> "id = -1";
       case "installation" -> "slot = 1";
       case "lease_holder" -> "node_name = '" + domain + "'";
       case "node" -> "name = '" + domain + "'";

@@ -89,9 +89,11 @@ class KillIT {
     return readRetryTimes(queue);
   }
 
+  /** In the first second of a database, a node cannot rule out that a read has preceded it. */
   private static List<String> readRetryTimes(RestQueue queue) {
     return Stream.of("failed", "expired")
-        .map(id -> queue.inspect(id).expect(200).json())
+        .map(id -> await().until(() -> queue.inspect(id), read -> read.status() != 503))
+        .map(read -> read.expect(200).json())
         .map(m -> m.path("notBefore").asText() + " at version " + m.path("stateVersion"))
         .toList();
   }

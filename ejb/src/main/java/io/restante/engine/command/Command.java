@@ -103,6 +103,14 @@ public interface Command<T> {
     return Optional.empty();
   }
 
+  /**
+   * Returns true if the outcome tells a caller of stored rows, also if the command changes nothing.
+   * A receive either writes its leases or gives nothing out, unless it is a repetition.
+   */
+  default boolean needsFlush() {
+    return phase() != Phase.RECEIVE && phase() != Phase.SELECT;
+  }
+
   /** Returns how the answer is kept for retries, or nothing if the request has no key. */
   default Optional<ReplayOptions<T>> replay() {
     return Optional.empty();

@@ -15,7 +15,9 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.change.ChangeTracker;
 import io.restante.platform.database.AfterCommitAction;
+import io.restante.platform.database.ThreadWrites;
 import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.flush.FlushMarker;
 import io.restante.platform.time.ExpiryClock;
 import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
@@ -24,6 +26,8 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,6 +51,7 @@ import java.util.stream.Stream;
 public class CommandTransaction {
   private final Map<ResourceKind, ParticipantFactory> factories = new EnumMap<>(ResourceKind.class);
 
+  @PersistenceContext private EntityManager entities;
   @Inject private IdempotencyStore idempotency;
   @Inject private PreparedStore prepared;
   @Inject private Outbox outbox;
@@ -68,6 +73,7 @@ public class CommandTransaction {
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public List<RequestDecision<WriteAnswer<?>>> run(
       List<Command<?>> commands, BatchTransaction.Attempt attempt) {
+    long writesBefore = ThreadWrites.count();
     IdempotencyStore.KeptAnswers kept =
         idempotency.find(
             commands.stream()
@@ -81,6 +87,7 @@ public class CommandTransaction {
     List<RequestDecision<WriteAnswer<?>>> decisions = execute(commands, work, kept);
     write(work);
     kept.store();
+    ensureFlush(work, writesBefore);
     attempt.committing();
     return decisions;
   }
@@ -95,6 +102,7 @@ public class CommandTransaction {
     if (refusal.isPresent()) {
       throw refusal.get();
     }
+    long writesBefore = ThreadWrites.count();
     UnitOfWork work = open(List.of(command), true, UnitOfWork.RunMode.WITH_CALLER);
     Optional<Command<T>> rebuilt = command.rebuilt(work);
     if (rebuilt.isPresent()) {
@@ -102,8 +110,12 @@ public class CommandTransaction {
       write(work);
       return runWithCaller(rebuilt.get());
     }
+    if (command.needsFlush()) {
+      work.requireFlush();
+    }
     T outcome = command.execute(work);
     write(work);
+    ensureFlush(work, writesBefore);
     return outcome;
   }
 
@@ -174,6 +186,9 @@ public class CommandTransaction {
       Command<?> command, UnitOfWork work, IdempotencyStore.KeptAnswers kept) {
     Optional<ResourceId> lockedByOthers = work.lockedByOthers(command.resources());
     if (lockedByOthers.isEmpty()) {
+      if (command.needsFlush()) {
+        work.requireFlush();
+      }
       return RequestDecision.from(() -> answer(command, work, kept));
     }
     return command.waitsForLocks()
@@ -187,6 +202,13 @@ public class CommandTransaction {
   private static <T> WriteAnswer<T> answer(
       Command<T> command, UnitOfWork work, IdempotencyStore.KeptAnswers kept) {
     return kept.answer(command.replay(), () -> command.execute(work), command::isDecided);
+  }
+
+  /** A duplicate or a stored answer may rest on a commit that is not on disk yet (ADR 94). */
+  private void ensureFlush(UnitOfWork work, long writesBefore) {
+    if (work.requiresFlush() && ThreadWrites.count() == writesBefore) {
+      FlushMarker.write(entities);
+    }
   }
 
   private void write(UnitOfWork work) {

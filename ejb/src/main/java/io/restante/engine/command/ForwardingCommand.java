@@ -58,6 +58,11 @@ interface ForwardingCommand<T> extends Command<T> {
   }
 
   @Override
+  default boolean needsFlush() {
+    return command().needsFlush();
+  }
+
+  @Override
   default Optional<ReplayOptions<T>> replay() {
     return command().replay();
   }

@@ -41,6 +41,7 @@ public final class UnitOfWork {
   private final RunMode run;
   private final PreparedCommitChanges prepared;
   private ClockReading time;
+  private boolean requiresFlush;
 
   /** The transaction of a unit of work. */
   enum RunMode {
@@ -85,6 +86,18 @@ public final class UnitOfWork {
       found |= participant.findDuplicates();
     }
     return found;
+  }
+
+  /**
+   * Declares that an outcome rests on stored rows. The commit then flushes the log, also if the
+   * transaction changes nothing.
+   */
+  public void requireFlush() {
+    requiresFlush = true;
+  }
+
+  boolean requiresFlush() {
+    return requiresFlush;
   }
 
   /** Runs an action after the commit, before consumers are notified. */

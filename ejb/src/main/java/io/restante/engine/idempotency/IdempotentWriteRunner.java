@@ -2,6 +2,7 @@ package io.restante.engine.idempotency;
 
 import io.restante.error.RestanteException;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.flush.FlushBarrier;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 public class IdempotentWriteRunner {
   @Inject private IdempotentTransaction transaction;
   @Inject private TransactionRetry retry;
+  @Inject private FlushBarrier barrier;
 
   /**
    * Runs a write, unless it has a stored answer.
@@ -61,6 +63,6 @@ public class IdempotentWriteRunner {
   }
 
   private WriteAnswer<StoredAnswer> attempt(IdempotentWrite write, Supplier<StoredAnswer> work) {
-    return retry.call(() -> transaction.run(write, work));
+    return barrier.write(() -> retry.call(() -> transaction.run(write, work)));
   }
 }

@@ -17,6 +17,7 @@ import io.restante.inbox.NotClaimedException;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushBarrier;
 import io.restante.platform.time.Deadline;
 import io.restante.platform.time.ExpiryClock;
 import jakarta.annotation.Resource;
@@ -64,6 +65,7 @@ public class InboxBean implements Inbox {
   @Inject private InboxConfig config;
   @Inject private TransactionRetry retry;
   @Inject private ExpiryClock expiryClock;
+  @Inject private FlushBarrier barrier;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
@@ -95,6 +97,7 @@ public class InboxBean implements Inbox {
         .ifPresent(redrive -> outside.run(() -> transactions.reopen(scope, message.id(), redrive)));
     InboxTable.Work<InboxClaim> work = connection -> claim(connection, scope, message);
     Optional<ClaimTransaction> apart = datasourceClaims.current();
+    Runnable flush = barrier.begin();
     InboxClaim claim;
     if (apart.isPresent()) {
       claim = datasourceClaims.claim(apart.get(), new MessageKey(scope, message.id()), work);
@@ -107,7 +110,11 @@ public class InboxBean implements Inbox {
         resources.watch(scope);
       }
       claims.add(scope, message.id());
+    } else if (claim instanceof InboxClaim.AlreadyCompleted) {
+      // The caller acknowledges the message, and its transaction may write nothing.
+      flush.run();
     } else if (claim instanceof InboxClaim.Dead) {
+      flush.run();
       MdbDelivery.ofThread().ifPresent(MdbDelivery::markDead);
       if (resources.isDeliveryOfArtemis()) {
         transaction.setRollbackOnly();
@@ -210,13 +217,16 @@ public class InboxBean implements Inbox {
             && !resources.isOutage(scope, failure);
     domains.require(scope.domain());
     String error = ErrorText.of(failure);
+    Runnable flush = barrier.begin();
     InboxFailure result =
         retry.call(
             () ->
                 counts
                     ? transactions.fail(scope, message, error, maxAttempts)
                     : uncounted(scope, message.id()));
-    if (result instanceof InboxFailure.NowDead) {
+    if (result instanceof InboxFailure.Ignored) {
+      flush.run();
+    } else if (result instanceof InboxFailure.NowDead) {
       delivery.ifPresent(MdbDelivery::markDead);
     }
     return result;
@@ -245,10 +255,10 @@ public class InboxBean implements Inbox {
           return store.find(scope, id);
         };
     if (datasourceClaims.current().isPresent()) {
-      return outside.call(read);
+      return barrier.read(() -> outside.call(read));
     }
     CallersConnectionInterceptor.joinCaller();
-    return translated(read);
+    return barrier.read(() -> translated(read));
   }
 
   private <T> T translated(Supplier<T> work) {

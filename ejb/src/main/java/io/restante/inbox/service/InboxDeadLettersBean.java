@@ -9,6 +9,7 @@ import io.restante.inbox.MessageId;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushInterceptor;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -22,13 +23,18 @@ import java.util.List;
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({StartupGateInterceptor.class, CallersConnectionInterceptor.class})
+@Interceptors({
+  StartupGateInterceptor.class,
+  FlushInterceptor.class,
+  CallersConnectionInterceptor.class
+})
 public class InboxDeadLettersBean implements InboxDeadLetters {
   @Inject private DeadLetterService dead;
   @Inject private InboxDomains domains;
   @Inject private TransactionRetry retry;
 
   @Override
+  @FlushInterceptor.Reads
   public DeadLetterPage page(DeadLetterQuery query) {
     domains.require(query.scope().domain());
     return retry.call(() -> dead.page(query));

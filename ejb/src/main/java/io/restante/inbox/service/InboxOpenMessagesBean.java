@@ -7,6 +7,7 @@ import io.restante.inbox.OpenMessageQuery;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushInterceptor;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -17,13 +18,18 @@ import java.util.List;
 /** Implements {@link InboxOpenMessages} by one statement, without locks. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-@Interceptors({StartupGateInterceptor.class, CallersConnectionInterceptor.class})
+@Interceptors({
+  StartupGateInterceptor.class,
+  FlushInterceptor.class,
+  CallersConnectionInterceptor.class
+})
 public class InboxOpenMessagesBean implements InboxOpenMessages {
   @Inject private InboxOperatorStore store;
   @Inject private InboxDomains domains;
   @Inject private TransactionRetry retry;
 
   @Override
+  @FlushInterceptor.Reads
   public OpenMessagePage page(OpenMessageQuery query) {
     domains.require(query.scope().domain());
     List<InboxRecord> found = retry.call(() -> store.open(query));

@@ -166,9 +166,9 @@ public class MailWatchService {
   }
 
   /**
-   * Pulls after the last envelope that it has returned. A release from quarantine or a crash of the
-   * database (ADR 10) can put an envelope below this position. The {@link ChangeTracker} of each
-   * node learns of both, and the watch then restarts.
+   * Pulls after the last envelope that it has returned. A release from quarantine or a restore of
+   * the database can put an envelope below this position. The {@link ChangeTracker} of each node
+   * learns of both, and the watch then restarts.
    */
   private final class EnvelopeWatch extends Watch<Step> {
     private volatile long position;

@@ -22,6 +22,7 @@ import io.restante.mailbox.SubmitReceipt;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushInterceptor;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -41,6 +42,7 @@ import org.jboss.logging.MDC;
 @Interceptors({
   StartupGateInterceptor.class,
   RefusedWhileRestored.class,
+  FlushInterceptor.class,
   CallersConnectionInterceptor.class
 })
 public class MailboxesBean implements Mailboxes {
@@ -58,11 +60,13 @@ public class MailboxesBean implements Mailboxes {
   }
 
   @Override
+  @FlushInterceptor.Reads
   public EnvelopePage pull(Caller caller, PullQuery query) {
     return reader.page(caller, query);
   }
 
   @Override
+  @FlushInterceptor.Reads
   public long count(Caller caller, MailboxAddress mailbox, String sender) {
     return reader.count(caller, mailbox, sender);
   }

@@ -8,6 +8,7 @@ import io.restante.error.RestanteException;
 import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.store.StoredEnvelope;
+import io.restante.platform.flush.FlushBarrier;
 import io.restante.platform.job.NamedThreads;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -30,7 +31,8 @@ import java.util.function.Supplier;
 /**
  * Reads mailboxes for remote callers, in batches (ADR 73). A page that needs further statements
  * continues on other threads, so it delays no batch. Session beans use {@link EnvelopeReader},
- * because they must see the writes of their transaction.
+ * because they must see the writes of their transaction. A batch waits once for the flush of its
+ * rows.
  *
  * <p>A read fails with OVERLOADED if too many reads wait, and with UNAVAILABLE if it takes too long
  * or the node stops.
@@ -52,6 +54,7 @@ public class SharedPulls {
   @Inject private PullBatchReader batchReader;
   @Inject private EnvelopeReader reader;
   @Inject private EnvelopePages pages;
+  @Inject private FlushBarrier barrier;
   @Resource private ManagedThreadFactory threadFactory;
 
   private ExecutorService batchThreads;
@@ -64,7 +67,9 @@ public class SharedPulls {
     int cores = Runtime.getRuntime().availableProcessors();
     batchThreads = pool("pull-batches", BATCH_THREADS);
     pageThreads = pool("pull-pages", Math.min(PAGE_THREADS_PER_CORE * cores, MAX_PAGE_THREADS));
-    batcher = new ReadBatcher<>(batchReader::read, batchThreads, LIMITS);
+    batcher =
+        new ReadBatcher<>(
+            pulls -> barrier.read(() -> batchReader.read(pulls)), batchThreads, LIMITS);
   }
 
   @PreDestroy
@@ -102,7 +107,7 @@ public class SharedPulls {
     // A page that waits for a thread must hold no bodies, so it reads the small ones again.
     return found != null && found.stream().allMatch(envelope -> envelope.body() == null)
         ? alone(() -> reader.open(mailboxId, query, found))
-        : alone(() -> reader.page(mailboxId, query, range));
+        : alone(() -> barrier.read(() -> reader.page(mailboxId, query, range)));
   }
 
   private CompletionStage<EnvelopePage> alone(Supplier<EnvelopePage> read) {

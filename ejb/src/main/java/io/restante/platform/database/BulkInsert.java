@@ -73,6 +73,7 @@ public record BulkInsert<T>(String sql, Binder<T> binder) {
                 try (PreparedStatement insert =
                     connection.prepareStatement(sql + BULK, Statement.NO_GENERATED_KEYS)) {
                   insertAll(insert, rows);
+                  ThreadWrites.add();
                 }
               });
     }

@@ -19,6 +19,9 @@ public final class FlushCheck {
       "SELECT @@global.innodb_flush_log_at_trx_commit IN (1, 3),"
           + " NOT @@global.log_bin OR @@global.sync_binlog = 1 LIMIT 1";
 
+  private static final String FLUSHES_LAST =
+      "SELECT @@global.innodb_flush_log_at_trx_commit IN (1, 3) AND NOT @@global.log_bin LIMIT 1";
+
   /** Unlike {@code wsrep_cluster_size}, this leaves out an arbitrator, which has no data. */
   private static final String GALERA_SERVERS = "SHOW GLOBAL STATUS LIKE 'wsrep_incoming_addresses'";
 
@@ -40,6 +43,20 @@ public final class FlushCheck {
       return missing.isEmpty() || hasOtherGaleraServer(statement)
           ? Optional.empty()
           : Optional.of("SET " + String.join(", ", missing));
+    }
+  }
+
+  /**
+   * Returns true if a commit is visible first, and durable when it is confirmed. A binary log and
+   * Galera store it before it is visible.
+   */
+  public static boolean showsCommitsBeforeFlush(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      boolean flushesLast;
+      try (ResultSet row = statement.executeQuery(FLUSHES_LAST)) {
+        flushesLast = row.next() && row.getBoolean(1);
+      }
+      return flushesLast && !hasOtherGaleraServer(statement);
     }
   }
 

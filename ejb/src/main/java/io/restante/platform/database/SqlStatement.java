@@ -73,7 +73,11 @@ public record SqlStatement(String text, List<Integer> order) {
             connection -> {
               try (PreparedStatement statement =
                   connection.prepareStatement(text, Statement.NO_GENERATED_KEYS)) {
-                return bound(statement, ordered(parameters)).executeUpdate();
+                int changed = bound(statement, ordered(parameters)).executeUpdate();
+                if (changed > 0) {
+                  ThreadWrites.add();
+                }
+                return changed;
               }
             });
   }

@@ -18,6 +18,11 @@ record SweepCommand(QueueEntry queue, int limit) implements QueueCommand<Integer
   }
 
   @Override
+  public boolean needsFlush() {
+    return false;
+  }
+
+  @Override
   public RequestSize size() {
     return new RequestSize(limit, 0);
   }

@@ -14,6 +14,7 @@ import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushInterceptor;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
@@ -52,6 +53,7 @@ import java.util.function.Supplier;
 @Interceptors({
   StartupGateInterceptor.class,
   RefusedWhileRestored.class,
+  FlushInterceptor.class,
   CallersConnectionInterceptor.class
 })
 public class QueuesBean implements Queues {
@@ -120,6 +122,7 @@ public class QueuesBean implements Queues {
   }
 
   @Override
+  @FlushInterceptor.Reads
   public QueueState state(Caller caller, QueueAddress queue) {
     return retry.call(() -> administration.get(caller, queue));
   }

@@ -21,6 +21,11 @@ record PostCommitCommand(QueueEntry queue, List<AcknowledgementMark> marks, bool
   }
 
   @Override
+  public boolean needsFlush() {
+    return false;
+  }
+
+  @Override
   public RequestSize size() {
     return new RequestSize(Math.max(1, marks.size()), 0);
   }

@@ -202,6 +202,7 @@ public record ReceiveCommand(
           false);
     }
     Optional<StoredReceive> earlier = key().flatMap(queues.storedReceives()::find);
+    earlier.ifPresent(stored -> work.requireFlush());
     QueueReceiveBatch.Page page =
         earlier.isPresent()
             ? receives.repeat(earlier.get().leasesFor(request.fingerprint()))

@@ -11,6 +11,7 @@ import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushInterceptor;
 import io.restante.record.RecordAddress;
 import io.restante.record.Records;
 import io.restante.record.StoredRecord;
@@ -32,6 +33,7 @@ import java.util.Optional;
 @Interceptors({
   StartupGateInterceptor.class,
   RefusedWhileRestored.class,
+  FlushInterceptor.class,
   CallersConnectionInterceptor.class
 })
 public class RecordsBean implements Records {
@@ -40,6 +42,7 @@ public class RecordsBean implements Records {
   @Inject private TransactionRetry retry;
 
   @Override
+  @FlushInterceptor.Reads
   public Optional<StoredRecord> get(Caller caller, RecordAddress record) {
     return retry.call(() -> records.get(caller, record));
   }

@@ -13,6 +13,7 @@ import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushInterceptor;
 import io.restante.saga.SagaAddress;
 import io.restante.saga.SagaChange;
 import io.restante.saga.SagaDetails;
@@ -35,6 +36,7 @@ import java.util.Optional;
 @Interceptors({
   StartupGateInterceptor.class,
   RefusedWhileRestored.class,
+  FlushInterceptor.class,
   CallersConnectionInterceptor.class
 })
 public class SagasBean implements Sagas {
@@ -66,6 +68,7 @@ public class SagasBean implements Sagas {
   }
 
   @Override
+  @FlushInterceptor.Reads
   public Optional<SagaDetails> find(Caller caller, SagaAddress saga) {
     access.require(caller, Capability.SAGA_MANAGE, saga);
     return retry

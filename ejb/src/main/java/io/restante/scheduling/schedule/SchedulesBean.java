@@ -10,6 +10,7 @@ import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushInterceptor;
 import io.restante.schedule.Occurrence;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.ScheduleChange;
@@ -31,6 +32,7 @@ import java.util.Optional;
 @Interceptors({
   StartupGateInterceptor.class,
   RefusedWhileRestored.class,
+  FlushInterceptor.class,
   CallersConnectionInterceptor.class
 })
 public class SchedulesBean implements Schedules {
@@ -69,11 +71,13 @@ public class SchedulesBean implements Schedules {
   }
 
   @Override
+  @FlushInterceptor.Reads
   public Optional<ScheduleDetails> find(Caller caller, ScheduleAddress schedule) {
     return read(caller, schedule).map(found -> found.details(clock.instant()));
   }
 
   @Override
+  @FlushInterceptor.Reads
   public List<Occurrence> next(Caller caller, ScheduleAddress schedule, Instant after, int count) {
     if (count < 1 || count > MAX_OCCURRENCES) {
       throw new ValidationFailedException("count", "must be 1 to " + MAX_OCCURRENCES);

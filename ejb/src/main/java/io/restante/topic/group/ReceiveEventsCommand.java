@@ -123,6 +123,7 @@ record ReceiveEventsCommand(
     }
     Optional<StoredReceive> earlier = key().flatMap(groups.storedReceives()::find);
     if (earlier.isPresent()) {
+      work.requireFlush();
       return received(groups, locked, repeat(groups, locked, earlier.get()));
     }
     locked.beginReceive();

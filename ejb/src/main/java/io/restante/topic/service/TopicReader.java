@@ -52,6 +52,7 @@ public class TopicReader {
   @Inject private TopicCommands commands;
   @Inject private TopicDirectory directory;
   @Inject private TopicStore topics;
+  @Inject private FlushedCounters counters;
   @Inject private EventStore events;
   @Inject private EventEncryption encryption;
   @Inject private PageMemory memory;
@@ -80,19 +81,19 @@ public class TopicReader {
     // A read without a position begins with the events that are left, so it can try again.
     for (int attempt = 1; query.after() == null && attempt < MAX_ATTEMPTS; attempt++) {
       try {
-        return pageAsOf(counters(entry.id()), query, maxBytes);
+        return pageAsOf(counters.read(entry.id()), query, maxBytes);
       } catch (RestanteException e) {
         if (e.code() != ErrorCode.HISTORY_UNAVAILABLE) {
           throw e;
         }
       }
     }
-    return pageAsOf(counters(entry.id()), query, maxBytes);
+    return pageAsOf(counters.read(entry.id()), query, maxBytes);
   }
 
   /** Returns the position of the last event that was published. */
   public long lastPosition(TopicEntry entry) {
-    return counters(entry.id()).nextPosition() - 1;
+    return counters.read(entry.id()).nextPosition() - 1;
   }
 
   public TopicSettings settings(TopicAddress address) {
@@ -116,7 +117,7 @@ public class TopicReader {
    * @param mayRead gets the size of the first event. If it refuses, the page is empty and has more
    */
   public EventPage pageIf(TopicEntry entry, EventQuery query, int maxBytes, IntPredicate mayRead) {
-    return pageAsOf(counters(entry.id()), query, maxBytes, mayRead);
+    return pageAsOf(counters.read(entry.id()), query, maxBytes, mayRead);
   }
 
   private EventPage pageAsOf(
@@ -165,7 +166,7 @@ public class TopicReader {
    * @throws RestanteException HISTORY_UNAVAILABLE if the event was removed
    */
   public PublishedEvent event(TopicEntry entry, long position) {
-    TopicCounters topic = counters(entry.id());
+    TopicCounters topic = counters.read(entry.id());
     topic.requireEvent("position", position);
     EventStore.Range range = new EventStore.Range(entry.id(), position, position + 1, null, null);
     EventStore.Slice slice = events.read(range, 1, PageMemory.UNMETERED_BYTES);
@@ -182,11 +183,7 @@ public class TopicReader {
 
   /** Requires that the topic still exists, and that a position was not removed during the read. */
   private void requireRetained(long topicId, long position) {
-    counters(topicId).requireRetained(position);
-  }
-
-  private TopicCounters counters(long topicId) {
-    return topics.counters(topicId).orElseThrow(NotFoundException::new);
+    counters.read(topicId).requireRetained(position);
   }
 
   /** Returns the refusal for an event that a read did not see. Throws another if it was removed. */

@@ -12,6 +12,7 @@ import io.restante.installation.RefusedWhileRestored;
 import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
+import io.restante.platform.flush.FlushInterceptor;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
@@ -43,6 +44,7 @@ import java.util.Optional;
 @Interceptors({
   StartupGateInterceptor.class,
   RefusedWhileRestored.class,
+  FlushInterceptor.class,
   CallersConnectionInterceptor.class
 })
 public class TopicsBean implements Topics {

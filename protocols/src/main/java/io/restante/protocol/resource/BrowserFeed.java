@@ -95,8 +95,10 @@ final class BrowserFeed implements MessageFeed {
 
   private Read read(Caller caller, Demand demand, int memory) {
     PageLimit limit = new PageLimit(ReceiveRequest.of(demand.messages()), memory);
+    Runnable flush = services.barrier().begin();
     QueueBrowsers.Page page =
         services.retry().call(() -> services.browsers().page(caller, browser, position, limit));
+    flush.run();
     position = page.position();
     return new Read(page);
   }

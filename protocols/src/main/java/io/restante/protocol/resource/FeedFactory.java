@@ -11,6 +11,7 @@ import io.restante.mailbox.service.EnvelopeReader;
 import io.restante.mailbox.service.EnvelopeService;
 import io.restante.platform.change.ChangeTracker;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.flush.FlushBarrier;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.protocol.ErrorConditions;
 import io.restante.queue.QueueAddress;
@@ -56,6 +57,7 @@ public class FeedFactory {
   @Inject private ProtectedContent protectedContent;
   @Inject private Clock clock;
   @Inject private ExpiryClock expiryClock;
+  @Inject private FlushBarrier barrier;
 
   /** What the feeds use. */
   record Services(
@@ -65,6 +67,7 @@ public class FeedFactory {
       QueueBrowsers browsers,
       LargeReceiveRetry large,
       TransactionRetry retry,
+      FlushBarrier barrier,
       TopicService topics,
       TopicReader events,
       EnvelopeService envelopes,
@@ -84,6 +87,7 @@ public class FeedFactory {
             browsers,
             large,
             retry,
+            barrier,
             topics,
             events,
             envelopes,

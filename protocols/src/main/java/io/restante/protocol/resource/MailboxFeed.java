@@ -68,9 +68,11 @@ final class MailboxFeed extends CursorFeed {
     requireSame(id);
     long began = changes.now();
     boolean restarts = changes.hasChangedSince(ResourceKind.MAILBOX.resource(id).change(), readAt);
+    Runnable flush = services.barrier().begin();
     SequenceRange range = services.mail().range(id);
     PullQuery query = new PullQuery(mailbox, sent.skip(restarts ? 0 : after), limit, null);
     EnvelopePage page = services.mail().page(id, query, range);
+    flush.run();
     readAt = began;
     if (restarts) {
       restart();

@@ -119,7 +119,7 @@ public class PrincipalResource {
               (after, batch) -> principals.list(caller, after, batch),
               PrincipalState::principalId,
               PrincipalView::of,
-              authentication.accessCheck(http));
+              authentication.readCheck(http));
       return new PrincipalView.Page(all, null, null, null);
     }
     PrincipalFilter filter =
@@ -292,7 +292,7 @@ public class PrincipalResource {
             (after, batch) -> principals.tokens(caller, principal, after, batch),
             TokenState::tokenId,
             PrincipalView.Token::of,
-            authentication.accessCheck(http)));
+            authentication.readCheck(http)));
   }
 
   @POST

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.service.PrincipalService;
 import io.restante.node.ThisNode;
 import io.restante.platform.dispatch.DispatchGate;
+import io.restante.web.request.NeedsNoFlush;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,6 +28,7 @@ public class WhoAmIResource {
   @Inject private DispatchGate dispatch;
 
   @GET
+  @NeedsNoFlush
   @Operation(operationId = "whoAmI", summary = "Show the principal and the grants of the caller")
   public PrincipalView.Self get(@Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();

@@ -101,6 +101,6 @@ public class DomainResource {
             (after, batch) -> domains.list(RequestFacts.of(http).caller(), after, batch),
             DomainState::name,
             DomainView::of,
-            authentication.accessCheck(http)));
+            authentication.readCheck(http)));
   }
 }

@@ -8,6 +8,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.administration.EnvelopeInspection;
 import io.restante.mailbox.service.EnvelopeService;
+import io.restante.platform.flush.FlushBarrier;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.request.Authentication;
@@ -42,6 +43,7 @@ public class EnvelopeResource {
   @Inject private EnvelopeInspection inspection;
   @Inject private CursorCodec cursors;
   @Inject private Authentication authentication;
+  @Inject private FlushBarrier barrier;
 
   @GET
   @ChecksAfterRead
@@ -83,7 +85,7 @@ public class EnvelopeResource {
       if (waitSeconds != null) {
         throw new ValidationFailedException("waitSeconds", "must be absent if content is false");
       }
-      EnvelopeInspection.Page page = inspection.page(caller, query);
+      EnvelopeInspection.Page page = barrier.read(() -> inspection.page(caller, query));
       AccessRecheck.run(token, () -> inspection.require(caller, address));
       return CompletableFuture.completedStage(
           EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));

@@ -110,7 +110,7 @@ public class MailStreamResource {
         : new EventStreams.Page(List.of(), ServerSentEvent.HEARTBEAT, Duration.ZERO);
   }
 
-  /** Envelopes have no id, because a client that resumed after one could skip others (ADR 10). */
+  /** Envelopes have no id, because a client that resumed after one could skip a released one. */
   private static EventStreams.Page envelopes(MailWatchService.Step step) {
     List<ServerSentEvent> events =
         step.restarts()

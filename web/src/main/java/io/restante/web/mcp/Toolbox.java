@@ -61,7 +61,7 @@ class Toolbox {
       RouteCall call = admit(tool.signature(), arguments, http);
       Runnable afterRead =
           ReadCheckFilter.covers(call.route().method())
-              ? authentication.accessCheck(http.request())
+              ? authentication.readCheck(http.request(), call.route().method())
               : () -> {};
       return tool.handler()
           .apply(call)

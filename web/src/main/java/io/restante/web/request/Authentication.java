@@ -9,10 +9,12 @@ import io.restante.access.service.ScrapeAccess;
 import io.restante.access.service.TokenAuthenticator;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.flush.FlushBarrier;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
+import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,6 +28,7 @@ public class Authentication {
   @Inject private AccessControl access;
   @Inject private ScrapeAccess scrapes;
   @Inject private RequestRateLimiter limits;
+  @Inject private FlushBarrier barrier;
 
   /**
    * Returns the caller of a new request.
@@ -65,6 +68,26 @@ public class Authentication {
     Runnable token = tokenCheck(request);
     Runnable grants = access.grantsCheck(RequestFacts.of(request).caller());
     return () -> AccessRecheck.run(token, grants);
+  }
+
+  /**
+   * Does the same as {@link #accessCheck}, and first waits until no crash of the database can take
+   * the result of the read back.
+   */
+  public Runnable readCheck(HttpServletRequest request) {
+    Runnable flush = barrier.begin();
+    Runnable check = accessCheck(request);
+    return () -> {
+      flush.run();
+      check.run();
+    };
+  }
+
+  /** Returns the check for a GET route. */
+  public Runnable readCheck(HttpServletRequest request, Method route) {
+    return route.isAnnotationPresent(NeedsNoFlush.class)
+        ? accessCheck(request)
+        : readCheck(request);
   }
 
   /** Returns the caller of a {@link ScrapeRoute}, which has the grant for metrics. */

@@ -18,7 +18,8 @@ import java.util.List;
 
 /**
  * Gives each GET route a filter, which checks the caller again before a successful response. So a
- * read that has waited for the database returns nothing to a caller whose access has ended.
+ * read that has waited for the database returns nothing to a caller whose access has ended. The
+ * filter also keeps the response back until its rows are on the database's disk.
  */
 @Provider
 public class ReadCheckFilter implements DynamicFeature {
@@ -41,15 +42,21 @@ public class ReadCheckFilter implements DynamicFeature {
   @Override
   public void configure(ResourceInfo route, FeatureContext filters) {
     if (covers(route.getResourceMethod())) {
-      filters.register(new OfRoute(), Priorities.AUTHORIZATION);
+      filters.register(new OfRoute(route.getResourceMethod()), Priorities.AUTHORIZATION);
     }
   }
 
   /** The filter of one route. JAX-RS needs a public class. */
   public final class OfRoute implements ContainerRequestFilter, ContainerResponseFilter {
+    private final Method route;
+
+    private OfRoute(Method route) {
+      this.route = route;
+    }
+
     @Override
     public void filter(ContainerRequestContext request) {
-      request.setProperty(CHECK, authentication.accessCheck(RequestFacts.currentRequest()));
+      request.setProperty(CHECK, authentication.readCheck(RequestFacts.currentRequest(), route));
     }
 
     @Override
