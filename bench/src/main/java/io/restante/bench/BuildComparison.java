@@ -4,6 +4,7 @@ import io.restante.bench.queue.ManyQueues;
 import io.restante.bench.queue.MessageStream;
 import io.restante.bench.queue.QueueClient;
 import io.restante.bench.queue.RestQueues;
+import io.restante.bench.topic.TopicReads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.function.UnaryOperator;
  *   <li>{@code sends}: one send of a message
  *   <li>{@code one-client}: the same, by a single client
  *   <li>{@code both}: {@code mailboxes} and {@code queues} at the same time
+ *   <li>{@code topic-reads}, {@code topic-reads-busy}: the loads of {@link TopicReads}
  *   <li>{@code long-stream}: a {@link MessageStream} over AMQP
  *   <li>{@code many-queues}, {@code many-queues-amqp}: the loads of {@link ManyQueues}
  * </ul>
@@ -51,6 +53,8 @@ final class BuildComparison {
           "keyed-sends",
           "one-client",
           "both",
+          "topic-reads",
+          "topic-reads-busy",
           "long-stream",
           MANY,
           MANY_AMQP);
@@ -113,7 +117,16 @@ final class BuildComparison {
     servers.queues().make(QUEUE, QUEUES);
     servers.queues().make(FILLED, QUEUES);
     servers.queues().make(STREAM);
-    return new Build(name, servers, scenario -> lives(scenario, servers, form));
+    TopicReads topic = new TopicReads(servers.topics(), form);
+    return new Build(
+        name,
+        servers,
+        scenario ->
+            switch (scenario) {
+              case "topic-reads" -> Lives.of(topic.alone());
+              case "topic-reads-busy" -> Lives.of(topic.besideAPublisher());
+              default -> lives(scenario, servers, form);
+            });
   }
 
   /** The other node is stopped in each round, because its timers would use the same processors. */
