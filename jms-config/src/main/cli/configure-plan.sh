@@ -15,6 +15,45 @@ choose_mode() {
     installed=false
     # A second undo must not give a shared server the defaults of WildFly.
     [ "$action" != undo ] || shared=true
+    application=$(applications | sed -n 1p)
+    if ! $shared && [ -n "$application" ]; then
+      note "The server counts as shared, because it has the deployment $application."
+      shared=true
+    fi
+  fi
+}
+
+# Sets "identifier" to the default of the node identifier that 50-transactions writes, or to nothing. An identifier that
+# an administrator has chosen stays. The recovery ignores the transactions of a former identifier.
+# shellcheck disable=SC2016 # The expressions are those of WildFly.
+choose_identifier() {
+  identifier=
+  current=$(sed -n 's,^subsystem=transactions/core-environment/node-identifier=,,p' "$work/profile")
+  case $action:$current in
+  undo:'${jboss.tx.node.id:1}') ;;
+  undo:'${jboss.tx.node.id:${env.RESTANTE_NODE:'* | undo:'${jboss.tx.node.id:restante-'*) identifier=default ;;
+  undo:'${jboss.tx.node.id:${jboss.node.name}}') $shared || identifier=default ;;
+  undo:*) ;;
+  *: | *:1 | *:'${jboss.tx.node.id:1}' | *:'${jboss.tx.node.id:${env.RESTANTE_NODE:1}}') identifier=$(new_identifier) ;;
+  esac
+  if [ -n "$identifier" ] && [ -z "$only" ] && ! in_domain && may_have_unfinished_transactions; then
+    note "The node identifier stays, because the server may have unfinished XA transactions." \
+      "Repeat the command when they have ended, or give the server its own jboss.tx.node.id then."
+    identifier=
+  fi
+}
+
+# WildFly does not start with an identifier of more than 23 bytes, so a shared server gets none from its environment.
+# shellcheck disable=SC2016 # The expressions are those of WildFly.
+new_identifier() {
+  own=restante-$(od -A n -N 6 -t x1 /dev/urandom | tr -d ' \n')
+  if in_domain; then
+    # All servers of a host have the same environment. Their node name is HOST:SERVER.
+    $shared || echo '${jboss.node.name}'
+  elif $shared; then
+    echo "$own"
+  else
+    echo "\${env.RESTANTE_NODE:$own}"
   fi
 }
 
@@ -88,7 +127,7 @@ is_undone() {
 fits_server() {
   case $1 in
   08-shared*) $shared ;;
-  [4568]* | 70-*-undo.cli | 75-* | 90-*) ! $shared ;;
+  [468]* | 70-*-undo.cli | 75-* | 90-*) ! $shared ;;
   esac
 }
 
@@ -104,6 +143,7 @@ is_wanted() {
   93-default-jms.cli)
     switches_jms RESTANTE_DEFAULT_JMS "${RESTANTE_DEFAULT_JMS-}" pooled-connection-factory=activemq-ra
     ;;
+  50-transactions.cli) ! $shared || [ -n "$identifier" ] ;;
   94-local-jms.cli) wants_local_jms ;;
   esac
 }
@@ -138,6 +178,8 @@ switches_jms() {
 commands_of() {
   edits=
   ! $shared || omit "not on a shared server"
+  [ -n "$identifier" ] || omit "node identifier"
+  edits="${edits}s/[$]{env.RESTANTE_NODE:1}/$identifier/;"
   ! in_domain || omit "not in a domain"
   [ "$micrometer" = add ] || omit "add Micrometer"
   [ "$micrometer" = remove ] || omit "remove Micrometer"

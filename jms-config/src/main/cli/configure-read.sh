@@ -61,6 +61,12 @@ end-if
 if (outcome == success) of /core-service=server-environment:read-attribute(name=home-dir)
   /core-service=server-environment:read-attribute(name=home-dir) >> $answers
 end-if
+if (result == STANDALONE) of :read-attribute(name=launch-type)
+  /deployment=*:read-attribute(name=runtime-name) >> $answers
+end-if
+if (outcome == success) of /subsystem=transactions/log-store=log-store:probe
+  /subsystem=transactions/log-store=log-store/transactions=*:read-attribute(name=id) >> $answers
+end-if
 if (result == DOMAIN) of :read-attribute(name=launch-type)
 $(for group in $groups; do echo "  $query(select=[status],where={group=$group}) >> $answers"; done)
 end-if
@@ -80,6 +86,33 @@ home_of_server() {
 
 has_started_servers() {
   grep -q '"status".*"START' "$work/answers"
+}
+
+# Prints the names of the deployments other than Restante.
+applications() {
+  {
+    for group in $groups; do
+      below "/domain/server-groups/server-group=$group/deployments/deployment="
+    done
+    below /server/deployments/deployment=
+    sed -n 's/.*"deployment"[ =>:]*"\([^"]*\)".*/\1/p' "$work/answers"
+    if ! $connect && ! in_domain; then
+      for file in "$base"/deployments/*.[ejrw]ar; do
+        [ ! -e "$file" ] || basename "$file"
+      done
+    fi
+  } | grep -v -e / -e '^restante[^.]*\.ear$' | sort -u
+}
+
+# Tells whether the server's transaction log has an entry. The files do not show this for a journal or a database.
+may_have_unfinished_transactions() {
+  if $connect; then
+    grep -q '"transactions" *[=:]' "$work/answers"
+  else
+    store=$(java_property jboss.server.data.dir "$base/data")/tx-object-store
+    has_subsystem transactions/use-journal-store || has_subsystem transactions/jdbc-store ||
+      [ -n "$(find "$store" -type f -path '*/StateManager/*' 2>/dev/null | sed -n 1p)" ]
+  fi
 }
 
 # Prints the rest of each line of the outline that begins with the argument.

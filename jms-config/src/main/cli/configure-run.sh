@@ -71,7 +71,7 @@ subject_of() {
   08-no-micrometer) echo "no Micrometer subsystem of the scripts. The metrics are at /restante/v1/metrics" ;;
   08-shared*) echo "Restante's broker, subsystems and log filters" ;;
   10-driver*) echo "JDBC drivers" ;;
-  20-datasource*) echo "RestanteDS and RestanteOwnDS" ;;
+  20-datasource*) echo "RestanteDS, its commits beside XA, and RestanteOwnDS" ;;
   30-config-source*) echo "the config source for Restante's settings" ;;
   35-threads*) echo "Restante's threads and bean instances" ;;
   40-http*) echo "limits of the listeners, remote EJB and the welcome page" ;;

@@ -13,7 +13,8 @@ Usage: configure.sh COMMAND [OPTION...], with JBOSS_HOME set to the directory of
   print     writes the commands of "apply" for jboss-cli.sh, and changes nothing
   modules   only installs or updates the modules in JBOSS_HOME, as each host of a managed domain needs
 
-  --shared            keeps the settings of other applications. The server stays shared until "undo"
+  --shared            keeps the settings of other applications, which is the default if the server has deployments.
+                      The server stays shared until "undo"
   --no-micrometer     leaves out the Micrometer subsystem, or removes the one that "apply" has added.
                       Later runs keep this choice, until one has --micrometer
   --profile=P         the profile in a managed domain
@@ -168,6 +169,7 @@ choose_mode
 [ -z "$only" ] || $installed || refuse "the scripts were not applied to $target."
 [ "$action" = undo ] || check_resources
 choose_micrometer
+choose_identifier
 choose_scripts
 
 if [ "$action" = print ]; then

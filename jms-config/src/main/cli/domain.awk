@@ -15,8 +15,6 @@ function print_for_each_group(commands,    count, names, i, copy) {
 {
   sub(/\/subsystem=/, "/profile=" profile "&")
   sub(/\/socket-binding-group=standard-sockets/, "/socket-binding-group=" sockets)
-  # All servers of a host have the same environment. Their node name is HOST:SERVER.
-  sub(/env\.RESTANTE_NODE:1/, "jboss.node.name")
 }
 
 # Each group has its own answer to a condition about a property.

@@ -1,7 +1,7 @@
 # Part of configure.sh: prints the path of each element of a configuration of WildFly, one in a line, such as
 #   /server/profile/subsystem=undertow/server=default-server
-# These appear as children: the profile of a server group, the profiles that a profile includes, and the JNDI names of a
-# connection factory.
+# These appear as children: the profile of a server group, the profiles that a profile includes, the node identifier,
+# and the JNDI names of a connection factory.
 
 BEGIN { RS = "<" }
 
@@ -37,6 +37,7 @@ NR == 1 || /^[?!]/ { next }
   path = parents[depth + 0] "/" tag (name == "" ? "" : "=" name)
   print path
   if (tag == "server-group") print path "/profile=" attribute("profile")
+  if (tag == "core-environment") print path "/node-identifier=" attribute("node-identifier")
   if (tag == "connection-factory")
     for (i = split(attribute("entries"), entries, " "); i; i--) print path "/entry=" entries[i]
   if (tag == "profile")

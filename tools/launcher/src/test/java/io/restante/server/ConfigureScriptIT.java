@@ -76,6 +76,47 @@ class ConfigureScriptIT {
   }
 
   @Test
+  void onlyADefaultNodeIdentifierWithoutUnfinishedTransactionsIsReplaced() throws IOException {
+    String change = "name=node-identifier";
+    assertThat(server.configure("print")).containsPattern("RESTANTE_NODE:restante-[0-9a-f]{12}}");
+    assertThat(printed("--shared"))
+        .containsPattern("jboss.tx.node.id:restante-[0-9a-f]{12}}")
+        .doesNotContain("default-timeout")
+        .isNotEqualTo(printed("--shared"));
+
+    for (String own : List.of("shop-1", "${jboss.tx.node.id:restante-0123456789ab}")) {
+      write(original.replace("${jboss.tx.node.id:1}", own));
+      assertThat(server.configure("print")).doesNotContain(change).contains("default-timeout");
+    }
+
+    write(original);
+    Path log =
+        server.home.resolve(
+            "standalone/data/tx-object-store/ShadowNoFileLockStore/defaultStore/StateManager/BasicAction/TwoPhaseCoordinator/AtomicAction");
+    Files.createFile(Files.createDirectories(log).resolve("0_ffff7f000001_1_1_1"));
+    assertThat(server.configure("print")).doesNotContain(change).contains("unfinished XA");
+  }
+
+  @Test
+  void serverWithAnApplicationCountsAsShared() throws IOException {
+    Path deployments = server.home.resolve("standalone/deployments");
+    Files.createFile(deployments.resolve("restante.ear"));
+    assertThat(server.configure("print")).contains("---- 40-http");
+
+    Path archive = Files.createFile(deployments.resolve("shop.war"));
+    assertThat(server.configure("print")).contains("shop.war").doesNotContain("---- 40-http");
+
+    Files.delete(archive);
+    write(
+        original
+            .strip()
+            .replaceFirst(
+                "</server>$",
+                "<deployments><deployment name=\"crm.ear\"><content/></deployment></deployments>$0"));
+    assertThat(server.configure("print")).contains("crm.ear").doesNotContain("---- 40-http");
+  }
+
+  @Test
   void unsupportedServerIsRefusedWithTheCause() throws IOException {
     write(original.replaceFirst("(?s)<subsystem[^>]*messaging.*?</subsystem>", "<!-- $0 -->"));
     assertRefused("apply --shared", "lacks subsystem=messaging-activemq");
@@ -209,7 +250,7 @@ class ConfigureScriptIT {
     assertThat(driver.resolve("module.xml")).exists();
     assertThat(driver.resolve("restante-driver.jar")).binaryContent().startsWith('P', 'K');
     Path complete = WildFlyHome.of(Distribution.current()).configuration();
-    assertThat(complete.resolve(WildFlyHome.CONFIG)).hasContent(server.configuration());
+    assertThat(complete.resolve(WildFlyHome.CONFIG)).hasContent(server.configurationOfAnyNode());
   }
 
   @Test

@@ -69,14 +69,13 @@ class SharedServerIT {
     server.startWithoutErrors();
     assertApplicationWorks();
 
-    assertThat(
-            server.configure(
-                "apply", "--shared", "--no-micrometer", "--connect", server.controller()))
-        .contains("cannot be kept apart", "Undertow");
+    assertThat(server.configure("apply", "--no-micrometer", "--connect", server.controller()))
+        .contains("counts as shared", "cannot be kept apart", "Undertow");
     server.kill();
     String applied = server.configuration();
-    assertThat(applied.replace("/>", ">").lines())
-        .as("no line is changed")
+    assertThat(applied).contains("${jboss.tx.node.id:restante-");
+    assertThat(server.configurationOfAnyNode().replace("/>", ">").lines())
+        .as("no other line is changed")
         .containsSubsequence(original.replace("/>", ">").lines().toList());
     server.configure("apply");
     assertThat(server.configuration()).as("it stays shared").isEqualTo(applied);

@@ -92,6 +92,11 @@ final class StockServer {
     return read(home.resolve("standalone/configuration").resolve(WildFlyHome.CONFIG));
   }
 
+  /** Returns the configuration without the random name that {@code configure.sh} gives a node. */
+  String configurationOfAnyNode() {
+    return configuration().replaceFirst("restante-[0-9a-f]{12}", "1");
+  }
+
   private static String read(Path file) {
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1);

@@ -89,7 +89,7 @@ class StockServerIT {
 
     environment.remove("RESTANTE_TLS_KEYSTORE");
     server.configure("apply", "--connect", controller);
-    assertThat(server.configuration())
+    assertThat(server.configurationOfAnyNode())
         .as("applied while it runs: the same configuration as in all other tests")
         .isEqualTo(
             Files.readString(
