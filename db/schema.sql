@@ -393,6 +393,7 @@ CREATE TABLE `node` (
   `checks` text DEFAULT NULL,
   `checked_at` datetime(3) DEFAULT NULL,
   `consumers` mediumtext DEFAULT NULL,
+  `node_identifier` varchar(64) DEFAULT NULL,
   PRIMARY KEY (`name`),
   KEY `this_build_is_too_old_for_the_database` (`schema_version`),
   CONSTRAINT `this_build_is_too_old_for_the_database` FOREIGN KEY (`schema_version`) REFERENCES `admitted_build` (`last_migration`) ON DELETE CASCADE
@@ -1290,4 +1291,12 @@ CREATE TABLE `topic_receipt` (
   PRIMARY KEY (`group_id`,`principal_id`,`request_id`),
   KEY `topic_receipt_created_at` (`created_at`),
   CONSTRAINT `topic_receipt_group` FOREIGN KEY (`group_id`) REFERENCES `topic_group` (`id`) ON DELETE CASCADE
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `xa_commit` (
+  `xid` varbinary(255) NOT NULL,
+  `transactionManagerID` varchar(64) DEFAULT NULL,
+  `actionuid` varbinary(64) DEFAULT NULL,
+  `probes` int(11) NOT NULL DEFAULT 0,
+  PRIMARY KEY (`xid`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;

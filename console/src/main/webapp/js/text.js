@@ -814,7 +814,6 @@ export const T = {
   noCommitsInDoubt: "No commit is in doubt.",
   commitsAreInDoubt: "It has prepared commits that are in doubt: {count}",
   waitingInArtemis: "Waiting in Artemis",
-  twoPhases: "An application commits in two phases. The log of the node names the cure",
   datasource: "Datasource",
   prepared: "Prepared",
   sends: "Sends",

@@ -66,7 +66,6 @@ const REASONS = {
     label: T.node,
     explain: ({ code, count }) => {
       if (code === "COMMITS_IN_DOUBT") return fill(T.commitsAreInDoubt, { count });
-      if (code === "TWO_PHASES") return T.twoPhases;
       return code === "SILENT" ? T.nodeSilent : fill(T.checkFails, { check: code });
     },
   },

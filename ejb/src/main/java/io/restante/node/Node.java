@@ -43,6 +43,9 @@ class Node {
   @Enumerated(EnumType.STRING)
   private NodeStatus status;
 
+  @Column(name = "node_identifier")
+  private String identifier;
+
   private String checks;
 
   @Column(name = "checked_at")
@@ -58,6 +61,10 @@ class Node {
     return other.equals(instance);
   }
 
+  boolean hasIdentifier(String other) {
+    return other.equals(identifier);
+  }
+
   NodeBuild build() {
     return instance.equals(versionInstance)
         ? new NodeBuild(name, version, schemaVersion)
@@ -70,6 +77,7 @@ class Node {
     version = node.version();
     schemaVersion = lastMigration;
     versionInstance = instance;
+    identifier = node.identifier();
     encryptionKey = key;
     seenAt = now;
     if (!instance.equals(healthInstance)) {

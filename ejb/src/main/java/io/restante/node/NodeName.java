@@ -19,12 +19,15 @@ record NodeName(String value, String setting, Optional<String> warning) {
   private static final String PROPERTY = "restante.node.name";
   private static final String VARIABLE = "RESTANTE_NODE";
 
-  static NodeName read(SettingsReader settings, Properties system) {
+  /**
+   * @param identifier the node identifier, which is the name unless a setting gives one
+   */
+  static NodeName read(SettingsReader settings, Properties system, String identifier) {
     Optional<String> chosen = settings.text(PROPERTY);
     Optional<String> variable = settings.text(VARIABLE);
     if (!isInManagedDomain(system)) {
       String name =
-          chosen.or(() -> settings.text("jboss.tx.node.id")).or(() -> variable).orElse("1");
+          chosen.or(() -> settings.text("jboss.tx.node.id")).or(() -> variable).orElse(identifier);
       return new NodeName(name, VARIABLE, Optional.empty());
     }
     String name = chosen.orElseGet(() -> system.getProperty("jboss.node.name"));

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Table {@code node}, in which the nodes of one database find each other.
@@ -37,14 +38,23 @@ public class NodeRegistry {
   @Inject private ExpiryClock expiryClock;
 
   /**
-   * Records that this node runs. Returns a sentence for each conflict with another node.
+   * What a report has found about the other nodes.
+   *
+   * @param conflicts a sentence for each conflict of names or keys
+   * @param sameIdentifier a running node that has the node identifier of this one
+   */
+  public record Report(List<String> conflicts, Optional<String> sameIdentifier) {}
+
+  /**
+   * Records that this node runs.
    *
    * @param first whether this is the first report since the start, which may find the row of an
    *     earlier run
    */
-  public List<String> report(boolean first) {
+  public Report report(boolean first) {
     Instant now = clock.instant();
     List<String> conflicts = new ArrayList<>();
+    Optional<String> sameIdentifier = otherWithIdentifier(now);
     Node row = EntityLookup.lock(entities, Node.class, node.name());
     if (row == null) {
       row = new Node(node.name());
@@ -55,6 +65,9 @@ public class NodeRegistry {
         conflicts.add(
             "Another running node is also named %s. Set a different %s on each node."
                 .formatted(node.name(), node.nameSetting()));
+        if (row.hasIdentifier(node.identifier())) {
+          sameIdentifier = Optional.of(node.name());
+        }
       }
       row.seen(node, schema.lastMigration(), keys.primaryEncryptionKey(), now);
     }
@@ -64,7 +77,7 @@ public class NodeRegistry {
                   + " key file.")
               .formatted(other));
     }
-    return conflicts;
+    return new Report(conflicts, sameIdentifier);
   }
 
   /** Returns the nodes that have reported in the last 30 s, and lack a migration of this build. */
@@ -105,6 +118,22 @@ public class NodeRegistry {
         .createQuery("delete from Node n where n.seenAt < :until")
         .setParameter("until", expiryClock.deletionTime().minus(ROW_RETENTION))
         .executeUpdate();
+  }
+
+  private Optional<String> otherWithIdentifier(Instant now) {
+    return entities
+        .createQuery(
+            "select n.name from Node n where n.seenAt > :since and n.identifier = :identifier"
+                + " and n.name <> :name and (n.status is null or n.status <> :stopped)"
+                + " order by n.name",
+            String.class)
+        .setParameter("since", now.minus(HEARTBEAT_TIMEOUT))
+        .setParameter("identifier", node.identifier())
+        .setParameter("name", node.name())
+        .setParameter("stopped", NodeStatus.STOPPED)
+        .getResultList()
+        .stream()
+        .findFirst();
   }
 
   private List<String> withUnknownKeys(Instant now) {

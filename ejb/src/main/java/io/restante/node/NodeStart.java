@@ -57,6 +57,7 @@ import org.jboss.logging.Logger;
   "MaintenanceTimers",
   "PoolsStart",
   "RateLimitStart",
+  "TwoPhaseStart",
   "WebhookStart"
 })
 @TransactionManagement(TransactionManagementType.BEAN)

@@ -4,6 +4,7 @@ import io.restante.engine.prepared.PreparedCommit;
 import io.restante.engine.resource.HolderStore;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.keys.Sha256;
+import io.restante.platform.server.ServerMember;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -24,18 +25,25 @@ public class ThisNode {
 
   private final String instance = UUID.randomUUID().toString();
   private NodeName name;
+  private String identifier;
 
   /** For the container. */
   protected ThisNode() {}
 
   @Inject
   public ThisNode(SettingsReader settings) {
-    name = NodeName.read(settings, System.getProperties());
+    identifier = readIdentifier();
+    name = NodeName.read(settings, System.getProperties(), identifier);
     name.warning().ifPresent(LOG::warn);
   }
 
   public String name() {
     return name.value();
+  }
+
+  /** Returns the node identifier of the server's transaction manager. */
+  String identifier() {
+    return identifier;
   }
 
   /** Returns the setting with which an administrator gives this node another name. */
@@ -75,6 +83,16 @@ public class ThisNode {
   /** Returns the commit of the build, unless its sources did not name one. */
   public Optional<String> commit() {
     return COMMIT;
+  }
+
+  private static String readIdentifier() {
+    try {
+      return (String) ServerMember.NODE_IDENTIFIER.callStatic();
+    } catch (ReflectiveOperationException missing) {
+      throw new IllegalStateException(
+          "This server does not show its node identifier. Use a tested version of WildFly.",
+          missing);
+    }
   }
 
   /** The module {@code build-info} puts the resource into the EAR. */

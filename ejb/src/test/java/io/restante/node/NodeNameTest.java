@@ -13,8 +13,8 @@ class NodeNameTest {
       Map.of("jboss.node.name", "primary:server-one", "jboss.domain.base.dir", "domain");
 
   @Test
-  void standaloneServerKeepsItsReleasedName() {
-    assertThat(name(STANDALONE, Map.of()).value()).isEqualTo("1");
+  void standaloneServerIsNamedByASettingOrElseByItsNodeIdentifier() {
+    assertThat(name(STANDALONE, Map.of()).value()).isEqualTo("restante-7");
     assertThat(name(STANDALONE, Map.of("RESTANTE_NODE", "a")).value()).isEqualTo("a");
     assertThat(name(STANDALONE, Map.of("RESTANTE_NODE", "a", "jboss.tx.node.id", "b")).value())
         .isEqualTo("b");
@@ -60,6 +60,6 @@ class NodeNameTest {
   private static NodeName name(Map<String, String> properties, Map<String, String> settings) {
     Properties system = new Properties();
     properties.forEach(system::setProperty);
-    return NodeName.read(MapConfig.settings(settings), system);
+    return NodeName.read(MapConfig.settings(settings), system, "restante-7");
   }
 }

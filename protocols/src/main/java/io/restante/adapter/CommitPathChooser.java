@@ -210,11 +210,7 @@ final class CommitPathChooser implements AlternativeCommitPath {
   private CommitPath unfit(EnlistedResources.Unfit resources) {
     obstacle = resources.obstacle();
     protocol.awaitEarlierCommits(writes, null);
-    if (!resources.isXa()) {
-      return null;
-    }
-    protocol.findings().warnOfTwoPhases(obstacle);
-    return CommitPath.TWO_PHASES;
+    return resources.isXa() ? CommitPath.TWO_PHASES : null;
   }
 
   private void prepare(TransactionDecision deciding) {

@@ -10,12 +10,12 @@ import java.util.Map;
 import org.jboss.dmr.ModelNode;
 
 /** The broker of each {@link Ledger} on a server. Artemis joins its transactions with XA. */
-enum Broker {
+public enum Broker {
   ARTEMIS,
   RESTANTE;
 
   /** Returns a server whose XA recovery runs within seconds, and not after two minutes. */
-  static OwnServer.Builder server() {
+  public static OwnServer.Builder server() {
     return OwnServer.builder()
         .property("RecoveryEnvironmentBean.periodicRecoveryPeriod", "2")
         .property("RecoveryEnvironmentBean.recoveryBackoffPeriod", "1")

@@ -12,7 +12,6 @@ import io.restante.test.harness.Freeze;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnOwnServer;
 import io.restante.test.harness.OwnServer;
-import io.restante.test.harness.ServerLog;
 import io.restante.test.jms.Application;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.start.Timers;
@@ -248,8 +247,7 @@ class DecisionFaultsIT {
   }
 
   @Test
-  void xaDatasourcesThatCannotDecideCommitWithAWarningAndAFinding() {
-    ServerLog log = ServerLog.fromNow(own, 0);
+  void xaDatasourcesThatCannotDecideCommitWithRestanteDs() {
     hosts.get(0).datasource("SecondXa", "jdbc:h2:mem:second", "sa", "sa");
     hosts.get(0).datasource("ThirdXa", "jdbc:h2:mem:third", "sa", "sa");
 
@@ -257,9 +255,6 @@ class DecisionFaultsIT {
         .commit("sql SecondXa SELECT 1;sql ThirdXa SELECT 1;send " + replies.name() + " " + prefix);
 
     assertThat(Ledger.take(replies)).containsExactly(prefix);
-    assertThat(log.lines())
-        .anyMatch(line -> line.contains("two phases") && line.contains("SecondXa"));
-    assertThat(own.admin(0).get("/domains/main/overview").text()).contains("TWO_PHASES");
   }
 
   @Test

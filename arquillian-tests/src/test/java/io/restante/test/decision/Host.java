@@ -24,6 +24,9 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 
 /** A server on which a test deploys archives and datasources. Closing it removes them. */
 public final class Host implements AutoCloseable {
+  private static final String SORTER =
+      "<exception-sorter class-name=\"org.jboss.jca.adapters.jdbc.extensions.postgres.PostgreSQLExceptionSorter\"/>";
+
   private final Supplier<Management> management;
   private final Consumer<Management> release;
   private final URI root;
@@ -90,7 +93,8 @@ public final class Host implements AutoCloseable {
 
   /**
    * Adds the datasource {@code java:jboss/datasources/<name>}. It is XA if its name ends with Xa.
-   * It validates its connections unless its name begins with Unchecked.
+   * It validates its connections unless its name begins with Unchecked. It has the exception sorter
+   * of PostgreSQL if its name ends with Sorted.
    */
   public Host datasource(String name, String url, String user, String password) {
     return datasource(name, new Login(url, user, password), name.endsWith("Xa"), 60);
@@ -132,7 +136,7 @@ public final class Host implements AutoCloseable {
             <security><user-name>%5$s</user-name><password>%6$s</password></security>
             <validation>
               <check-valid-connection-sql>SELECT 1</check-valid-connection-sql>
-              <validate-on-match>%8$s</validate-on-match>
+              <validate-on-match>%8$s</validate-on-match>%9$s
             </validation>
           </%1$sdatasource>
         </datasources>
@@ -145,7 +149,8 @@ public final class Host implements AutoCloseable {
                 login.user(),
                 login.password(),
                 connections,
-                !name.startsWith("Unchecked"));
+                !name.startsWith("Unchecked"),
+                name.endsWith("Sorted") ? SORTER : "");
     deploy(
         ShrinkWrap.create(JavaArchive.class, name + ".jar")
             .addAsManifestResource(new StringAsset(descriptor), name + "-ds.xml"));

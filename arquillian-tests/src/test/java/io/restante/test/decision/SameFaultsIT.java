@@ -66,7 +66,8 @@ class SameFaultsIT {
     Host lasting =
         Host.of(own, 0)
             .datasource("NoTableXa", "jdbc:h2:" + directory.resolve("empty"), "sa", "sa");
-    List.of("Pg", "PgXa", "Maria", "MariaXa").forEach(name -> database(name).addTo(lasting, name));
+    List.of("Pg", "PgSorted", "PgXa", "Maria", "MariaXa")
+        .forEach(name -> database(name).addTo(lasting, name));
   }
 
   @AfterAll
@@ -86,7 +87,7 @@ class SameFaultsIT {
     host.close();
   }
 
-  /** With MariaDB's driver, the server takes a lost second phase for a heuristic outcome. */
+  /** On Artemis, the server takes a lost second phase of MariaDB for a heuristic outcome. */
   @ParameterizedTest
   @CsvSource({
     "ARTEMIS,  PgXa,    false, 1, 1",
@@ -136,6 +137,25 @@ class SameFaultsIT {
     assertThat(result)
         .contains(datasource.endsWith("Xa") ? "HeuristicMixedException" : "Exception");
     assertBooks(datasource, replies, new Books(0, 0));
+  }
+
+  /** Only an exception sorter tells the server that a lost connection is no rollback. */
+  @ParameterizedTest
+  @CsvSource({"Pg, RollbackException", "PgSorted, HeuristicMixedException"})
+  void lostAnswerWithoutXaIsReportedAsWithoutRestante(String datasource, String failure) {
+    deploy(Broker.RESTANTE);
+    String replies = broker.queue(host);
+    String alone = "row %s %s".formatted(datasource, replies);
+
+    for (String steps : List.of(alone, step(datasource, replies))) {
+      postgres.relay().watch(replies);
+      Ledger.Held held = ledger.hold(steps);
+      postgres.relay().loseRequest("", true);
+
+      assertThat(held.proceed()).startsWith("jakarta.transaction." + failure);
+    }
+
+    assertBooks(datasource, replies, new Books(2, 1));
   }
 
   @ParameterizedTest
@@ -206,18 +226,27 @@ class SameFaultsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"ARTEMIS, false", "ARTEMIS, true", "RESTANTE, false", "RESTANTE, true"})
-  void serverRecoversTheSecondPhaseOfTwoDatasources(Broker with, boolean isDelivered) {
+  @CsvSource({
+    "ARTEMIS,  PgXa,    false",
+    "ARTEMIS,  PgXa,    true",
+    "RESTANTE, PgXa,    false",
+    "RESTANTE, PgXa,    true",
+    "RESTANTE, MariaXa, false",
+    "RESTANTE, MariaXa, true"
+  })
+  void serverRecoversTheSecondPhaseOfTwoDatasources(
+      Broker with, String datasource, boolean isDelivered) {
     deploy(with);
     String replies = broker.queue(host);
-    postgres.relay().watch(replies);
-    ledger.send(source, "sql NoTableXa SELECT 1;" + step("PgXa", replies) + ";prepared gate");
+    Relay relay = database(datasource).relay();
+    relay.watch(replies);
+    ledger.send(source, "sql NoTableXa SELECT 1;" + step(datasource, replies) + ";prepared gate");
     ledger.awaitGate("gate");
 
-    postgres.relay().loseRequest("COMMIT PREPARED", isDelivered);
+    relay.loseRequest(datasource.equals("PgXa") ? "COMMIT PREPARED" : "XA COMMIT", isDelivered);
     ledger.open("gate");
 
-    assertBooks("PgXa", replies, new Books(1, 1));
+    assertBooks(datasource, replies, new Books(1, 1));
   }
 
   @Test

@@ -42,7 +42,7 @@ public final class ShopDatabase implements AutoCloseable {
         null);
   }
 
-  static ShopDatabase mariadb(Path directory) throws IOException {
+  public static ShopDatabase mariadb(Path directory) throws IOException {
     return new ShopDatabase(
         null,
         EmbeddedMariaDb.in(directory)

@@ -195,7 +195,7 @@ class OperatorsDatabaseIT {
   @CsvSource({
     "transactionReplay, a URL with transactionReplay",
     "transactionReplay=1, a URL with transactionReplay",
-    "useBulkStmts=true, a failover URL with the driver mariadb"
+    "useBulkStmts=true, the driver restante of this release"
   })
   void optionsThatCanLoseWritesAreRefused(String options, String reason) throws SQLException {
     String url = failover(own.database().jdbcUrl()) + "?" + options;

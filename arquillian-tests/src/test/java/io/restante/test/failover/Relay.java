@@ -28,6 +28,9 @@ public final class Relay implements AutoCloseable {
   private volatile boolean refusing;
   private volatile String watched;
   private volatile Link carrier;
+  private final Set<Link> carriers = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger heldRequests = new AtomicInteger();
+  private volatile CompletableFuture<Void> release = new CompletableFuture<>();
   private volatile boolean unreachable;
 
   public Relay() throws IOException {
@@ -64,6 +67,7 @@ public final class Relay implements AutoCloseable {
 
   /** Notes the connection that next carries a text, for {@link #loseRequest}. */
   public void watch(String text) {
+    carriers.clear();
     watched = text;
   }
 
@@ -76,6 +80,42 @@ public final class Relay implements AutoCloseable {
     watched = null;
     carrier.deliversLost = isDelivered;
     carrier.lost = text;
+  }
+
+  /**
+   * Stops each connection that has carried the watched text, at its next request with a text.
+   *
+   * @param isDelivered whether the server gets the request, and only its answer is held
+   */
+  public void holdRequests(String text, boolean isDelivered) {
+    watched = null;
+    heldRequests.set(0);
+    release = new CompletableFuture<>();
+    for (Link link : carriers) {
+      link.deliversLost = isDelivered;
+      link.held = text;
+    }
+  }
+
+  public int heldRequests() {
+    return heldRequests.get();
+  }
+
+  /** Closes the held connections at the node. The server keeps their sessions. */
+  public void abandonHeld() {
+    carriers.stream().filter(link -> link.held != null).forEach(Link::abandon);
+  }
+
+  /**
+   * Closes the held connections.
+   *
+   * @param deliversLate whether the server first gets the requests that it has not got
+   */
+  public void endHeld(boolean deliversLate) {
+    if (!deliversLate) {
+      carriers.stream().filter(link -> link.held != null).forEach(Link::close);
+    }
+    release.complete(null);
   }
 
   boolean hasCutTheCommits() {
@@ -117,6 +157,7 @@ public final class Relay implements AutoCloseable {
   public void close() throws IOException {
     listener.close();
     reading.complete(null);
+    release.complete(null);
     cut();
     threads.shutdown();
   }
@@ -140,6 +181,8 @@ public final class Relay implements AutoCloseable {
     private volatile boolean cutsAnswer;
     private volatile String lost;
     private volatile boolean deliversLost;
+    private volatile String held;
+    private volatile boolean holdsAnswer;
 
     Link(Socket node) {
       this.node = node;
@@ -175,11 +218,24 @@ public final class Relay implements AutoCloseable {
           if (from == server && cutsAnswer) {
             break;
           }
+          if (from == server && holdsAnswer) {
+            heldRequests.incrementAndGet();
+            release.join();
+            break;
+          }
+          if (from == node && has(bytes, length, held)) {
+            holdsAnswer = deliversLost;
+            if (!deliversLost) {
+              heldRequests.incrementAndGet();
+              release.join();
+            }
+          }
           if (from == node && isCommit(bytes, length)) {
             cutsAnswer = commitsToCut.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
           }
           if (from == node && has(bytes, length, watched)) {
             carrier = this;
+            carriers.add(this);
           }
           if (from == node && has(bytes, length, lost)) {
             if (!deliversLost) {
@@ -198,6 +254,14 @@ public final class Relay implements AutoCloseable {
       }
       if (openSides.decrementAndGet() == 0 || !silent) {
         close();
+      }
+    }
+
+    void abandon() {
+      try {
+        node.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
 

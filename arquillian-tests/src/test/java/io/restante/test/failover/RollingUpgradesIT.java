@@ -66,16 +66,7 @@ class RollingUpgradesIT {
   static void start() throws IOException, SQLException {
     page = new Page();
     galera = new GaleraCluster(page, directory);
-    own =
-        OwnServer.builder()
-            .nodes(2)
-            .databaseUrl(same -> galera.url())
-            .change(
-                EARLIER,
-                node ->
-                    node.alsoConfiguredBy("back-to-release-4")
-                        .alsoConfiguredBy("test-plain-driver"))
-            .build();
+    own = OwnServer.builder().nodes(2).databaseUrl(same -> galera.url()).build();
     galera.startSingleServer(own.database().password());
     Files.createDirectories(own.keyFile().getParent());
     Files.copy(Baseline.FORMAT_2.file("keys.json"), own.keyFile());

@@ -1,6 +1,6 @@
 package io.restante.test.jms;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.server.Distribution;
 import io.restante.server.WildFlyHome;
@@ -11,13 +11,11 @@ import io.restante.test.harness.OwnServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** This EAR serves beans on a server that still has the adapter and the driver of a release. */
+/** This EAR does not start on a server that would commit beside XA as the last release did. */
 @OnOwnServer
 class ReleasedModulesIT {
   private static final Baseline WITH_ONE_POOL = new Baseline("915ec8f3");
@@ -27,24 +25,15 @@ class ReleasedModulesIT {
         .filter(release -> Files.exists(release.file(ReleasedApplicationsIT.ARCHIVE)));
   }
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void beansWork(Baseline release, @TempDir Path modules) throws IOException {
-    try (OwnServer own = serverOf(release, modules).script("93-default-jms").start();
-        Application application = Application.on(own)) {
-      application.bean("maxSession=1").deploy();
-      List<String> texts = List.of(application.send("once"), application.send("next"));
-
-      application.awaitState(texts.get(1), "ACKED");
-
-      assertThat(application.rows()).isEqualTo(texts);
-      assertThat(application.takeReplies()).isEqualTo(texts);
-      assertThat(application.listed().path("slots").asInt()).isOne();
-      assertThat(application.control("/send?text=t&name=other")).containsExactly("SENT");
-      assertThat(
-              Files.readString(own.node(0).serverLog())
-                  .contains("lacks the datasource RestanteOwnDS"))
-          .isEqualTo(release.equals(WITH_ONE_POOL));
+  @Test
+  void nodeNeedsTheModulesAndTheScriptsOfThisRelease(@TempDir Path modules) throws IOException {
+    try (OwnServer own = serverOf(Baseline.PREVIOUS, modules).build()) {
+      assertThatThrownBy(own::startMissing)
+          .hasMessageContainingAll("earlier driver", "configure.sh apply");
+    }
+    try (OwnServer own = OwnServer.builder().script("test-no-commit-markable").build()) {
+      assertThatThrownBy(own::startMissing)
+          .hasMessageContainingAll("no commit-markable resource", "configure.sh apply");
     }
   }
 

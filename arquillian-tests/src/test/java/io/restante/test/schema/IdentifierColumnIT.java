@@ -30,6 +30,7 @@ class IdentifierColumnIT {
           "node.consumers",
           "audit_record.changes",
           "node.name",
+          "node.node_identifier",
           "prepared_part.facts",
           "prepared_part.origin",
           "prepared_part.purpose",
@@ -49,7 +50,8 @@ class IdentifierColumnIT {
           "inbox.conversation_id",
           "inbox.correlation_id",
           "inbox.causation_id",
-          "inbox.last_error");
+          "inbox.last_error",
+          "xa_commit.transactionManagerID");
 
   private static final String IDENTIFIER = "alike-a";
   private static final List<String> ALIKE = List.of("ALIKE-A", "alike-a ", "Alike-a", "alike-");

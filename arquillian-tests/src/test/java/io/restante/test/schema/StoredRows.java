@@ -150,6 +150,9 @@ final class StoredRows {
       if (table.equals("flush_marker")) {
         statement.execute("INSERT INTO flush_marker VALUES (-1, 0)");
       }
+      if (table.equals("xa_commit")) {
+        statement.execute("INSERT INTO xa_commit (xid) VALUES ('test')");
+      }
       if (table.equals("restante_decision")) {
         statement.execute("INSERT INTO restante_decision VALUES ('1', 'test', 'aborted', 0)");
       }
@@ -185,6 +188,7 @@ final class StoredRows {
       case "amqp_client" -> "client_hash = UNHEX(SHA2('" + domain + "', 256))";
       case "retired_sequence" -> "name_hash = UNHEX(REPEAT('00', 32))";
       case "flush_marker" -> "id = -1";
+      case "xa_commit" -> "xid = 'test'";
       case "installation" -> "slot = 1";
       case "lease_holder" -> "node_name = '" + domain + "'";
       case "node" -> "name = '" + domain + "'";

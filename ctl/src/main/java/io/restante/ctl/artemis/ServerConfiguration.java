@@ -18,7 +18,7 @@ record ServerConfiguration(
   static final String NEEDS_LOCAL_JMS =
       "The switch gives this factory to Restante, where it refuses setMessageListener. With RESTANTE_LOCAL_JMS=false, or if you move one application at a time, it stays with Artemis, and no bean gets its messages.";
   static final String SECOND_RESOURCE =
-      "Leave it as it is. In a transaction with messages of Restante, it is a second resource. That transaction then needs an XA datasource with the table of decisions.";
+      "Leave it as it is. In a transaction with messages of Restante, it is a second resource. That transaction then needs XA for its datasources.";
   static final String NO_SELECTOR =
       "A queue keeps each message. Send only matching ones, or use a topic with a group that has this selector.";
 

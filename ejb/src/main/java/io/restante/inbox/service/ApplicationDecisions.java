@@ -52,7 +52,4 @@ public interface ApplicationDecisions {
 
   /** Opens a connection to Restante's database outside all pools. The caller must close it. */
   Connection openConnection() throws SQLException;
-
-  /** Logs a warning at the end of the thread's transaction if it has used another datasource. */
-  void warnOfOtherDatasources();
 }

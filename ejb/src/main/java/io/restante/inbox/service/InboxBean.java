@@ -125,11 +125,7 @@ public class InboxBean implements Inbox {
 
   private InboxClaim claimWithCaller(InboxScope scope, InboxTable.Work<InboxClaim> work) {
     domains.require(scope.domain());
-    InboxClaim claim = store.run(work);
-    if (claim instanceof InboxClaim.Claimed && !claims.hasBegun()) {
-      decisions.warnOfOtherDatasources();
-    }
-    return claim;
+    return store.run(work);
   }
 
   /**

@@ -10,6 +10,10 @@ public enum ServerClass {
   HTTP2_STREAM("io.undertow.core", "io.undertow.server.protocol.http2.Http2ServerConnection"),
   TRANSACTION("org.wildfly.transaction.client", "org.wildfly.transaction.client.LocalTransaction"),
   NARAYANA("org.jboss.jts", "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple"),
+  TRANSACTION_CONTROL("org.jboss.jts", "com.arjuna.ats.arjuna.coordinator.TxControl"),
+  CONNECTABLE("org.jboss.jboss-transaction-spi", "org.jboss.tm.ConnectableResource"),
+  LAST_RESOURCE("org.jboss.jboss-transaction-spi", "org.jboss.tm.LastResource"),
+  NAMED_RESOURCE("org.jboss.jboss-transaction-spi", "org.jboss.tm.XAResourceWrapper"),
   REGISTRY(
       "org.jboss.as.transactions",
       "org.jboss.as.txn.service.internal.tsr.TransactionSynchronizationRegistryWrapper"),
@@ -75,7 +79,7 @@ public enum ServerClass {
   }
 
   /** Loads the class from its module, by the public API of JBoss Modules. */
-  Class<?> load() throws ReflectiveOperationException {
+  public Class<?> load() throws ReflectiveOperationException {
     Class<?> modules =
         Class.forName(
             "org.jboss.modules.Module",

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  */
 public enum ServerMember {
   UNDERLYING_CONNECTION(TRANSACTIONS, ServerClass.HANDLE, "getUnderlyingConnection", 0),
+  COMMIT_MARKABLE_NAMES(TRANSACTIONS, ServerClass.NARAYANA, "commitMarkableResourceJNDINames"),
+  NODE_IDENTIFIER(TRANSACTIONS, ServerClass.TRANSACTION_CONTROL, "getXANodeName", 0),
   TIMER_IS_ACTIVE(TIMER_WATCHDOG, ServerClass.TIMER, "isActive", 0),
   HTTP2_CHANNEL(HTTP2_PINGS, ServerClass.HTTP2_STREAM, "channel"),
   BROKER_VALUE(ARTEMIS, ServerClass.BROKER_SERVICE, "getValue", 0),

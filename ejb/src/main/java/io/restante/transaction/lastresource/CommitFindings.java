@@ -9,7 +9,6 @@ import io.restante.monitoring.overview.OverviewBuilder;
 import io.restante.monitoring.overview.OverviewFinding;
 import io.restante.monitoring.overview.OverviewPart;
 import io.restante.node.ThisNode;
-import io.restante.platform.config.WarningOnce;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.platform.metrics.MetricDefinition;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
@@ -35,7 +34,6 @@ import java.util.stream.Stream;
 public class CommitFindings implements OverviewPart {
   static final Duration IN_DOUBT_AGE = Duration.ofMinutes(1);
 
-  private static final Duration TWO_PHASE_FINDING_TTL = Duration.ofHours(1);
   private static final MetricDefinition PATHS =
       new MetricDefinition(
           "restante_application_commits_total",
@@ -53,7 +51,6 @@ public class CommitFindings implements OverviewPart {
   @Inject private Clock clock;
 
   private final Map<CommitPath, Counter> paths = new EnumMap<>(CommitPath.class);
-  private volatile Instant lastTwoPhases = Instant.EPOCH;
 
   @PostConstruct
   void start() {
@@ -69,15 +66,6 @@ public class CommitFindings implements OverviewPart {
 
   public void count(CommitPath path) {
     paths.get(path).increment();
-  }
-
-  /** Notes a transaction whose rows and messages a crash could separate. */
-  public void warnOfTwoPhases(String obstacle) {
-    lastTwoPhases = clock.instant();
-    WarningOnce.log(
-        "A transaction commits its messages in two phases, so a crash can separate them from its other work. "
-            + obstacle
-            + " See the guide \"Move from Artemis\".");
   }
 
   /** The findings have a released reason, so that released clients can read them. */
@@ -102,15 +90,6 @@ public class CommitFindings implements OverviewPart {
       overview.add(
           new OverviewFinding(
               "DUPLICATE_DATABASE_ID", "nodes/" + node.name(), null, null, null, warning));
-    }
-    if (lastTwoPhases.plus(TWO_PHASE_FINDING_TTL).isAfter(clock.instant())) {
-      overview.add(
-          new Attention(
-              AttentionReason.NODE,
-              "nodes/" + node.name(),
-              null,
-              null,
-              CommitPath.TWO_PHASES.name()));
     }
   }
 

@@ -8,6 +8,6 @@ public enum CommitPath {
   RESTANTE_DS,
   /** A commit on {@code RestanteDS} decides, so that it locks no topic and no group. */
   RESTANTE_DS_PREPARED,
-  /** {@code RestanteDS} joins XA resources. A crash can separate rows and messages. */
+  /** The messages are written on {@code RestanteDS}, whose commit decides for the XA resources. */
   TWO_PHASES
 }

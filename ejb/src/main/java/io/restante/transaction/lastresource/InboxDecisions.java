@@ -6,14 +6,12 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.inbox.service.ApplicationDecisions;
 import io.restante.installation.StorageFeature;
-import io.restante.platform.config.WarningOnce;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import io.restante.transaction.lastresource.table.TransactionResources;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
@@ -80,28 +77,6 @@ class InboxDecisions implements ApplicationDecisions {
   @Override
   public Connection openConnection() throws SQLException {
     return databases.openOutsidePools();
-  }
-
-  /** JPA may use its datasource only in the flush, so the resources are known only at the end. */
-  @Override
-  public void warnOfOtherDatasources() {
-    Supplier<List<String>> names = databases.ofTransaction().enlistedNames();
-    registry.registerInterposedSynchronization(
-        new Synchronization() {
-          @Override
-          public void beforeCompletion() {}
-
-          @Override
-          public void afterCompletion(int status) {
-            names.get().stream().filter(databases::isOfApplication).forEach(InboxDecisions::warn);
-          }
-        });
-  }
-
-  private static void warn(String datasource) {
-    WarningOnce.log(
-        "A transaction uses the inbox beside %s, so a crash can complete a message and lose its changes. Name this datasource in @InboxGuarded(datasource = ...), or call Inbox.commitWith. See the guide \"The transactional inbox\"."
-            .formatted(datasource));
   }
 
   private final class DatasourceDecision implements Decision {

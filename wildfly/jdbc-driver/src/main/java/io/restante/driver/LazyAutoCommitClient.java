@@ -41,7 +41,7 @@ final class LazyAutoCommitClient extends SharedSessionClient {
     if (owesAutoCommit) {
       switchAutoCommitOn();
     }
-    return super.sendQuery(message);
+    return super.sendQuery(CommitProbe.lockingIfRecovery(message));
   }
 
   /** After a failure, the next statement tries again, because its user expects auto-commit. */

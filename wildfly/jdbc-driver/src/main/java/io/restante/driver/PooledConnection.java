@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.transaction.xa.XAResource;
 import org.mariadb.jdbc.BasePreparedStatement;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
@@ -27,6 +28,9 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
  * </ul>
  */
 final class PooledConnection extends CommitCheckingConnection {
+  /** A flag of the server's status, which Connector/J does not name. */
+  private static final int IN_READ_ONLY_TRANSACTION = 1 << 13;
+
   private final Configuration host;
   private final LazyAutoCommitClient client;
   private final PreparedStatements statements;
@@ -40,6 +44,8 @@ final class PooledConnection extends CommitCheckingConnection {
   private Integer isolation;
 
   private PoolValidator member = new PoolValidator(new AtomicLong(), System::nanoTime);
+  private CommitProbe probe;
+  private volatile boolean ignoresCommits;
 
   private PooledConnection(Configuration host, ClosableLock lock, LazyAutoCommitClient client) {
     super(host, lock, client);
@@ -67,8 +73,28 @@ final class PooledConnection extends CommitCheckingConnection {
   }
 
   /** Joins the current generation of a pool's connections. */
-  void join(AtomicLong generation) {
+  void join(AtomicLong generation, CommitProbe ofPool) {
     member = new PoolValidator(generation, System::nanoTime);
+    probe = ofPool;
+  }
+
+  /** Leaves the commit of the open transaction to a {@link MarkedCommit}, or takes it back. */
+  void ignoreCommits(boolean ignores) {
+    ignoresCommits = ignores;
+  }
+
+  /** A transaction that is read-only cannot mark its commit, and has nothing to lose. */
+  @Override
+  public boolean isWrapperFor(Class<?> type) {
+    return type == XAResource.class
+        ? !isReadOnly() && !client.hasStatus(IN_READ_ONLY_TRANSACTION)
+        : super.isWrapperFor(type);
+  }
+
+  /** Returns a new {@link MarkedCommit} for the type {@link XAResource}. */
+  @Override
+  public <T> T unwrap(Class<T> type) throws SQLException {
+    return type == XAResource.class ? type.cast(new MarkedCommit(this, probe)) : super.unwrap(type);
   }
 
   @Override
@@ -106,6 +132,9 @@ final class PooledConnection extends CommitCheckingConnection {
 
   @Override
   public void commit() throws SQLException {
+    if (ignoresCommits) {
+      return;
+    }
     try {
       endIntactTransaction();
       boolean isOpen = client.hasStatus(ServerStatus.IN_TRANSACTION);
@@ -123,6 +152,7 @@ final class PooledConnection extends CommitCheckingConnection {
 
   @Override
   public void rollback() throws SQLException {
+    ignoresCommits = false;
     client.transaction().end();
     super.rollback();
   }

@@ -100,7 +100,7 @@ public final class PrimaryDriver implements Driver {
       LOG.log(Level.INFO, "New connections go to the database server " + login.server() + ".");
     }
     if (login.connection() instanceof PooledConnection pooled) {
-      pooled.join(generation);
+      pooled.join(generation, new CommitProbe(() -> connect(all)));
     }
     return login.connection();
   }

@@ -56,8 +56,13 @@ final class SqlText {
 
   /** Returns true for a statement of Restante, also if the pool has given it a timeout. */
   static boolean isOfRestante(String sql) {
+    return beginsWith(sql, RESTANTE_PREFIX);
+  }
+
+  /** Compares the beginning of a statement after its limits. */
+  static boolean beginsWith(String sql, String text) {
     int start = sql.startsWith(WITH_LIMITS) ? sql.indexOf(" FOR ") + " FOR ".length() : 0;
-    return sql.startsWith(RESTANTE_PREFIX, start);
+    return sql.startsWith(text, start);
   }
 
   /** Returns true if a statement asks for the counts or the warnings of the one before it. */

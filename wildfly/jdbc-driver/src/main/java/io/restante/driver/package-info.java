@@ -10,6 +10,7 @@
  *       rolled back (ADR 60).
  *   <li>{@link io.restante.driver.SharedSessionClient} keeps applications and Restante apart in one
  *       session (ADR 61).
+ *   <li>{@link io.restante.driver.MarkedCommit} commits beside XA resources (ADR 93).
  *   <li>{@link io.restante.driver.PoolValidator} tells the pool which connections to replace (ADR
  *       62).
  * </ul>

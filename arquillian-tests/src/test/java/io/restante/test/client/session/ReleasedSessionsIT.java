@@ -47,7 +47,8 @@ class ReleasedSessionsIT {
         current.chat.retry(old.id());
       }
       await().until(() -> current.mailbox.count() == 1);
-      assertThat(old.mailbox.count()).isEqualTo(4);
+      // Up to release 6, a client leaves each copy of an undecided message in its mailbox.
+      await().until(() -> old.mailbox.count() == (release.equals("92a6bbc2") ? 1 : 4));
       assertThat(call("unacknowledged")).isEqualTo("1");
 
       current.chat.commit(old.id(), toCurrent);

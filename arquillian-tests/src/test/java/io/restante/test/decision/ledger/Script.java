@@ -65,6 +65,10 @@ final class Script {
         case "caughtLate" -> last(() -> caught(words[1], words[2]), () -> {});
         case "user" -> datasource(words[1]).getConnection(words[2], "other").close();
         case "send" -> send(words[1], words[2].split(" ", -1));
+        case "inbox" -> SessionBeans.complete(words[1]);
+        case "find" -> SessionBeans.find(words[1]);
+        case "enqueue" -> SessionBeans.enqueue(words[1], words[2].split(" ", 2));
+        case "artemis" -> sendToArtemis(words[1]);
         case "showId" -> showId(words[1]);
         case "receive" -> receive(words[1]);
         case "handle" -> runAll(receive(words[1]));
@@ -150,6 +154,13 @@ final class Script {
       } else {
         producer.send(jms.createQueue(target), text);
       }
+    }
+  }
+
+  private static void sendToArtemis(String queue) throws NamingException {
+    try (JMSContext artemis =
+        InitialContext.<ConnectionFactory>doLookup("java:/JmsXA").createContext()) {
+      artemis.createProducer().send(artemis.createQueue(queue), queue);
     }
   }
 

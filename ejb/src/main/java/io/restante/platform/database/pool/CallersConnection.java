@@ -80,7 +80,7 @@ public final class CallersConnection {
   }
 
   /** The EAR does not see the classes of the pool, and {@code unwrap} needs one of the driver. */
-  private static Connection underlying(Connection handle) throws SQLException {
+  static Connection underlying(Connection handle) throws SQLException {
     try {
       return (Connection) ServerMember.UNDERLYING_CONNECTION.call(handle);
     } catch (ReflectiveOperationException failure) {

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
+import javax.transaction.xa.XAResource;
 
 /**
  * Chooses the pool for each connection of Restante (ADR 61).
@@ -22,6 +23,7 @@ import javax.sql.DataSource;
 public final class ConnectionPools {
   private static volatile Sources sources;
   private static volatile boolean ownPoolWorks;
+  private static volatile Runnable onJoin = () -> {};
   private static volatile Optional<String> writeRefusal = Optional.empty();
 
   /**
@@ -57,8 +59,29 @@ public final class ConnectionPools {
     if (joined == null) {
       joined = new CallersConnection();
       sources.transactions().putResource(CallersConnection.class, joined);
+      if (isInForeignTransaction()) {
+        onJoin.run();
+      }
     }
     return joined;
+  }
+
+  /** Sets the step that runs in each transaction of an application when it first uses Restante. */
+  public static void whenCallerJoins(Runnable step) {
+    onJoin = step;
+  }
+
+  /**
+   * Returns the resource with which the driver commits the caller's connection of {@code
+   * RestanteDS} beside XA resources. Returns nothing if its transaction is read-only.
+   */
+  public static Optional<XAResource> markedCommit() throws SQLException {
+    try (Connection handle = sources.shared().getConnection()) {
+      Connection physical = CallersConnection.underlying(handle);
+      return physical.isWrapperFor(XAResource.class)
+          ? Optional.of(physical.unwrap(XAResource.class))
+          : Optional.empty();
+    }
   }
 
   /**

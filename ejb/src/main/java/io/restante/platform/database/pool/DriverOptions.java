@@ -4,17 +4,15 @@ import io.restante.platform.config.ConfigurationException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
+import javax.transaction.xa.XAResource;
 
-/** Refuses the options of MariaDB Connector/J with which an answered write can be lost. */
+/**
+ * Refuses the drivers and the options of MariaDB Connector/J with which an answered write can be
+ * lost.
+ */
 public final class DriverOptions {
   private static final String SETTING = "RESTANTE_DB_URL";
   private static final Pattern REPLAYS = Pattern.compile("[?&]transactionReplay=true(&|$)");
-
-  /**
-   * A URL with a mode, such as {@code jdbc:mariadb:sequential://}. A connection of the driver
-   * {@code restante} has none, whatever the URL of the datasource says.
-   */
-  private static final Pattern RECONNECTS = Pattern.compile("^jdbc:\\w+:([\\w-]+)://");
 
   private DriverOptions() {}
 
@@ -33,12 +31,12 @@ public final class DriverOptions {
           "(a URL with transactionReplay)",
           "a URL without it. The driver would repeat writes whose locks are gone");
     }
-    if (RECONNECTS.matcher(url).find()) {
+    // Connector/J itself would replace a broken session, and an earlier driver has no MarkedCommit.
+    if (!connection.isWrapperFor(XAResource.class)) {
       throw new ConfigurationException(
-          SETTING,
-          "(a failover URL with the driver mariadb)",
-          "a datasource with the driver restante, whose connections keep their session. Run"
-              + " configure.sh apply");
+          "driver-name of RestanteDS",
+          "(another or an earlier driver)",
+          "the driver restante of this release. Run configure.sh apply, and restart the server");
     }
   }
 }

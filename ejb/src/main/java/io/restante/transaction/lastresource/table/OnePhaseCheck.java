@@ -2,7 +2,6 @@ package io.restante.transaction.lastresource.table;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,15 +36,9 @@ public final class OnePhaseCheck {
 
   /** Begins to check. The transaction must have inserted its decision. */
   public void install(Supplier<CompletableFuture<Boolean>> probe) {
-    XAResource original = delegate.get();
-    XAResource checked =
-        (XAResource)
-            Proxy.newProxyInstance(
-                OnePhaseCheck.class.getClassLoader(),
-                new Class<?>[] {XAResource.class},
-                (proxy, method, arguments) -> call(original, method, arguments, probe));
-    removal = () -> delegate.replace(checked, original);
-    delegate.replace(original, checked);
+    removal =
+        delegate.intercept(
+            (original, method, arguments) -> call(original, method, arguments, probe));
   }
 
   /** Ends the check, so that the pool keeps no object of this deployment. */

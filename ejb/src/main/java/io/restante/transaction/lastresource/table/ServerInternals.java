@@ -5,10 +5,13 @@ import io.restante.platform.server.ServerMember;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionFactory;
+import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import javax.security.auth.Subject;
 import javax.sql.DataSource;
 import javax.transaction.xa.XAResource;
@@ -72,19 +76,38 @@ final class ServerInternals {
   }
 
   /**
-   * Returns true if the last synchronization of the thread's transaction, apart from those of the
-   * pools, is nested in a class. Returns false if that is unknown.
+   * Returns true if the last synchronization of the thread's transaction that can catch an error of
+   * SQL, apart from those of the pools, is nested in a class. Returns false if that is unknown.
    */
   boolean hasLastSynchronizationOf(Class<?> owner) {
+    return lastSynchronization(each -> !(each instanceof FinalSynchronization))
+        .filter(last -> last.getClass().getNestHost() == owner)
+        .isPresent();
+  }
+
+  /** Returns false if another synchronization follows, or if that is unknown. */
+  boolean isLastSynchronization(Object synchronization) {
+    return lastSynchronization(any -> true).equals(Optional.of(synchronization));
+  }
+
+  private Optional<?> lastSynchronization(Predicate<Object> counts) {
     try {
       List<?> all =
           (List<?>)
               read(
                   registry.getResource(read(registry, ServerMember.REGISTRY_KEY)),
                   ServerMember.PRE_JCA_SYNCS);
-      return all.get(all.size() - 1).getClass().getNestHost() == owner;
+      return all.stream().filter(counts).reduce((earlier, later) -> later);
     } catch (RuntimeException unknown) {
-      return false;
+      return Optional.empty();
+    }
+  }
+
+  /** Lets a step run after all other synchronizations, if the thread's transaction can commit. */
+  void runAfterAllSynchronizations(Runnable beforeCommit, Runnable afterEnd) {
+    if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+      registry.registerInterposedSynchronization(
+          new FinalSynchronization(this, registry, beforeCommit, afterEnd));
     }
   }
 
@@ -115,8 +138,26 @@ final class ServerInternals {
     }
   }
 
+  /** Stands between a pool and an XA connection. */
+  interface XaInterceptor {
+    Object call(XAResource original, Method method, Object[] arguments) throws Throwable;
+  }
+
   record XaDelegate(Object resource, Field field) {
-    XAResource get() {
+    /** Passes all calls to an interceptor. Returns what ends this. */
+    Runnable intercept(XaInterceptor interceptor) {
+      XAResource original = get();
+      XAResource intercepted =
+          (XAResource)
+              Proxy.newProxyInstance(
+                  XaDelegate.class.getClassLoader(),
+                  new Class<?>[] {XAResource.class},
+                  (proxy, method, arguments) -> interceptor.call(original, method, arguments));
+      replace(original, intercepted);
+      return () -> replace(intercepted, original);
+    }
+
+    private XAResource get() {
       try {
         return (XAResource) field.get(resource);
       } catch (IllegalAccessException failure) {
@@ -126,7 +167,7 @@ final class ServerInternals {
 
     /** Has no effect if the field has another object than the expected one. */
     @SuppressWarnings("ReferenceEquality")
-    void replace(XAResource expected, XAResource next) {
+    private void replace(XAResource expected, XAResource next) {
       try {
         if (get() == expected) {
           field.set(resource, next);
@@ -241,12 +282,17 @@ final class ServerInternals {
     @Override
     public OpenedConnection open() throws SQLException {
       try {
-        ManagedConnection opened = factory.createManagedConnection(subject(), null);
+        ManagedConnection opened = openManaged();
         return new OpenedConnection(
             (Connection) call(opened, ServerMember.REAL_CONNECTION), opened::destroy);
       } catch (ResourceException failure) {
         throw new SQLException(failure);
       }
+    }
+
+    /** Opens a connection outside the pool. The caller must destroy it. */
+    ManagedConnection openManaged() throws ResourceException {
+      return factory.createManagedConnection(subject(), null);
     }
 
     @Override

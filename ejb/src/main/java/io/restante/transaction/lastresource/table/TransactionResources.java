@@ -4,9 +4,11 @@ import io.restante.error.ErrorCode;
 import io.restante.platform.config.WarningOnce;
 import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.transaction.lastresource.table.DecidingTransaction.PoolConnection;
+import io.restante.transaction.lastresource.table.ServerInternals.PooledDatasource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,13 @@ public final class TransactionResources {
    * @param deciding checks the table again, just before the commit
    */
   public record JoinedDatasource(String name, Supplier<EnlistedResources.OfApplication> deciding) {}
+
+  /**
+   * The resources of a transaction that commits in two phases.
+   *
+   * @param xaDatabases one for each connection of an XA datasource
+   */
+  public record SeveralResources(boolean hasRestanteDs, List<TwoPhaseCheck> xaDatabases) {}
 
   /**
    * @param own the database of {@code RestanteDS}
@@ -95,6 +104,43 @@ public final class TransactionResources {
       LOG.debug("The datasource of a transaction is not found.", missing);
       WarningOnce.log(missing.getMessage() + " Only RestanteDS commits together with messages.");
       return new EnlistedResources.Unfit(missing.getMessage(), false);
+    }
+  }
+
+  /**
+   * Lets a step run when all resources are enlisted, just before the thread's transaction commits.
+   * The step must catch no error of SQL.
+   *
+   * @param afterEnd runs at least once after the commit or rollback
+   */
+  public void runAfterAllSynchronizations(Runnable beforeCommit, Runnable afterEnd) {
+    server.runAfterAllSynchronizations(beforeCommit, afterEnd);
+  }
+
+  /** Returns the resources of the thread's transaction, unless it has only one or hides them. */
+  public Optional<SeveralResources> several() {
+    try {
+      List<Object> all = server.resources(server.transaction());
+      if (all.size() < 2) {
+        return Optional.empty();
+      }
+      boolean hasRestanteDs = false;
+      List<TwoPhaseCheck> xaDatabases = new ArrayList<>();
+      for (Object resource : all) {
+        if (server.nameOf(resource).equals(DecisionDatasource.OfRestante.NAME)) {
+          hasRestanteDs = true;
+        } else if (server.isXa(resource)) {
+          connections
+              .apply(resource)
+              .map(connection -> (PooledDatasource) connection.database().datasource())
+              .map(pooled -> new TwoPhaseCheck(server.delegateOf(resource), pooled))
+              .ifPresent(xaDatabases::add);
+        }
+      }
+      return Optional.of(new SeveralResources(hasRestanteDs, xaDatabases));
+    } catch (ServerInternals.Missing missing) {
+      WarningOnce.log(missing.getMessage() + " Do not use RestanteDS beside XA resources.");
+      return Optional.empty();
     }
   }
 
