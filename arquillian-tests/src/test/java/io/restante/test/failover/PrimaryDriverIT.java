@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,11 @@ class PrimaryDriverIT {
     own.database().start();
     readOnly = own.startSecondDatabase("--read-only");
     own.administerDatabase("INSERT INTO shop.booking VALUES (1, 'first')");
+  }
+
+  @AfterEach
+  void makeTheSecondServerReadOnly() throws SQLException {
+    onTheSecondServer("STOP SLAVE", "SET GLOBAL read_only = ON");
   }
 
   @AfterAll
@@ -137,6 +143,65 @@ class PrimaryDriverIT {
         .hasMessageContaining("Connection refused");
   }
 
+  /** MariaDB's default lets a replica take writes. */
+  @Test
+  void replicaThatIsNotReadOnlyIsUsedOnlyAfterItsPromotion() throws SQLException {
+    String withoutPrimary = "sequential://127.0.0.1:1," + address(readOnly);
+    onTheSecondServer(
+        "SET GLOBAL read_only = OFF",
+        "CHANGE MASTER TO MASTER_HOST = '127.0.0.1', MASTER_PORT = " + own.database().port(),
+        "START SLAVE SQL_THREAD");
+
+    assertThat(portOf(new PrimaryDriver(), "//%s,%s".formatted(address(readOnly), primary())))
+        .isEqualTo(own.database().port());
+    assertThatThrownBy(() -> connect(withoutPrimary)).hasMessageContaining("STOP SLAVE");
+
+    onTheSecondServer("STOP SLAVE");
+    assertThat(portOf(new PrimaryDriver(), withoutPrimary)).isEqualTo(readOnly.port());
+  }
+
+  @Test
+  void formerPrimaryThatReturnsTakesNoWritesBack() throws IOException, SQLException {
+    PrimaryDriver running = new PrimaryDriver();
+    try (Relay former = relayToThePrimary()) {
+      String hosts = "sequential://%s,%s".formatted(former.address(), address(readOnly));
+      assertThat(portOf(running, hosts)).isEqualTo(own.database().port());
+      former.setRefusing(true);
+      onTheSecondServer("SET GLOBAL read_only = OFF");
+      assertThat(portOf(running, hosts)).isEqualTo(readOnly.port());
+
+      former.setRefusing(false);
+
+      assertThat(portOf(running, hosts)).isEqualTo(readOnly.port());
+      assertThatThrownBy(() -> connect(hosts))
+          .hasMessageContainingAll(former.address(), address(readOnly), "read_only=ON");
+    }
+  }
+
+  @Test
+  void twoAddressesOfOneServerAreOnePrimary() throws IOException, SQLException {
+    try (Relay proxy = relayToThePrimary()) {
+      assertThat(portOf(new PrimaryDriver(), "//%s,%s".formatted(proxy.address(), primary())))
+          .isEqualTo(own.database().port());
+    }
+  }
+
+  private static void onTheSecondServer(String... statements) throws SQLException {
+    for (String sql : statements) {
+      own.administerDatabase(readOnly, sql);
+    }
+  }
+
+  private static int portOf(PrimaryDriver driver, String hosts) throws SQLException {
+    try (Connection connection = connect(driver, hosts)) {
+      return Integer.parseInt(value(connection, "SELECT @@port"));
+    }
+  }
+
+  private static String primary() {
+    return address(own.database());
+  }
+
   private static Relay relayToThePrimary() throws IOException {
     Relay relay = new Relay();
     relay.redirect(own.database().port());
@@ -148,10 +213,14 @@ class PrimaryDriverIT {
   }
 
   private static Connection connect(String hosts) throws SQLException {
+    return connect(new PrimaryDriver(), hosts);
+  }
+
+  private static Connection connect(PrimaryDriver driver, String hosts) throws SQLException {
     Properties properties = new Properties();
     properties.setProperty("user", own.database().user());
     properties.setProperty("password", own.database().password());
-    return new PrimaryDriver().connect("jdbc:mariadb:" + hosts + "/restante", properties);
+    return driver.connect("jdbc:mariadb:" + hosts + "/restante", properties);
   }
 
   private static Connection connectAs(String user) throws SQLException {

@@ -24,7 +24,8 @@ public final class Relay implements AutoCloseable {
   private final Set<Link> links = ConcurrentHashMap.newKeySet();
   private final AtomicInteger commitsToCut = new AtomicInteger();
   private volatile CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
-  private volatile int target;
+  private final AtomicInteger turn = new AtomicInteger();
+  private volatile int[] targets = {0};
   private volatile boolean refusing;
   private volatile String watched;
   private volatile Link carrier;
@@ -42,9 +43,14 @@ public final class Relay implements AutoCloseable {
     return "127.0.0.1:" + listener.getLocalPort();
   }
 
-  /** Sends new connections to the port. The open ones stay where they are. */
-  public void redirect(int port) {
-    target = port;
+  /** Sends new connections to the ports, in turn. The open ones stay where they are. */
+  public void redirect(int... ports) {
+    targets = ports.clone();
+  }
+
+  /** Returns the port on which the relay listens. */
+  int port() {
+    return listener.getLocalPort();
   }
 
   /** Closes all connections on both sides. */
@@ -201,6 +207,8 @@ public final class Relay implements AutoCloseable {
         } else {
           node.setTcpNoDelay(true);
           server.setTcpNoDelay(true);
+          int[] ports = targets;
+          int target = ports[turn.getAndIncrement() % ports.length];
           server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
           threads.execute(() -> pass(server, node));
         }

@@ -1,6 +1,7 @@
 package io.restante.test.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.driver.PrimaryDriver;
 import io.restante.platform.database.FlushCheck;
@@ -12,6 +13,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -86,6 +88,25 @@ class TwoGaleraServersIT {
           .contains("SET GLOBAL innodb_flush_log_at_trx_commit = 1");
     } finally {
       second.join();
+    }
+  }
+
+  @Test
+  void proxyThatBalancesIsRefusedUntilItHasOneWriter() throws SQLException, IOException {
+    PrimaryDriver driver = new PrimaryDriver();
+    try (Relay proxy = new Relay()) {
+      proxy.redirect(first.port(), second.port());
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertThatThrownBy(() -> JdbcCalls.connect(driver, proxy.port(), PASSWORD, "").close())
+            .hasMessageContaining("several servers of a Galera cluster");
+      }
+
+      for (GaleraServer writer : List.of(first, second)) {
+        proxy.redirect(writer.port());
+        try (Connection connection = JdbcCalls.connect(driver, proxy.port(), PASSWORD, "")) {
+          assertThat(JdbcCalls.query(connection, "SELECT @@port")).contains("" + writer.port());
+        }
+      }
     }
   }
 

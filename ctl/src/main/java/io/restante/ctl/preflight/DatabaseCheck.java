@@ -7,8 +7,11 @@ import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import javax.net.ssl.SSLException;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
@@ -43,7 +46,7 @@ public final class DatabaseCheck {
       findings.fail(CHECK, "Remove transactionReplay and initSql from RESTANTE_DB_URL.");
     }
     List<HostAddress> hosts = all.addresses().stream().filter(host -> host.primary).toList();
-    int writers = 0;
+    Set<String> writers = new HashSet<>();
     for (HostAddress host : hosts) {
       Configuration one =
           all.toBuilder()
@@ -52,12 +55,12 @@ public final class DatabaseCheck {
               .connectTimeout((int) timeout.toMillis())
               .socketTimeout((int) timeout.toMillis())
               .build();
-      writers += visit(one, writers == 0, hosts.size() > 1) ? 1 : 0;
+      visit(one, writers.isEmpty(), hosts.size() > 1).ifPresent(writers::add);
     }
-    if (writers == 0 && hosts.size() != 1) {
+    if (writers.isEmpty() && hosts.size() != 1) {
       findings.fail(CHECK, "No host of RESTANTE_DB_URL takes writes.");
-    } else if (writers > 1) {
-      findings.warn(CHECK, writers + " hosts take writes. Set read_only=ON on all but one.");
+    } else if (writers.size() > 1) {
+      findings.fail(CHECK, writers.size() + " hosts take writes. Set read_only=ON on all but one.");
     }
   }
 
@@ -75,13 +78,17 @@ public final class DatabaseCheck {
     }
   }
 
-  /** Returns true if the host takes writes. */
-  private boolean visit(Configuration one, boolean inspect, boolean hasOthers) {
+  /** Returns the identity of the host's server, if a node would write to it. */
+  private Optional<String> visit(Configuration one, boolean inspect, boolean hasOthers) {
     HostAddress address = one.addresses().get(0);
     String host = address.host == null ? "the local socket" : address.host + ':' + address.port;
     try (Connection connection = Driver.connect(one)) {
       DatabaseSettings settings = new DatabaseSettings(connection, variables, findings);
       boolean writes = !settings.isReadOnly();
+      if (writes && hasOthers && settings.isReplica()) {
+        findings.warn(CHECK, host + " is a replica, so no node uses it. Set read_only=ON there.");
+        return Optional.empty();
+      }
       findings.require(
           writes || hasOthers,
           CHECK,
@@ -91,14 +98,14 @@ public final class DatabaseCheck {
       if (writes && inspect) {
         settings.check(one.database());
       }
-      return writes;
+      return writes ? Optional.of(settings.identity()) : Optional.empty();
     } catch (SQLException e) {
       if (hasOthers) {
         findings.warn(CHECK, cause(e, one, host));
       } else {
         findings.fail(CHECK, cause(e, one, host));
       }
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -34,6 +34,21 @@ final class DatabaseSettings {
     return !value("@@read_only").matches("0|OFF");
   }
 
+  /** Returns true if the server applies the binary log of another one. */
+  boolean isReplica() throws SQLException {
+    return !column(
+            "SELECT 1 FROM information_schema.GLOBAL_STATUS"
+                + " WHERE VARIABLE_NAME = 'SLAVES_RUNNING' AND VARIABLE_VALUE <> '0'")
+        .isEmpty();
+  }
+
+  /**
+   * Returns a text that differs between servers. The number has the id and the time of the start.
+   */
+  String identity() throws SQLException {
+    return value("CONCAT(@@hostname, ':', @@port, ' ', UUID_SHORT() >> 24)");
+  }
+
   void check(String database) throws SQLException {
     version();
     new Rights(column("SHOW GRANTS"), database)

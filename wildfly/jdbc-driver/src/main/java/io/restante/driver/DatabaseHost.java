@@ -5,38 +5,45 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.HostAddress;
 
 /**
- * Opens connections to one host of a JDBC URL, and remembers its last failure. The address may lead
- * to another server at any time.
+ * Opens connections to one host of a JDBC URL. The address may lead to another server at any time.
  */
 final class DatabaseHost {
-
-  /** A host that does not answer would otherwise delay each new connection. */
-  private static final Duration FAILURE_BACKOFF = Duration.ofMinutes(1);
 
   /** MariaDB 12 returns {@code read_only} as text, and earlier versions return a number. */
   private static final String SESSION_QUERY =
       """
       SELECT ID, HOST, @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only,
-        CONCAT(@@hostname, ':', @@port), %s
+        CONCAT(@@hostname, ':', @@port), %s,
+        EXISTS (SELECT 1 FROM information_schema.GLOBAL_STATUS
+          WHERE VARIABLE_NAME = 'SLAVES_RUNNING' AND VARIABLE_VALUE <> '0'),
+        EXISTS (SELECT 1 FROM information_schema.GLOBAL_STATUS
+          WHERE VARIABLE_NAME = 'WSREP_CLUSTER_SIZE' AND VARIABLE_VALUE NOT IN ('0', '1'))
       FROM information_schema.PROCESSLIST WHERE ID = CONNECTION_ID()
       """
           .formatted(DatabaseSessionId.SERVER_RUN_SQL);
 
   private final Configuration configuration;
   private final ConnectionWatchdog watchdog;
-  private volatile long failedAt = System.nanoTime() - FAILURE_BACKOFF.toNanos();
 
   /**
    * @param server the name and port that the server gives itself
+   * @param run also tells servers with equal names apart: see {@link DatabaseSessionId}
+   * @param isReplica whether the server applies the binary log of another one
+   * @param isClustered whether it is one of several servers of a Galera cluster
    */
-  record Login(Connection connection, boolean takesWrites, String server) {}
+  record Login(
+      Connection connection,
+      boolean takesWrites,
+      String server,
+      String run,
+      boolean isReplica,
+      boolean isClustered) {}
 
   DatabaseHost(Configuration one) {
     // A socket factory of the operator stays. Its connections are not watched.
@@ -66,10 +73,6 @@ final class DatabaseHost {
     return address.host + ":" + address.port;
   }
 
-  boolean hasJustFailed() {
-    return System.nanoTime() - failedAt < FAILURE_BACKOFF.toNanos();
-  }
-
   /** Opens a connection, and has it watched. The caller must close it. */
   Login open() throws SQLException {
     Connection connection = null;
@@ -77,7 +80,6 @@ final class DatabaseHost {
       connection = PooledConnection.open(configuration);
       return identify(connection);
     } catch (SQLException e) {
-      failedAt = System.nanoTime();
       if (connection != null) {
         connection.close();
       }
@@ -102,7 +104,13 @@ final class DatabaseHost {
         pooled.readSettings();
       }
       connection.setNetworkTimeout(Runnable::run, configuration.socketTimeout());
-      return new Login(connection, row.getBoolean(3), row.getString(4));
+      return new Login(
+          connection,
+          row.getBoolean(3),
+          row.getString(4),
+          session.run(),
+          row.getBoolean(6),
+          row.getBoolean(7));
     }
   }
 }

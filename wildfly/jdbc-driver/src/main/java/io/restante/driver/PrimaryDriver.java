@@ -1,27 +1,20 @@
 package io.restante.driver;
 
-import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLNonTransientConnectionException;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Logger;
 import org.mariadb.jdbc.Configuration;
-import org.mariadb.jdbc.export.HaMode;
 
 /**
- * Connects to the first host of a URL that takes writes. Accepts the URLs and options of MariaDB
+ * Connects to the primary among the hosts of a URL. Accepts the URLs and options of MariaDB
  * Connector/J.
  *
  * <p>A connection keeps its one session. Connector/J's failover modes would replace a broken
@@ -35,23 +28,14 @@ import org.mariadb.jdbc.export.HaMode;
  */
 public final class PrimaryDriver implements Driver {
 
-  private static final System.Logger LOG = System.getLogger(PrimaryDriver.class.getName());
-
-  /** MariaDB's number for a write to a read-only server. */
-  private static final int READ_ONLY = 1290;
-
   private static final String SAME_AS = "jdbc:mariadb:same-as:";
 
   /** The hosts by the option {@code poolName}. Each pool has its own object of this class. */
-  private static final Map<String, List<DatabaseHost>> POOLS = new ConcurrentHashMap<>();
-
-  /** The server of the last connection to some hosts. */
-  private static final Map<List<DatabaseHost>, String> SERVERS =
-      Collections.synchronizedMap(new WeakHashMap<>());
+  private static final Map<String, PrimaryLocator> POOLS = new ConcurrentHashMap<>();
 
   private final Driver mariaDb = new org.mariadb.jdbc.Driver();
 
-  private final Map<Target, List<DatabaseHost>> hosts = new ConcurrentHashMap<>();
+  private final Map<Target, PrimaryLocator> hosts = new ConcurrentHashMap<>();
 
   /** See {@link PoolValidator}. */
   private final AtomicLong generation = new AtomicLong();
@@ -72,18 +56,18 @@ public final class PrimaryDriver implements Driver {
     if (configuration == null) {
       return null;
     }
-    List<DatabaseHost> all =
+    PrimaryLocator all =
         hosts.computeIfAbsent(
             new Target(url, properties == null ? Map.of() : Map.copyOf(properties)),
-            target -> hostsOf(configuration));
+            target -> new PrimaryLocator(configuration));
     if (configuration.poolName() != null) {
       POOLS.put(configuration.poolName(), all);
     }
     return connect(all);
   }
 
-  private static List<DatabaseHost> ofPool(String name) throws SQLException {
-    List<DatabaseHost> all = POOLS.get(name);
+  private static PrimaryLocator ofPool(String name) throws SQLException {
+    PrimaryLocator all = POOLS.get(name);
     if (all == null) {
       throw new SQLNonTransientConnectionException(
           "No datasource with the driver restante and the property poolName=%s has connected yet."
@@ -93,66 +77,12 @@ public final class PrimaryDriver implements Driver {
     return all;
   }
 
-  private Connection connect(List<DatabaseHost> all) throws SQLException {
-    // A single host also serves while it is read-only, because it is no replica of another.
-    DatabaseHost.Login login = all.size() == 1 ? all.get(0).open() : primary(inOrderOfTrial(all));
-    if (!login.server().equals(SERVERS.put(all, login.server()))) {
-      LOG.log(Level.INFO, "New connections go to the database server " + login.server() + ".");
+  private Connection connect(PrimaryLocator locator) throws SQLException {
+    Connection connection = locator.open();
+    if (connection instanceof PooledConnection pooled) {
+      pooled.join(generation, new CommitProbe(locator::open));
     }
-    if (login.connection() instanceof PooledConnection pooled) {
-      pooled.join(generation, new CommitProbe(() -> connect(all)));
-    }
-    return login.connection();
-  }
-
-  /** Leaves out the hosts that a URL names as replicas. */
-  private static List<DatabaseHost> hostsOf(Configuration all) {
-    return all.addresses().stream()
-        .filter(address -> address.primary)
-        .map(
-            address ->
-                new DatabaseHost(all.toBuilder().haMode(HaMode.NONE).addresses(address).build()))
-        .toList();
-  }
-
-  /** Returns the hosts in the order of the URL, but those that have just failed come last. */
-  static List<DatabaseHost> inOrderOfTrial(List<DatabaseHost> all) {
-    List<DatabaseHost> candidates = new ArrayList<>();
-    List<DatabaseHost> failed = new ArrayList<>();
-    all.forEach(host -> (host.hasJustFailed() ? failed : candidates).add(host));
-    candidates.addAll(failed);
-    return candidates;
-  }
-
-  /** If no host serves, the error names the failure of each, and has the number of the last. */
-  private static DatabaseHost.Login primary(List<DatabaseHost> candidates) throws SQLException {
-    StringBuilder message = new StringBuilder("No host of the URL takes writes.");
-    int number = 0;
-    for (DatabaseHost host : candidates) {
-      String why;
-      try {
-        DatabaseHost.Login login = host.open();
-        if (login.takesWrites()) {
-          return login;
-        }
-        login.connection().close();
-        why = "it is read-only";
-        number = READ_ONLY;
-      } catch (SQLException e) {
-        why = reason(e);
-        number = e.getErrorCode();
-      }
-      message.append(" %s: %s.".formatted(host.address(), why));
-    }
-    throw new SQLNonTransientConnectionException(message.toString(), "08000", number);
-  }
-
-  /** Connector/J reports a failed check of a new connection only in the cause. */
-  private static String reason(SQLException failure) {
-    return failure.getCause() instanceof SQLException cause
-        ? reason(cause)
-        : Objects.toString(failure.getMessage(), failure.toString())
-            .replaceAll("^\\(conn=\\d+\\) |\\.$", "");
+    return connection;
   }
 
   @Override

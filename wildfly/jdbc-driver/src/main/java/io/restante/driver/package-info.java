@@ -3,7 +3,8 @@
  * what a failover needs, and saves round trips. ADR 40 and ADR 49 have the reasons.
  *
  * <ul>
- *   <li>{@link io.restante.driver.PrimaryDriver} finds the host that takes writes.
+ *   <li>{@link io.restante.driver.PrimaryDriver} connects to the host that {@link
+ *       io.restante.driver.PrimaryLocator} finds.
  *   <li>{@link io.restante.driver.ConnectionWatchdog} ends connections that fell silent, on both
  *       sides.
  *   <li>{@link io.restante.driver.TransactionWatch} notices a transaction that the server has

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mariadb.jdbc.Configuration;
 
 /** Which hosts are tried, and in which order. Each host closes its connections at once. */
 class PrimaryDriverTest {
@@ -63,19 +62,10 @@ class PrimaryDriverTest {
   }
 
   @Test
-  void hostThatHasJustFailedIsTriedLast() throws IOException, SQLException {
-    List<DatabaseHost> hosts = new ArrayList<>();
-    for (String name : List.of("a", "b", "c")) {
-      hosts.add(
-          new DatabaseHost(Configuration.parse("jdbc:mariadb://" + host(name) + "/restante")));
-    }
-    assertThat(PrimaryDriver.inOrderOfTrial(hosts)).isEqualTo(hosts);
+  void failedLoginLeavesNoSocketWithTheThread() throws IOException {
+    failToConnect("//" + host("a"));
 
-    assertThatThrownBy(hosts.get(0)::open).isInstanceOf(SQLException.class);
-
-    assertThat(PrimaryDriver.inOrderOfTrial(hosts))
-        .containsExactly(hosts.get(1), hosts.get(2), hosts.get(0));
-    assertThat(WatchedSockets.last()).as("a socket that the thread keeps").isEmpty();
+    assertThat(WatchedSockets.last()).isEmpty();
   }
 
   private static void failToConnect(String hosts) {
