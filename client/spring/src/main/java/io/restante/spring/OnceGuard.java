@@ -19,13 +19,18 @@ final class OnceGuard implements TransactionSynchronization {
 
   /** Guards the current transaction, if a listener runs on this thread. */
   static void register() {
-    if (TransactionSynchronizationManager.isSynchronizationActive()
-        && TransactionSynchronizationManager.getSynchronizations().stream()
-            .noneMatch(OnceGuard.class::isInstance)) {
+    if (TransactionSynchronizationManager.isSynchronizationActive() && !isRegistered()) {
       ListenerCall.current()
           .map(OnceGuard::new)
           .ifPresent(TransactionSynchronizationManager::registerSynchronization);
     }
+  }
+
+  /** Returns true if a listener has used {@code once} in the current transaction. */
+  static boolean isRegistered() {
+    return TransactionSynchronizationManager.isSynchronizationActive()
+        && TransactionSynchronizationManager.getSynchronizations().stream()
+            .anyMatch(OnceGuard.class::isInstance);
   }
 
   @Override

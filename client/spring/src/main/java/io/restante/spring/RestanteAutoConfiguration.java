@@ -38,6 +38,7 @@ import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -221,6 +222,12 @@ public final class RestanteAutoConfiguration {
     @Bean
     static Transactions restanteTransactions() {
       return new Transactions();
+    }
+
+    @Bean
+    OnceRollbackRule restanteOnceRollbackRule(
+        ObjectProvider<TransactionAspectSupport> interceptors) {
+      return new OnceRollbackRule(interceptors);
     }
 
     @Bean

@@ -67,6 +67,32 @@ class OnceInListenersTest {
   @EnableTransactionManagement
   static class WithTransactions {}
 
+  /** A service that a listener calls. Each method throws a checked exception after its work. */
+  static class Warehouse {
+    @Autowired RestanteTemplate restante;
+    @Autowired JdbcTemplate database;
+
+    @Transactional
+    public void ship(String order) throws IOException {
+      if (restante.once("shipping", order)) {
+        write(order);
+      }
+    }
+
+    @Transactional(noRollbackFor = IOException.class)
+    public void shipAndKeep(String order) throws IOException {
+      ship(order);
+    }
+
+    @Transactional
+    public void write(String order) throws IOException {
+      database.update("INSERT INTO shipments VALUES (?)", order);
+      if (Shipping.fates.apply(order) == Fate.THROWS_CHECKED) {
+        throw new IOException();
+      }
+    }
+  }
+
   static class Shipping {
     static Function<String, Fate> fates;
     static boolean leased;
@@ -74,6 +100,28 @@ class OnceInListenersTest {
     @Autowired RestanteTemplate restante;
     @Autowired JdbcTemplate database;
     @Autowired TransactionTemplate transactions;
+    @Autowired Warehouse warehouse;
+
+    public void inAnotherBean(String order) throws IOException {
+      warehouse.ship(order);
+    }
+
+    public void withARuleToCommit(String order) throws IOException {
+      warehouse.shipAndKeep(order);
+    }
+
+    public void withoutOnce(String order) throws IOException {
+      warehouse.write(order);
+    }
+
+    @Transactional
+    public void catchingInside(String order) {
+      try {
+        warehouse.ship(order);
+      } catch (IOException expected) {
+        database.update("INSERT INTO shipments VALUES ('caught')");
+      }
+    }
 
     @Transactional
     public void inOneTransaction(Batch<String> orders) throws IOException {
@@ -145,6 +193,7 @@ class OnceInListenersTest {
     context.register(
         WithTransactions.class,
         Shipping.class,
+        Warehouse.class,
         JacksonAutoConfiguration.class,
         RestanteAutoConfiguration.class);
     context.refresh();
@@ -177,6 +226,38 @@ class OnceInListenersTest {
     Shipping.fates = order -> Fate.DONE;
     listener("single", String.class).call(message("1"));
     assertThat(shipments()).containsExactly("1");
+  }
+
+  @Test
+  void aCheckedExceptionOfAnotherBeanRollsOnceBack() throws Exception {
+    Shipping.fates = order -> Fate.THROWS_CHECKED;
+    assertThatThrownBy(() -> listener("inAnotherBean", String.class).call(message("1")))
+        .isInstanceOf(IOException.class);
+    assertThat(shipments()).isEmpty();
+
+    Shipping.fates = order -> Fate.DONE;
+    listener("inAnotherBean", String.class).call(message("1"));
+    assertThat(shipments()).containsExactly("1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"withARuleToCommit", "withoutOnce"})
+  void otherCheckedExceptionsStillCommit(String method) {
+    Shipping.fates = order -> Fate.THROWS_CHECKED;
+
+    assertThatThrownBy(() -> listener(method, String.class).call(message("1")))
+        .isInstanceOf(IOException.class);
+
+    assertThat(shipments()).containsExactly("1");
+  }
+
+  @Test
+  void aCheckedExceptionThatIsCaughtInsideTheTransactionRollsNothingBack() throws Exception {
+    Shipping.fates = order -> Fate.THROWS_CHECKED;
+
+    listener("catchingInside", String.class).call(message("1"));
+
+    assertThat(shipments()).containsExactly("1", "caught");
   }
 
   /** Some orders are in the queue twice, and some acknowledgements are lost. */
