@@ -66,6 +66,25 @@ class SharedDatabasesTest {
   }
 
   @Test
+  void sendToACopyOfTheDatabaseFails() throws Exception {
+    start(database("default.db"), "t", Map.of()).close();
+    new JdbcTemplate(database("default.db"))
+        .update("VACUUM INTO ?", directory.resolve("tenant.db").toString());
+    JdbcTemplate copy = new JdbcTemplate(database("tenant.db"));
+    AnnotationConfigApplicationContext shop = start(routing(copy.getDataSource()), "t", Map.of());
+    TENANT.set("acme");
+
+    // So soon after the last lease, the copy may be the successor of the original.
+    sendInATransaction(shop, "after-a-failover");
+    copy.update("UPDATE restante_sender SET lease_until = lease_until - 301000");
+
+    assertThatThrownBy(() -> sendInATransaction(shop, "lost"))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("another database");
+    assertThat(copy.queryForList("SELECT id FROM restante_outbox")).hasSize(1);
+  }
+
+  @Test
   void secondApplicationWithItsOwnTokenFailsAtItsStart() {
     start(database("shared.db"), "token-1", Map.of(NAME, "shop")).close();
 

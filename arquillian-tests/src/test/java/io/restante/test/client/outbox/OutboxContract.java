@@ -298,6 +298,18 @@ abstract class OutboxContract extends UpgradeContract {
   }
 
   @Test
+  void ownTablesTakeAnItemLongAfterTheirLastSender() throws SQLException {
+    Outbox closed = outbox().start();
+    closed.close();
+    database.execute("UPDATE restante_sender SET lease_until = 0");
+
+    commit(closed, message("waits"));
+
+    awaitTransfers(outbox().start());
+    assertThat(queue.drain()).containsExactly("waits");
+  }
+
+  @Test
   void otherTablesTakeAnItemOnlyWhileAnOutboxSendsFromThem() throws SQLException {
     Outbox closed = outbox().start();
     closed.close();

@@ -45,6 +45,15 @@ public enum Dialect {
     };
   }
 
+  /** Returns the expression for the server or the file that has the database. It is never null. */
+  public String location() {
+    return switch (this) {
+      case MARIADB -> "CONCAT(@@hostname, ':', @@port)";
+      case POSTGRESQL -> "concat(inet_server_addr(), ':', inet_server_port())";
+      case SQLITE -> "(SELECT file FROM pragma_database_list WHERE name = 'main')";
+    };
+  }
+
   /**
    * Returns an insert that changes nothing if the key exists, and leaves the transaction usable.
    */

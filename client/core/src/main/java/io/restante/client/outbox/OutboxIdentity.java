@@ -4,6 +4,7 @@ import io.restante.client.database.Database;
 import io.restante.client.database.Dialect;
 import io.restante.client.database.Sql;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
@@ -14,8 +15,9 @@ import java.util.UUID;
  *
  * @param uuid the value in {@code restante_identity}, which never changes
  * @param databaseName tells the database from its copies, which have the same {@code uuid}
+ * @param location tells it from copies with the same name. A failover changes it too
  */
-record OutboxIdentity(Dialect dialect, String uuid, String databaseName) {
+record OutboxIdentity(Dialect dialect, String uuid, String databaseName, String location) {
   /** Reads the identity. The first start inserts it, and locks only this row. */
   static OutboxIdentity of(Database database, Dialect dialect) {
     return database.autoCommit(
@@ -38,10 +40,13 @@ record OutboxIdentity(Dialect dialect, String uuid, String databaseName) {
   void insert(Sql sql, NewItem item) throws SQLException {
     String same =
         "FROM restante_identity WHERE id = 1 AND uuid = ? AND " + dialect.databaseName() + " = ?";
-    if (OutboxTable.insertIf(sql, item, same, uuid, databaseName)) {
+    String here = same + " AND " + dialect.location() + " = ?";
+    if (OutboxTable.insertIf(sql, item, here, uuid, databaseName, location)) {
       return;
     }
-    if (!SenderLease.isHeld(sql, dialect)) {
+    // A failover can outlast the lease, and the sender may not have renewed it yet.
+    boolean mayBeSuccessor = sql.number("SELECT COUNT(*) " + same, uuid, databaseName) == 1;
+    if (!SenderLease.wasHeld(sql, dialect, mayBeSuccessor ? Waits.LONGEST : Duration.ZERO)) {
       throw new IllegalStateException(
           "The connection leads to another database than that of the outbox, and no outbox sends"
               + " from it. If your DataSource routes to several databases, start an outbox for"
@@ -52,7 +57,11 @@ record OutboxIdentity(Dialect dialect, String uuid, String databaseName) {
 
   private static List<OutboxIdentity> read(Sql sql, Dialect dialect) throws SQLException {
     return sql.list(
-        "SELECT uuid, " + dialect.databaseName() + " FROM restante_identity",
-        row -> new OutboxIdentity(dialect, row.getString(1), row.getString(2)));
+        "SELECT uuid, "
+            + dialect.databaseName()
+            + ", "
+            + dialect.location()
+            + " FROM restante_identity",
+        row -> new OutboxIdentity(dialect, row.getString(1), row.getString(2), row.getString(3)));
   }
 }

@@ -43,15 +43,19 @@ final class SenderLease {
     return fence == 0 ? OptionalLong.empty() : OptionalLong.of(fence);
   }
 
-  /** Returns true if any process sends from the database of a connection. Locks nothing. */
-  static boolean isHeld(Sql sql, Dialect dialect) throws SQLException {
-    String ended = Waits.hasEnded("lease_until", dialect);
+  /**
+   * Returns true if any process sends from the database of a connection, or has stopped less than a
+   * grace period ago. Locks nothing.
+   */
+  static boolean wasHeld(Sql sql, Dialect dialect, Duration grace) throws SQLException {
+    String ended = Waits.hasEnded("lease_until + " + grace.toMillis(), dialect);
     return sql.number("SELECT COUNT(*) FROM restante_sender WHERE NOT (" + ended + ")") == 1;
   }
 
+  /** Keeps the time of the end, for {@link #wasHeld}. */
   void release() {
-    database.autoCommit(
-        sql -> sql.update("UPDATE restante_sender SET lease_until = 0 WHERE holder = ?", holder));
+    String end = "UPDATE restante_sender SET lease_until = " + dialect.now() + " WHERE holder = ?";
+    database.autoCommit(sql -> sql.update(end, holder));
   }
 
   private long takeOrRenew(Sql sql) throws SQLException {
