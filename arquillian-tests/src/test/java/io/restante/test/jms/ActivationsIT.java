@@ -60,6 +60,7 @@ class ActivationsIT {
   @CsvSource({
     "maxSession=many, maxSession",
     "destination=/mailboxes/receipts, cannot receive from a mailbox",
+    "destination=news.#, no wildcards",
     "destinationType=jakarta.jms.Mailbox, destinationType",
     "messageSelector=region =, selector is malformed"
   })
@@ -119,15 +120,11 @@ class ActivationsIT {
     assertThat(application.rows()).containsExactly(text);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "destination=news.#, no wildcards",
-    "connectionFactoryLookup=java:/RemoteJmsXA, another broker"
-  })
-  void beanThatMayGetNothingSaysWhy(String property, String cause) {
-    application.bean(TOPIC, property).deploy();
+  @Test
+  void beanThatMayGetNothingSaysWhy() {
+    application.bean(TOPIC, "connectionFactoryLookup=java:/RemoteJmsXA").deploy();
 
-    assertThat(application.listed().path("lastError").asText()).contains(cause);
+    assertThat(application.listed().path("lastError").asText()).contains("another broker");
   }
 
   @Test

@@ -130,6 +130,16 @@ class ConnectionsIT {
   }
 
   @Test
+  void consumerOfAWildcardIsRefused() {
+    try (JMSContext jms = factory.createContext()) {
+      assertThatThrownBy(() -> jms.createConsumer(jms.createTopic(name + ".#")))
+          .hasMessageContaining("no wildcards");
+      assertThatThrownBy(() -> jms.createSharedDurableConsumer(jms.createTopic("*." + name), name))
+          .hasMessageContaining("no wildcards");
+    }
+  }
+
+  @Test
   void modeReadsBackAndAWrongModeOrSelectorIsRefused() throws JMSException {
     try (JMSContext jms = factory.createContext(JMSContext.DUPS_OK_ACKNOWLEDGE);
         Connection connection = factory.createConnection()) {

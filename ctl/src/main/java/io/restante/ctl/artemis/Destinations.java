@@ -104,7 +104,7 @@ final class Destinations {
     report.problem(
         where,
         "the wildcard " + withoutPrefix(name),
-        "Restante has no wildcards, so a consumer gets nothing. Subscribe to each topic, or publish to one topic and use a selector.");
+        "Restante has no wildcards, so a consumer is refused. Subscribe to each topic, or publish to one topic and use a selector.");
   }
 
   String summary() {

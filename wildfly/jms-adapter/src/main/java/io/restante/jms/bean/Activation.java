@@ -1,5 +1,6 @@
 package io.restante.jms.bean;
 
+import io.restante.jms.connection.Wildcards;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
@@ -23,7 +24,6 @@ public final class Activation implements ActivationSpec {
 
   private static final int DEFAULT_MAX_SESSION = 8;
   private static final int MAX_SESSION_LIMIT = 1_000;
-  private static final Pattern WILDCARD = Pattern.compile("(^|[./])[#*]($|[.])");
   private static final Pattern MAILBOX = Pattern.compile("/?(domains/[^/]+/)?mailboxes/.+");
   private static final Pattern LOCAL_FACTORY =
       Pattern.compile(
@@ -139,6 +139,11 @@ public final class Activation implements ActivationSpec {
           "is %s, but a message-driven bean cannot receive from a mailbox. Use the session bean Mailboxes, or name a queue or a topic"
               .formatted(destination()));
     }
+    if (Wildcards.areIn(destination())) {
+      throw invalid(
+          isLookup() ? "destinationLookup" : "destination",
+          "is %s, but %s".formatted(destination(), Wildcards.ADVICE));
+    }
     requireOneOf(
         "destinationType",
         "((jakarta|javax)[.]jms[.])?(Queue|Topic|Destination)",
@@ -189,13 +194,8 @@ public final class Activation implements ActivationSpec {
     return wishes;
   }
 
-  /** Returns why the bean may get no messages from a source, although it can open it. */
-  Optional<String> doubtAbout(Place place) {
-    if (WILDCARD.matcher(place.name()).find()) {
-      return Optional.of(
-          "Restante has no wildcards, so the bean gets only what is sent to exactly %s. Give each destination a bean, or use one topic and a selector."
-              .formatted(place.name()));
-    }
+  /** Returns why the bean may get no messages from its source, although it can open it. */
+  Optional<String> doubt() {
     return Optional.ofNullable(values.get("connectionFactoryLookup"))
         .filter(name -> !LOCAL_FACTORY.matcher(name).matches())
         .map(

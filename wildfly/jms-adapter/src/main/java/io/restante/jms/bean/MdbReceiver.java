@@ -226,7 +226,7 @@ public final class MdbReceiver implements Registry.Bean {
       found =
           new ResolvedSource(
               place, new SourceReader(activation.request(place)), new JmsMessageDecoder(place));
-      activation.doubtAbout(place).ifPresent(error::set);
+      activation.doubt().ifPresent(error::set);
     }
   }
 

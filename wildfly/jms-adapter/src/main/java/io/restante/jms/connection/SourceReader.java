@@ -32,6 +32,9 @@ public final class SourceReader {
   /** Opens the source, unless it is open. */
   public Source open() {
     OpenedSource present = opened;
+    if (present == null && Wildcards.areIn(request.place().name())) {
+      throw new Refusal("VALIDATION_FAILED", Wildcards.ADVICE + ".", false);
+    }
     try {
       Engine engine = Registry.engine();
       if (present != null && present.engine().equals(engine)) {

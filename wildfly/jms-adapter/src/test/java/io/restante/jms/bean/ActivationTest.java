@@ -55,6 +55,24 @@ class ActivationTest {
     assertThatThrownBy(activation::validate).hasMessageContaining("mailbox");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"news.#", "#", "jms.topic.*.eu", "/topics/news.*?complete=false"})
+  void wildcardIsRefused(String name) {
+    activation.setDestination(name);
+
+    assertThatThrownBy(activation::validate).hasMessageContainingAll(name, "no wildcards");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c#", "jobs.c#.new", "orders#1", "a*b"})
+  void signInsideAWordIsNoWildcard(String name) throws Exception {
+    activation.setDestination(name);
+
+    activation.validate();
+
+    assertThat(activation.refusal()).isEmpty();
+  }
+
   @Test
   void missingPropertiesAreNamed() {
     assertThatThrownBy(activation::validate).hasMessageContaining("destinationLookup is missing");
