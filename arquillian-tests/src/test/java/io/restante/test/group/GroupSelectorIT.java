@@ -63,6 +63,17 @@ class GroupSelectorIT {
     group.get().expect(404);
   }
 
+  @Test
+  void headerFromRestIsComparedWithANumber() {
+    RestGroup group = RestGroup.of(topic, Map.of("filter", Map.of("selector", "region > 9")));
+
+    publish("low", "order", "9");
+    publish("high", "order", "10");
+    publish("text", "order", "eu");
+
+    assertThat(group.consume(10)).containsExactly("high");
+  }
+
   private void publish(String id, String type, String region) {
     topic
         .publish(id, Map.of("type", type, "key", "k", "headers", Map.of("region", region)))

@@ -81,7 +81,7 @@ public record MessageFields(MessageHead head, RowFields row, Protection hidden)
       case "JMSExpiration" -> row.expiresAt() == null ? 0L : row.expiresAt().toEpochMilli();
       case "JMSXGroupID" -> row.key();
       case FAIRNESS_KEY -> row.fairnessKey() == null ? header : row.fairnessKey();
-      default -> header;
+      default -> header == null ? null : new UntypedHeader(header);
     };
   }
 

@@ -1,28 +1,35 @@
 package io.restante.engine.selector;
 
+import static io.restante.engine.selector.UntypedHeader.asCondition;
+import static io.restante.engine.selector.UntypedHeader.asNumber;
+import static io.restante.engine.selector.UntypedHeader.asText;
+import static io.restante.engine.selector.UntypedHeader.forComparison;
+
 import java.util.function.Predicate;
 
 /**
  * Evaluates the operators of selectors with the three-valued logic of SQL. A number is a {@code
  * Long} or a {@code Double}, and null is unknown. Values of different types are neither equal nor
- * unequal.
+ * unequal. An {@link UntypedHeader} takes the type that its operator needs.
  */
 final class SelectorOperators {
   private SelectorOperators() {}
 
   static boolean isTrue(Object value) {
-    return value instanceof Boolean known && known;
+    return asCondition(value) instanceof Boolean known && known;
   }
 
   static Object not(Object value) {
-    return value instanceof Boolean known ? (Object) !known : null;
+    return asCondition(value) instanceof Boolean known ? (Object) !known : null;
   }
 
   static Object or(Object left, Object right) {
     if (isTrue(left) || isTrue(right)) {
       return true;
     }
-    return left instanceof Boolean && right instanceof Boolean ? (Object) false : null;
+    return asCondition(left) instanceof Boolean && asCondition(right) instanceof Boolean
+        ? (Object) false
+        : null;
   }
 
   static Object and(Object left, Object right) {
@@ -30,12 +37,14 @@ final class SelectorOperators {
   }
 
   static Object like(Object value, Predicate<String> accepts) {
-    return value == null ? null : (Object) (value instanceof String text && accepts.test(text));
+    return value == null
+        ? null
+        : (Object) (asText(value) instanceof String text && accepts.test(text));
   }
 
   /** Unlike {@code LIKE}, {@code IN} is unknown for a value that is no text. */
   static Object in(Object value, Predicate<String> accepts) {
-    return value instanceof String text ? (Object) accepts.test(text) : null;
+    return asText(value) instanceof String text ? (Object) accepts.test(text) : null;
   }
 
   static Object between(Object value, Object low, Object high, boolean isNegated) {
@@ -45,6 +54,11 @@ final class SelectorOperators {
   }
 
   static Object compare(String operator, Object left, Object right) {
+    return compareTyped(
+        operator, forComparison(left, operator, right), forComparison(right, operator, left));
+  }
+
+  private static Object compareTyped(String operator, Object left, Object right) {
     if (left == null || right == null) {
       return null;
     }
@@ -60,7 +74,9 @@ final class SelectorOperators {
   }
 
   /** Calculates as Java does. A whole number that is divided by 0 is unknown. */
-  static Object calculate(char operator, Object left, Object right) {
+  static Object calculate(char operator, Object first, Object second) {
+    Object left = asNumber(first);
+    Object right = asNumber(second);
     if (left instanceof Long one && right instanceof Long other) {
       return other == 0 && (operator == '/' || operator == '%')
           ? null
