@@ -74,6 +74,17 @@ class GroupSelectorIT {
     assertThat(group.consume(10)).containsExactly("high");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"region = \"eu\"", "content-language = 'de'"})
+  void selectorWithWrongQuotesCreatesNoGroup(String selector) {
+    RestGroup group = RestGroup.named(topic, "wrong");
+
+    assertThat(group.put(Map.of("filter", Map.of("selector", selector))).expect(400).text("detail"))
+        .startsWith("filter.selector")
+        .contains("quotes");
+    group.get().expect(404);
+  }
+
   private void publish(String id, String type, String region) {
     topic
         .publish(id, Map.of("type", type, "key", "k", "headers", Map.of("region", region)))

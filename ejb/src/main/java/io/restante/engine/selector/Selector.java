@@ -6,6 +6,7 @@ import io.restante.identifier.UnicodeText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A condition on the headers and properties of a message. It is immutable. */
@@ -38,7 +39,7 @@ public final class Selector {
    * @throws ValidationFailedException if it is malformed, too long or too deep
    */
   public static Optional<Selector> parse(String text) {
-    return parse(text, false);
+    return parse(text, parser -> {});
   }
 
   /**
@@ -46,10 +47,31 @@ public final class Selector {
    * it.
    */
   public static Optional<Selector> parseForJms(String text) {
-    return parse(text, true);
+    return parse(
+        text,
+        parser -> {
+          if (parser.comparesUnlikeTypes()) {
+            throw new ValidationFailedException(
+                FIELD, "must not compare a condition with a number or a text");
+          }
+        });
   }
 
-  private static Optional<Selector> parse(String text, boolean isForJms) {
+  /**
+   * Also refuses {@code region = "eu"} and {@code content-language = 'de'}, with which a group
+   * would skip each event for good. Stored filters may have them.
+   */
+  public static Optional<Selector> parseForNewFilter(String text) {
+    return parse(
+        text,
+        parser -> {
+          if (parser.wrongQuotes().isPresent()) {
+            throw parser.wrongQuotes().get();
+          }
+        });
+  }
+
+  private static Optional<Selector> parse(String text, Consumer<SelectorParser> check) {
     if (text == null || text.isBlank()) {
       return Optional.empty();
     }
@@ -60,10 +82,7 @@ public final class Selector {
     UnicodeText.require(FIELD, stripped);
     SelectorParser parser = new SelectorParser(stripped);
     SelectorTerm condition = parser.selector();
-    if (isForJms && parser.comparesUnlikeTypes()) {
-      throw new ValidationFailedException(
-          FIELD, "must not compare a condition with a number or a text");
-    }
+    check.accept(parser);
     return Optional.of(new Selector(stripped, condition, parser.identifiers()));
   }
 

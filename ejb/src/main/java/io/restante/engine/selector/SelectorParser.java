@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,12 +24,18 @@ final class SelectorParser {
 
   private static final List<String> COMPARISONS = List.of("=", "<>", "<", "<=", ">", ">=");
 
+  private static final String HYPHEN =
+      "a calculation is never equal to a text. A name with a hyphen needs double quotes";
+
+  private final String source;
   private final Deque<SelectorToken> tokens;
   private final Set<String> identifiers = new HashSet<>();
   private int depth;
   private boolean comparesUnlikeTypes;
+  private ValidationFailedException wrongQuotes;
 
   SelectorParser(String selector) {
+    this.source = selector;
     this.tokens = new ArrayDeque<>(SelectorToken.all(selector));
   }
 
@@ -47,6 +54,11 @@ final class SelectorParser {
   /** Returns true if a condition is compared with a number or a text, as in {@code TRUE = 0}. */
   boolean comparesUnlikeTypes() {
     return comparesUnlikeTypes;
+  }
+
+  /** Returns the refusal of a comparison that is well formed, but has missing or wrong quotes. */
+  Optional<ValidationFailedException> wrongQuotes() {
+    return Optional.ofNullable(wrongQuotes);
   }
 
   private SelectorTerm or() {
@@ -69,7 +81,7 @@ final class SelectorParser {
     if (COMPARISONS.stream().anyMatch(next()::is)) {
       String operator = tokens.remove().text();
       return operator.equals("=") || operator.equals("<>")
-          ? equality(left, operator, sum())
+          ? equality(first, left, operator)
           : require(SelectorTerm.Type.NUMBER, left, first).compared(operator, number());
     }
     if (takes("IS")) {
@@ -100,13 +112,30 @@ final class SelectorParser {
     return left;
   }
 
-  private SelectorTerm equality(SelectorTerm left, String operator, SelectorTerm right) {
+  private SelectorTerm equality(SelectorToken first, SelectorTerm left, String operator) {
+    SelectorToken second = next();
+    SelectorTerm right = sum();
+    if (left.type() == SelectorTerm.Type.ANY
+        && second.equals(right.token())
+        && source.charAt(second.start()) == '"') {
+      wrongQuotes =
+          second.malformed(
+              "a text needs single quotes. If this is the name of a header, put it in parentheses");
+    } else if (isArithmetic(left) && right.type() == SelectorTerm.Type.TEXT) {
+      wrongQuotes = first.malformed(HYPHEN);
+    } else if (isArithmetic(right) && left.type() == SelectorTerm.Type.TEXT) {
+      wrongQuotes = second.malformed(HYPHEN);
+    }
     List<SelectorTerm.Type> types = List.of(left.type(), right.type());
     comparesUnlikeTypes |=
         left.type() != right.type()
             && types.contains(SelectorTerm.Type.CONDITION)
             && !types.contains(SelectorTerm.Type.ANY);
     return left.compared(operator, right);
+  }
+
+  private static boolean isArithmetic(SelectorTerm term) {
+    return term.type() == SelectorTerm.Type.NUMBER && term.token() == null;
   }
 
   private SelectorTerm between(SelectorTerm value, boolean isNegated) {

@@ -107,6 +107,33 @@ class SelectorTest {
         .hasMessageContaining("selector is malformed at character");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "color = \"blue\"",
+        "used AND \"two words\" <> \"dark-red\"",
+        "content-language = 'de'",
+        "'de' <> x-content-language OR used"
+      })
+  void wrongQuotesAreRefusedOnlyInANewFilter(String selector) {
+    assertThat(Selector.parse(selector)).isPresent();
+    assertThatThrownBy(() -> Selector.parseForNewFilter(selector))
+        .isInstanceOf(ValidationFailedException.class)
+        .hasMessageContainingAll("at character", "quotes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\"content-language\" = 'de' AND 'de' = \"content-language\"",
+        "color = (\"x-color\") AND color = shade",
+        "price-discount = 5 AND price = \"net-price\" * 2 AND price - 1 = \"net-price\"",
+        "price > \"net-price\" AND quote = 'a = \"b\"'"
+      })
+  void newFilterMayCompareHeaders(String selector) {
+    assertThat(Selector.parseForNewFilter(selector)).isPresent();
+  }
+
   @Test
   void fieldThatChangesAfterTheSendIsRefused() {
     assertThatThrownBy(() -> Selector.parse("JMSXDeliveryCount > 1"))

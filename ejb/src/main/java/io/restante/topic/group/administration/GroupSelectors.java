@@ -28,7 +28,7 @@ class GroupSelectors {
       return;
     }
     try {
-      var unused = Selector.parse(filter.selector());
+      var unused = Selector.parseForNewFilter(filter.selector());
     } catch (ValidationFailedException malformed) {
       throw malformed.in("filter");
     }
