@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.amqp.messaging.AmqpSequence;
@@ -30,9 +31,12 @@ public final class AmqpBodies {
 
   private AmqpBodies() {}
 
-  /** Returns the content of a message that an AMQP client has sent. It keeps the encoding. */
+  /**
+   * Returns the content of a message that an AMQP client has sent. It keeps the encoding, from
+   * which consumers get the decimals. Here they are null, because the stored hashes have them so.
+   */
   public static MessageBody content(AmqpMessage message) {
-    return content(message, message.stored());
+    return content(message, message.stored(), UnaryOperator.identity());
   }
 
   /**
@@ -41,7 +45,14 @@ public final class AmqpBodies {
    */
   static MessageBody ofStored(byte[] stored) {
     AmqpMessage message = AmqpMessage.read(stored);
-    return content(message, message.hasDeliveryAnnotations() ? null : message.stored());
+    AmqpForm form = message.hasDeliveryAnnotations() ? null : message.stored();
+    try {
+      return content(message, form, AmqpDecimals::decodeDescribed);
+    } catch (ValidationFailedException tooLong) {
+      // The send has checked the length of the JSON without the digits. The message must stay
+      // readable.
+      return content(message, form, UnaryOperator.identity());
+    }
   }
 
   /** Returns the stored form of text or bytes that no AMQP client has sent. */
@@ -114,9 +125,10 @@ public final class AmqpBodies {
     return AmqpCodec.encode(first, properties, others, section(type, content.payload()));
   }
 
-  private static MessageBody content(AmqpMessage message, AmqpForm form) {
-    Payload payload = payload(message);
-    return new MessageBody(payload.json(), AmqpHeaders.of(message), payload.type(), form);
+  private static MessageBody content(
+      AmqpMessage message, AmqpForm form, UnaryOperator<Object> decimals) {
+    Payload payload = payload(message, decimals);
+    return new MessageBody(payload.json(), AmqpHeaders.of(message, decimals), payload.type(), form);
   }
 
   /**
@@ -124,7 +136,7 @@ public final class AmqpBodies {
    */
   private record Payload(String type, String json) {}
 
-  private static Payload payload(AmqpMessage message) {
+  private static Payload payload(AmqpMessage message, UnaryOperator<Object> decimals) {
     String declared = Objects.toString(message.properties().getContentType(), "").strip();
     String type = Payloads.isType(declared) ? Payloads.requireType(declared) : BYTES;
     Optional<byte[]> data = message.data();
@@ -133,7 +145,7 @@ public final class AmqpBodies {
     }
     Object value = value(message.body());
     if (!(value instanceof String text)) {
-      return new Payload(null, AmqpValues.json(value));
+      return new Payload(null, AmqpValues.json(value, decimals));
     }
     if (type == null && JsonText.isValid(text)) {
       return new Payload(null, text);

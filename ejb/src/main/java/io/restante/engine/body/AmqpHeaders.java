@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.qpid.proton.amqp.messaging.ApplicationProperties;
 import org.apache.qpid.proton.amqp.messaging.Properties;
 
@@ -30,11 +31,18 @@ final class AmqpHeaders {
 
   /** Returns the first properties that obey the rule for headers. */
   static Map<String, String> of(AmqpMessage message) {
+    return of(message, UnaryOperator.identity());
+  }
+
+  /**
+   * @param decimals decodes decimals. If it leaves them as they are, they are left out
+   */
+  static Map<String, String> of(AmqpMessage message, UnaryOperator<Object> decimals) {
     Map<String, String> headers = new TreeMap<>();
     forEach(
         message,
         (name, value) -> {
-          String text = AmqpValues.text(value);
+          String text = AmqpValues.text(decimals.apply(value));
           if (headers.size() < Headers.MOST && Headers.isValid(name, text)) {
             headers.putIfAbsent(name, text);
           }

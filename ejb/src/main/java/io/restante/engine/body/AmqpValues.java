@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.Decimal128;
 import org.apache.qpid.proton.amqp.Decimal32;
@@ -68,21 +69,25 @@ public final class AmqpValues {
     return "\b\f\n\r\t".indexOf(character) >= 0 ? 2 : LONG_ESCAPE;
   }
 
-  static String json(Object value) {
+  /**
+   * @param decimals decodes decimals. If it leaves them as they are, they become null
+   */
+  static String json(Object value, UnaryOperator<Object> decimals) {
     StringBuilder json = new StringBuilder();
-    append(json, value);
+    append(json, value, decimals);
     return json.toString();
   }
 
-  private static void append(StringBuilder json, Object value) {
+  private static void append(StringBuilder json, Object encoded, UnaryOperator<Object> decimals) {
+    Object value = decimals.apply(encoded);
     if (value instanceof DescribedType described) {
-      append(json, described.getDescribed());
+      append(json, described.getDescribed(), decimals);
     } else if (value instanceof Map<?, ?> map) {
-      appendObject(json, map);
+      appendObject(json, map, decimals);
     } else if (value instanceof List<?> list) {
-      appendArray(json, list.size(), list::get);
+      appendArray(json, list.size(), list::get, decimals);
     } else if (value != null && value.getClass().isArray()) {
-      appendArray(json, Array.getLength(value), index -> Array.get(value, index));
+      appendArray(json, Array.getLength(value), index -> Array.get(value, index), decimals);
     } else {
       String text = text(value);
       boolean literal =
@@ -97,24 +102,26 @@ public final class AmqpValues {
   }
 
   /** Of keys with the same text, such as 1 and "1", the first one counts. */
-  private static void appendObject(StringBuilder json, Map<?, ?> map) {
+  private static void appendObject(
+      StringBuilder json, Map<?, ?> map, UnaryOperator<Object> decimals) {
     Set<String> names = new HashSet<>();
     json.append('{');
     map.forEach(
         (key, value) -> {
-          String name = String.valueOf(text(key));
+          String name = String.valueOf(text(decimals.apply(key)));
           if (names.add(name)) {
             json.append(names.size() > 1 ? "," : "").append(quote(name)).append(':');
-            append(json, value);
+            append(json, value, decimals);
           }
         });
     json.append('}');
   }
 
-  private static void appendArray(StringBuilder json, int size, IntFunction<Object> element) {
+  private static void appendArray(
+      StringBuilder json, int size, IntFunction<Object> element, UnaryOperator<Object> decimals) {
     json.append('[');
     for (int i = 0; i < size; i++) {
-      append(json.append(i > 0 ? "," : ""), element.apply(i));
+      append(json.append(i > 0 ? "," : ""), element.apply(i), decimals);
     }
     json.append(']');
   }

@@ -3,9 +3,10 @@ package io.restante.engine.selector;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.access.Protection;
+import io.restante.engine.body.AmqpDecimals;
 import io.restante.engine.body.AmqpMessage;
-import io.restante.engine.body.AmqpValues;
 import io.restante.engine.body.MessageHead;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Set;
@@ -121,13 +122,13 @@ public record MessageFields(MessageHead head, RowFields row, Protection hidden)
   }
 
   /** Any type that JMS lacks is not NULL, but is equal to nothing. */
-  private static Object selectable(Object value) {
-    if (value instanceof Float || value instanceof Double) {
+  private static Object selectable(Object encoded) {
+    Object value = AmqpDecimals.decode(encoded);
+    if (value instanceof Float || value instanceof Double || value instanceof BigDecimal) {
       return ((Number) value).doubleValue();
     }
     if (value instanceof Number number) {
-      // The decoder has only the bits of a decimal.
-      return AmqpValues.text(number) == null ? number.getClass() : (Object) number.longValue();
+      return number.longValue();
     }
     return value instanceof Symbol ? value.toString() : value;
   }

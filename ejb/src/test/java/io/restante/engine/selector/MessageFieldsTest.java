@@ -8,6 +8,7 @@ import io.restante.engine.body.AmqpMessage;
 import io.restante.engine.body.MessageHead;
 import java.time.Instant;
 import java.util.Map;
+import org.apache.qpid.proton.amqp.Decimal32;
 import org.apache.qpid.proton.amqp.messaging.AmqpValue;
 import org.apache.qpid.proton.amqp.messaging.ApplicationProperties;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,11 @@ class MessageFieldsTest {
   @Test
   void textFromJmsIsNoNumber() {
     assertThat(selects("count = 3", withProperty("count", "3"))).isFalse();
+  }
+
+  @Test
+  void decimalOfAmqpIsANumber() {
+    assertThat(selects("price = 12.34", withProperty("price", new Decimal32(0x318004d2)))).isTrue();
   }
 
   private static MessageHead withProperty(String name, Object value) {
