@@ -4,10 +4,12 @@ import io.restante.platform.config.ProcessState;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.dispatch.DispatchGate;
+import io.restante.platform.time.ServerClock;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.NoSuchObjectLocalException;
 import jakarta.ejb.SessionContext;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
@@ -22,6 +24,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.util.HashMap;
 import java.util.Map;
+import org.jboss.logging.Logger;
 
 /**
  * Runs all maintenance tasks, each by its own timer. The timers do not exist before the application
@@ -33,12 +36,15 @@ import java.util.Map;
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class MaintenanceTimers {
+  private static final Logger LOG = Logger.getLogger(MaintenanceTimers.class);
+
   private final Map<String, WatchedTask> tasks = new HashMap<>();
 
   @Inject @Any private Instance<MaintenanceTask> produced;
   @Inject private DispatchGate gate;
   @Inject private TimerWatchdog watchdog;
   @Inject private DueWorkMonitor monitor;
+  @Inject private ServerClock clock;
   @Resource private TimerService timers;
   @Resource private SessionContext context;
 
@@ -61,20 +67,32 @@ public class MaintenanceTimers {
   }
 
   /** Replaces a timer with one that plans its runs from the current time. */
-  public Timer replace(Timer old) {
-    Timer timer = create((String) old.getInfo());
-    old.cancel();
+  public Timer replace(String name, Timer old) {
+    Timer timer = create(name);
+    try {
+      old.cancel();
+    } catch (NoSuchObjectLocalException ended) {
+      LOG.debugf("The timer of \"%s\" had ended before it was replaced.", name);
+    }
     return timer;
   }
 
   private Timer create(String name) {
     return timers.createCalendarTimer(
-        tasks.get(name).task().schedule(), new TimerConfig(name, false));
+        TimerPlan.schedule(tasks.get(name).task(), clock.system().instant()),
+        new TimerConfig(name, false));
   }
 
   @Timeout
   void run(Timer timer) {
-    tasks.get((String) timer.getInfo()).runByTimer();
+    String name;
+    try {
+      name = (String) timer.getInfo();
+    } catch (NoSuchObjectLocalException replaced) {
+      // The timer was cancelled after it had fired. Its successor runs the task.
+      return;
+    }
+    tasks.get(name).runByTimer();
   }
 
   /**

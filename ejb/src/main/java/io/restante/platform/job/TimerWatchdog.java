@@ -3,7 +3,6 @@ package io.restante.platform.job;
 import io.restante.platform.config.ProcessState;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.server.ServerMember;
-import io.restante.platform.time.ClockSteps;
 import io.restante.platform.time.ServerClock;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -13,23 +12,21 @@ import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 import org.jboss.logging.Logger;
 
 /**
  * Notices late EJB timers, and then runs the urgent tasks on its own threads. WildFly has one pool
  * for the timers and the asynchronous calls of all applications (ADR 69).
  *
- * <p>It also replaces the timers after a step of the clock. A timer plans each run by that clock.
- * So after a step back, it would wait until the old time returns.
+ * <p>It also replaces each timer whose {@link TimerPlan} is outdated. Each tick decides this from
+ * the timer alone, so no step of the clock can be missed.
  */
 @ApplicationScoped
 public class TimerWatchdog {
@@ -41,9 +38,6 @@ public class TimerWatchdog {
 
   @Resource private ManagedThreadFactory threads;
   @Inject private ServerClock clock;
-
-  /** The tasks whose timers are older than the last step. Only the thread of the ticks uses it. */
-  private final Set<WatchedTask> outdated = new HashSet<>();
 
   private ScheduledThreadPoolExecutor ticks;
 
@@ -69,12 +63,11 @@ public class TimerWatchdog {
     fallback.allowCoreThreadTimeOut(true);
   }
 
-  void watch(Map<WatchedTask, Timer> timers, UnaryOperator<Timer> replace) {
-    ClockSteps steps = new ClockSteps(clock.system(), System::nanoTime);
+  void watch(Map<WatchedTask, Timer> timers, BiFunction<String, Timer, Timer> replace) {
     long millis = WatchedTask.TICK_INTERVAL.toMillis();
     var unused =
         ticks.scheduleWithFixedDelay(
-            () -> tick(timers, steps, replace), millis, millis, TimeUnit.MILLISECONDS);
+            () -> tick(timers, replace), millis, millis, TimeUnit.MILLISECONDS);
   }
 
   @PreDestroy
@@ -88,23 +81,20 @@ public class TimerWatchdog {
     return Optional.ofNullable(lateness);
   }
 
-  private void tick(
-      Map<WatchedTask, Timer> timers, ClockSteps steps, UnaryOperator<Timer> replace) {
+  private void tick(Map<WatchedTask, Timer> timers, BiFunction<String, Timer, Timer> replace) {
     try {
-      if (steps.hasStepped()) {
-        outdated.addAll(timers.keySet());
-      }
       boolean serverRuns = !ProcessState.isSuspended();
       Duration latest = Duration.ZERO;
       for (Map.Entry<WatchedTask, Timer> each : timers.entrySet()) {
-        boolean isActive = serverRuns && isActive(each.getValue());
+        MaintenanceTask task = each.getKey().task();
+        TimerPlan plan = TimerPlan.of(each.getValue(), task, clock.system().instant());
+        boolean isWanted = serverRuns && (plan.hasEnded() || isActive(each.getValue()));
         // A new timer would not be suspended, so a suspended one waits until it is activated.
-        boolean isReplaced = isActive && outdated.contains(each.getKey());
+        boolean isReplaced = isWanted && plan.isOutdated();
         if (isReplaced) {
-          each.setValue(replace.apply(each.getValue()));
-          outdated.remove(each.getKey());
+          each.setValue(replace.apply(task.name(), each.getValue()));
         }
-        Duration late = each.getKey().tick(isActive && !isReplaced, fallback);
+        Duration late = plan.limit(each.getKey().tick(isWanted && !isReplaced, fallback));
         latest = late.compareTo(latest) > 0 ? late : latest;
       }
       report(latest);

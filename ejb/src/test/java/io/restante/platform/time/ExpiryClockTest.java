@@ -64,19 +64,6 @@ class ExpiryClockTest {
     assertThat(adjusted.deletionTime()).isEqualTo(right.plus(STEP));
   }
 
-  @Test
-  void eachStepIsNoticedOnce() {
-    ClockSteps steps = new ClockSteps(this::node, () -> nanos);
-    pass(Duration.ofHours(1));
-    assertThat(steps.hasStepped()).isFalse();
-
-    for (Duration next : new Duration[] {STEP, Duration.ZERO}) {
-      error = next;
-      assertThat(steps.hasStepped()).isTrue();
-      assertThat(steps.hasStepped()).isFalse();
-    }
-  }
-
   private Instant node() {
     return right.plus(error);
   }
