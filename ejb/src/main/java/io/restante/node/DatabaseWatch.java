@@ -11,11 +11,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
@@ -28,10 +25,6 @@ import org.jboss.logging.Logger;
 public class DatabaseWatch {
   private static final Logger LOG = Logger.getLogger(DatabaseWatch.class);
   private static final String ACCEPT_LOSS = "restante.db.accept-data-loss";
-
-  /** A session can set {@code NOW()}, but not {@code SYSDATE()}. */
-  private static final String TIME =
-      "SELECT CAST(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 AS SIGNED INTEGER) LIMIT 1";
 
   private ExpiryClock clock;
   private boolean acceptsLoss;
@@ -74,19 +67,11 @@ public class DatabaseWatch {
 
   private Optional<String> examine() {
     try (Connection connection = ConnectionPools.connection()) {
-      clock.synchronize(() -> timeOf(connection));
+      clock.synchronize(connection);
       logChangeOfClocks();
       return acceptsLoss ? Optional.empty() : FlushCheck.remedy(connection);
     } catch (SQLException e) {
       throw new IllegalStateException("The database cannot be checked.", e);
-    }
-  }
-
-  private static Instant timeOf(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(TIME)) {
-      row.next();
-      return Instant.ofEpochMilli(row.getLong(1));
     }
   }
 

@@ -19,9 +19,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,8 +38,7 @@ public class ReadinessChecks {
   /** MariaDB 12 returns {@code read_only} as text, and earlier versions return a number. */
   private static final String QUERY =
       """
-      SELECT CAST(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 AS SIGNED INTEGER),
-             @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only,
+      SELECT @@global.read_only IN ('0', 'OFF') AND NOT @@global.innodb_read_only,
              @@global.log_bin AND @@global.binlog_format = 'STATEMENT'
       """;
 
@@ -49,7 +46,7 @@ public class ReadinessChecks {
   @Inject private StartupGate start;
   @Inject private NodeReporter reporter;
   @Inject private MixedVersions versions;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock clock;
   @Inject private ArtemisBroker broker;
   @Inject private RunningBatches batches;
   @Inject private Ticker ticker;
@@ -67,16 +64,15 @@ public class ReadinessChecks {
   private List<HealthCheck> check() {
     try (Connection connection = ConnectionPools.connection();
         Statement statement = connection.createStatement()) {
-      Instant before = clock.instant();
+      clock.synchronize(connection);
       try (ResultSet rows = statement.executeQuery(QUERY)) {
         rows.next();
-        Instant database = Instant.ofEpochMilli(rows.getLong(1));
         return List.of(
-            database(rows.getBoolean(2), rows.getBoolean(3)),
+            database(rows.getBoolean(1), rows.getBoolean(2)),
             start.isComplete()
                 ? HealthCheck.up("schema", schema.version())
                 : HealthCheck.down("schema", "the node has not started"),
-            clock(before, database, clock.instant()),
+            clock(),
             nodes(),
             dispatch(),
             messaging(),
@@ -141,15 +137,9 @@ public class ReadinessChecks {
         : HealthCheck.degraded("messaging", "the broker cannot be reached");
   }
 
-  /**
-   * Compares the clocks. The query takes time, so the time of the database should be between the
-   * times of this node before and after it. The skew is the distance from this range.
-   */
-  private static HealthCheck clock(Instant before, Instant database, Instant after) {
-    Duration behind = Duration.between(database, before);
-    Duration ahead = Duration.between(after, database);
-    Duration skew = behind.compareTo(ahead) > 0 ? behind : ahead;
-    String detail = "skew " + Math.max(0, skew.toMillis()) + " ms";
+  private HealthCheck clock() {
+    Duration skew = clock.skew();
+    String detail = "skew " + skew.toMillis() + " ms";
     return skew.compareTo(ExpiryClock.MAX_SKEW) > 0
         ? HealthCheck.down("clock", detail)
         : HealthCheck.up("clock", detail);

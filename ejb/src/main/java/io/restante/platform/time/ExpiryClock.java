@@ -4,12 +4,18 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -27,17 +33,27 @@ public class ExpiryClock {
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
+  /** A session can set {@code NOW()}, but not {@code SYSDATE()}. */
+  private static final String TIME =
+      "SELECT CAST(UNIX_TIMESTAMP(SYSDATE(3)) * 1000 AS SIGNED INTEGER) LIMIT 1";
+
   private InstantSource node;
   private UnaryOperator<Instant> unadjusted;
   private LongSupplier nanos;
   private volatile Sample last;
 
   /** The database had this time at some moment between two monotonic times. */
-  private record Sample(Instant time, long before, long after) {}
+  private record Sample(Instant time, long before, long after) {
+    Instant earliestAt(long nanos) {
+      return time.plusNanos(nanos - after);
+    }
 
-  /** A query for the time of the database. */
-  public interface TimeQuery<E extends Exception> {
-    Instant run() throws E;
+    /** Returns the least possible skew of a time that was read between two monotonic times. */
+    Duration skewOf(Instant other, long from, long to) {
+      Duration behind = Duration.between(other, earliestAt(from));
+      Duration ahead = Duration.between(time.plusNanos(to - before), other);
+      return Collections.max(List.of(behind, ahead, Duration.ZERO));
+    }
   }
 
   /** For the container. */
@@ -55,10 +71,19 @@ public class ExpiryClock {
   }
 
   /** Learns the time of the database. Until the first call, the clocks do not agree. */
-  public <E extends Exception> void synchronize(TimeQuery<E> query) throws E {
-    long before = nanos.getAsLong();
-    Instant time = query.run();
-    last = new Sample(time, before, nanos.getAsLong());
+  public void synchronize(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      long before = nanos.getAsLong();
+      try (ResultSet row = statement.executeQuery(TIME)) {
+        row.next();
+        learn(Instant.ofEpochMilli(row.getLong(1)), before);
+      }
+    }
+  }
+
+  /** Records a time that the database has had between a monotonic time and now. */
+  void learn(Instant database, long before) {
+    last = new Sample(database, before, nanos.getAsLong());
   }
 
   public ClockReading read() {
@@ -71,11 +96,19 @@ public class ExpiryClock {
     if (sample == null) {
       return new ClockReading(now, now, false);
     }
-    Instant earliest = sample.time().plusNanos(before - sample.after());
-    Instant latest = sample.time().plusNanos(after - sample.before());
-    return system.isBefore(earliest.minus(MAX_SKEW)) || system.isAfter(latest.plus(MAX_SKEW))
-        ? new ClockReading(now, earliest.truncatedTo(ChronoUnit.MILLIS), false)
+    return sample.skewOf(system, before, after).compareTo(MAX_SKEW) > 0
+        ? new ClockReading(now, sample.earliestAt(before).truncatedTo(ChronoUnit.MILLIS), false)
         : new ClockReading(now, now, true);
+  }
+
+  /**
+   * Returns by how much the node's clock differs from the database's, with the changes of a test.
+   * Requires an earlier {@link #synchronize}.
+   */
+  public Duration skew() {
+    long before = nanos.getAsLong();
+    Instant now = node.instant();
+    return last.skewOf(now, before, nanos.getAsLong());
   }
 
   /** See {@link ClockReading#deletionTime}. */

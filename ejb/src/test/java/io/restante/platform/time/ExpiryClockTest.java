@@ -25,7 +25,7 @@ class ExpiryClockTest {
 
   @Test
   void stepAndCorrectionCountWithoutAnotherQuery() {
-    clock.synchronize(() -> right);
+    clock.learn(right, nanos);
     pass(Duration.ofHours(1));
     assertThat(clock.deletionTime()).isEqualTo(right);
 
@@ -45,13 +45,10 @@ class ExpiryClockTest {
 
   @Test
   void slowQueryIsNoSkew() {
-    clock.synchronize(
-        () -> {
-          pass(Duration.ofSeconds(5));
-          Instant answer = right;
-          pass(Duration.ofSeconds(5));
-          return answer;
-        });
+    long before = nanos;
+    Instant answer = right.plusSeconds(5);
+    pass(Duration.ofSeconds(10));
+    clock.learn(answer, before);
 
     assertThat(clock.read().agrees()).isTrue();
   }
@@ -59,9 +56,10 @@ class ExpiryClockTest {
   @Test
   void clockForTestsIsExempt() {
     ExpiryClock adjusted = new ExpiryClock(() -> right.plus(STEP), time -> right, () -> nanos);
-    adjusted.synchronize(() -> right);
+    adjusted.learn(right, nanos);
 
     assertThat(adjusted.deletionTime()).isEqualTo(right.plus(STEP));
+    assertThat(adjusted.skew()).isEqualTo(STEP);
   }
 
   private Instant node() {
