@@ -81,7 +81,7 @@ public class DatabaseWatch {
       LOG.errorf(
           "The clocks of this node and the database differ by %d s. The node deletes nothing"
               + " because of its age until they agree. Correct NTP on both.",
-          Duration.between(time.database(), time.now()).toSeconds());
+          Duration.between(time.database(), time.node()).toSeconds());
     } else if (!clocksAgreed && time.agrees()) {
       LOG.info("The clocks of this node and the database agree again.");
     }

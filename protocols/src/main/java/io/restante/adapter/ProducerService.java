@@ -133,7 +133,7 @@ class ProducerService {
         InboundMessage.of(
             target,
             sent,
-            expiryClock.laterTime(),
+            expiryClock.read(),
             new InboundMessage.Sender(caller, publisher, targets));
     if (item.message() != null) {
       return TransactedOperation.ofQueue(

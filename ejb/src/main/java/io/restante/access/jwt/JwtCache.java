@@ -6,6 +6,7 @@ import io.restante.access.jwt.JwtVerifier.TrustAnchors;
 import io.restante.platform.change.ChangeListener;
 import io.restante.platform.change.ChangeNotifier;
 import io.restante.platform.job.MaintenanceTask;
+import io.restante.platform.time.ForExpiry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -45,7 +46,7 @@ public class JwtCache {
   protected JwtCache() {}
 
   @Inject
-  JwtCache(JwtVerifier verifier, ChangeNotifier notifier, Clock clock) {
+  JwtCache(JwtVerifier verifier, ChangeNotifier notifier, @ForExpiry Clock clock) {
     this.verifier = verifier;
     this.notifier = notifier;
     this.clock = clock;

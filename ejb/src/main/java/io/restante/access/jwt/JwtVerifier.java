@@ -4,6 +4,7 @@ import io.restante.access.DeviceSubjects;
 import io.restante.error.RestanteException;
 import io.restante.platform.config.LiveConfig;
 import io.restante.platform.config.SettingsReader;
+import io.restante.platform.time.ForExpiry;
 import io.restante.platform.time.Ticker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -60,7 +61,7 @@ public class JwtVerifier {
   protected JwtVerifier() {}
 
   @Inject
-  public JwtVerifier(SettingsReader settings, Clock clock, Ticker ticker) {
+  public JwtVerifier(SettingsReader settings, @ForExpiry Clock clock, Ticker ticker) {
     this(settings, clock, ticker::nanos);
   }
 

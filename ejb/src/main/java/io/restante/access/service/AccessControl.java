@@ -16,6 +16,7 @@ import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.job.RetrySignals;
+import io.restante.platform.time.ForExpiry;
 import jakarta.ejb.EJBException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -63,7 +64,7 @@ public class AccessControl {
   @Inject private RequestRateLimiter limits;
   @Inject private JwtCache jwts;
   @Inject private RetrySignals retries;
-  @Inject private Clock clock;
+  @Inject @ForExpiry private Clock clock;
 
   private final AtomicLong changes = new AtomicLong();
 

@@ -6,6 +6,7 @@ import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeTracker;
+import io.restante.platform.time.ForExpiry;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +32,7 @@ public class ScrapeAccess {
   @Inject private TokenAuthenticator authenticator;
   @Inject private AccessControl access;
   @Inject private ChangeTracker tracker;
-  @Inject private Clock clock;
+  @Inject @ForExpiry private Clock clock;
 
   private Cache<TokenHash, PassedCheck> passed;
 

@@ -5,19 +5,20 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.inbox.InboxClaim;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.time.ClockReading;
 import io.restante.platform.time.Deadline;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -42,7 +43,7 @@ final class ClaimTransaction implements Synchronization {
   private final Deadline waitEnd;
   private final ClaimConnections connections;
   private final ReservationStore store;
-  private final Clock clock;
+  private final Supplier<ClockReading> clock;
   private final List<MessageKey> completed = new ArrayList<>();
   private Connection connection;
   private PreparedCommit commit;
@@ -55,7 +56,7 @@ final class ClaimTransaction implements Synchronization {
       Deadline waitEnd,
       ClaimConnections connections,
       ReservationStore store,
-      Clock clock) {
+      Supplier<ClockReading> clock) {
     this.decision = decision;
     this.waitEnd = waitEnd;
     this.connections = connections;
@@ -115,7 +116,7 @@ final class ClaimTransaction implements Synchronization {
       }
       for (; reserved < completed.size(); reserved++) {
         store.reserve(connection, commit, reserved, completed.get(reserved));
-        commit.requireRecent(clock.instant());
+        commit.requireRecent(clock.get().now());
       }
       connection.commit();
     } catch (SQLException failure) {
@@ -147,7 +148,7 @@ final class ClaimTransaction implements Synchronization {
   private void end(CompletableFuture<Boolean> outcome) throws SQLException {
     List<MessageKey> messages = completed.subList(0, reserved);
     if (outcome.copy().orTimeout(OUTCOME_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join()) {
-      store.finish(connection, commit.id(), messages, clock.instant());
+      store.finish(connection, commit.id(), messages, clock.get().laterTime());
     } else {
       // A reservation that has failed halfway must not commit with its removal.
       connection.rollback();

@@ -6,12 +6,12 @@ import io.restante.error.RestanteException;
 import io.restante.inbox.InboxClaim;
 import io.restante.platform.config.WarningOnce;
 import io.restante.platform.time.Deadline;
+import io.restante.platform.time.ExpiryClock;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +34,7 @@ class DatasourceClaims {
   @Inject private InboxDomains domains;
   @Inject private OutsideTransaction outside;
   @Inject private DeferredCommands deferred;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock clock;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry registry;
@@ -62,7 +62,7 @@ class DatasourceClaims {
       }
     } else if (decision.isPresent()) {
       ClaimTransaction claims =
-          new ClaimTransaction(decision.get(), waitEnd, connections, store, clock);
+          new ClaimTransaction(decision.get(), waitEnd, connections, store, clock::read);
       registry.registerInterposedSynchronization(claims);
       // WildFly drops a synchronization without a word if the transaction was marked before.
       if (!isActive()) {

@@ -41,7 +41,7 @@ public class InboxTransaction {
    * After a crash, both are stored or neither.
    */
   public InboxFailure fail(InboxScope scope, InboxMessage message, String error, int maxAttempts) {
-    Instant now = clock.instant();
+    Instant now = expiryClock.laterTime();
     InboxStore.State state = store.fail(scope, message, now, error, maxAttempts);
     if (state.reservedBy() != null) {
       if (isCommittedOrReopen(state.reservedBy(), new MessageKey(scope, message.id()))) {
@@ -56,7 +56,7 @@ public class InboxTransaction {
       return new InboxFailure.Retry(state.attempts());
     }
     if (state.deadAt().equals(now)) {
-      outbox.insert(List.of(InboxReference.of(scope, message.id(), state).intent(now)));
+      outbox.insert(List.of(InboxReference.of(scope, message.id(), state).intent(clock.instant())));
     }
     return new InboxFailure.NowDead(state.attempts());
   }

@@ -14,6 +14,7 @@ import io.restante.mailbox.store.MailboxSpace;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.time.ForExpiry;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -62,7 +63,7 @@ public class SenderList {
   @Inject private EnvelopeReader reader;
   @Inject private AccessControl access;
   @Inject private CursorCodec cursors;
-  @Inject private Clock clock;
+  @Inject @ForExpiry private Clock clock;
 
   /** The parameters of a page. Each text may be null. */
   public record Query(String sender, String sort, String cursor, int limit) {}

@@ -9,6 +9,7 @@ import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.time.ForExpiry;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -43,7 +44,7 @@ public class EnvelopeReader {
   @Inject private EnvelopeCommands commands;
   @Inject private EnvelopePages pages;
   @Inject private PendingEnvelopeStore pending;
-  @Inject private Clock clock;
+  @Inject @ForExpiry private Clock clock;
 
   /**
    * Checks a receiver, and returns its page. A second lookup must happen within this bean, because

@@ -394,7 +394,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
                 null,
                 limit,
                 PageByteLimit.DRAIN.limit() / limit),
-            now());
+            time().expiryTime());
   }
 
   /**

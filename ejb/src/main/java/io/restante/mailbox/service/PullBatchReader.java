@@ -8,6 +8,7 @@ import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.time.ForExpiry;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -46,7 +47,7 @@ public class PullBatchReader {
 
   @PersistenceContext private EntityManager entities;
   @Inject private PendingEnvelopeStore pending;
-  @Inject private Clock clock;
+  @Inject @ForExpiry private Clock clock;
 
   /**
    * One read of a mailbox.

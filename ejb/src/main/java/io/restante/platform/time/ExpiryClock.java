@@ -3,6 +3,7 @@ package io.restante.platform.time;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -20,8 +21,13 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Gives the time to all code that deletes because of age, or that starts a time to live. A deletion
- * cannot be undone, so it needs two clocks that agree: those of the node and of the database.
+ * Gives the application its time, from two clocks: those of the node and of the database. A
+ * deletion by age cannot be undone, so it needs clocks that agree.
+ *
+ * <p>Leases, delays and outbox events go on while the clocks differ, and their stored times outlast
+ * the difference. So the node then works by the clock that has not stepped. If the clocks have
+ * never agreed, it works by the earlier one: a lease that ends too early only causes a redelivery,
+ * but one that ends too late stops its message.
  *
  * <p>The database's time is that of the last query, plus the monotonic time since then. So a
  * reading costs no statement, and yet sees a step of the node's clock at once.
@@ -42,7 +48,10 @@ public class ExpiryClock {
   private LongSupplier nanos;
   private volatile Sample last;
 
-  /** The database had this time at some moment between two monotonic times. */
+  /** The node's time at the last comparison at which the clocks agreed, or null. */
+  private volatile Sample agreed;
+
+  /** A clock had this time at some moment between two monotonic times. */
   private record Sample(Instant time, long before, long after) {
     Instant earliestAt(long nanos) {
       return time.plusNanos(nanos - after);
@@ -83,7 +92,13 @@ public class ExpiryClock {
 
   /** Records a time that the database has had between a monotonic time and now. */
   void learn(Instant database, long before) {
-    last = new Sample(database, before, nanos.getAsLong());
+    Instant system = unadjusted.apply(node.instant());
+    long after = nanos.getAsLong();
+    Sample sample = new Sample(database, before, after);
+    if (sample.skewOf(system, before, after).compareTo(MAX_SKEW) <= 0) {
+      agreed = new Sample(system, before, after);
+    }
+    last = sample;
   }
 
   public ClockReading read() {
@@ -94,11 +109,33 @@ public class ExpiryClock {
     Instant system = unadjusted.apply(now);
     long after = nanos.getAsLong();
     if (sample == null) {
-      return new ClockReading(now, now, false);
+      return new ClockReading(now, now, now, false);
     }
-    return sample.skewOf(system, before, after).compareTo(MAX_SKEW) > 0
-        ? new ClockReading(now, sample.earliestAt(before).truncatedTo(ChronoUnit.MILLIS), false)
-        : new ClockReading(now, now, true);
+    if (sample.skewOf(system, before, after).compareTo(MAX_SKEW) <= 0) {
+      return ClockReading.agreed(now);
+    }
+    Instant database = sample.earliestAt(before).truncatedTo(ChronoUnit.MILLIS);
+    Sample steady = agreed;
+    boolean followsDatabase =
+        steady == null
+            ? database.isBefore(system)
+            : steady.skewOf(database, before, after).compareTo(steady.skewOf(system, before, after))
+                < 0;
+    return new ClockReading(followsDatabase ? database : now, now, database, false);
+  }
+
+  /** Returns the clock of the application, which shows {@link ClockReading#now}. */
+  @Produces
+  public Clock clock() {
+    InstantSource source = () -> read().now();
+    return source.withZone(ZoneOffset.UTC);
+  }
+
+  @Produces
+  @ForExpiry
+  Clock clockForExpiry() {
+    InstantSource source = () -> read().expiryTime();
+    return source.withZone(ZoneOffset.UTC);
   }
 
   /**
@@ -119,12 +156,6 @@ public class ExpiryClock {
   /** See {@link ClockReading#laterTime}. */
   public Instant laterTime() {
     return read().laterTime();
-  }
-
-  /** Returns a clock that shows {@link #laterTime}. */
-  public Clock laterClock() {
-    InstantSource later = this::laterTime;
-    return later.withZone(ZoneOffset.UTC);
   }
 
   /**

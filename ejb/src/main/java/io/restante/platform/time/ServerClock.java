@@ -2,7 +2,6 @@ package io.restante.platform.time;
 
 import io.restante.platform.config.SettingsReader;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -11,7 +10,8 @@ import java.time.ZoneId;
 import java.util.function.UnaryOperator;
 
 /**
- * Provides the clock of the application: in UTC and whole milliseconds, like the database.
+ * Provides the clock of this node: in UTC and whole milliseconds, like the database. {@link
+ * ExpiryClock} derives the time of the application from it.
  *
  * <p>With {@code restante.clock.adjustable=true}, for tests only, system properties change the
  * clock while the server runs. {@code restante.clock.offset-millis} is added to the time. While
@@ -32,7 +32,6 @@ public class ServerClock {
         settings.flag("restante.clock.adjustable", false) ? new AdjustableClock(SYSTEM) : SYSTEM;
   }
 
-  @Produces
   public Clock clock() {
     return clock;
   }

@@ -20,6 +20,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Ids;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
@@ -47,7 +48,6 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +80,7 @@ public class MessageAdministration {
   @Inject private RedriveToSourceFactory returns;
   @Inject private ProtectedContent protectedContent;
   @Inject private AuditTrail audit;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock clock;
 
   /** Returns a message, and the reason why it cannot be leased. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -275,7 +275,7 @@ public class MessageAdministration {
     if (message.state() != MessageState.READY) {
       return LeaseObstacle.find(message, queue.policy(), queue.counters());
     }
-    if (message.isExpired(clock.instant())) {
+    if (message.isExpired(clock.read().expiryTime())) {
       return LeaseObstacle.of(LeaseObstacle.Obstacle.OVERDUE);
     }
     if (queue.inconsistent()) {
@@ -322,7 +322,7 @@ public class MessageAdministration {
     return policy.maxLeasesPerSecond() == null
         ? null
         : new LeaseRateLimiter(policy, store.counters(queueId))
-            .blockedUntil(clock.instant())
+            .blockedUntil(clock.read().now())
             .map(until -> LeaseObstacle.overLimit("maxLeasesPerSecond", until))
             .orElse(null);
   }

@@ -81,19 +81,18 @@ final class TransactedQueueWrites {
         || (!sends.isEmpty() && !MessageIndex.isInArrivalOrder(snapshot.policy()))) {
       return false;
     }
-    lacksGate = snapshot.gateVersion() == null;
-    return !lacksGate
-        && acks.stream().allMatch(ack -> ack.queue().incarnation().equals(snapshot.incarnation()))
-        && (sends.isEmpty() || send(snapshot));
-  }
-
-  private boolean send(QueueStateSnapshot snapshot) {
     ClockReading time = parts.clock().read();
-    // Another node would count the default time to live from the wrong time in the row.
+    // Another node would count a time to live or a retention from the time in the row.
     if (!time.agrees()) {
       return false;
     }
-    Instant now = time.now().truncatedTo(ChronoUnit.MILLIS);
+    lacksGate = snapshot.gateVersion() == null;
+    return !lacksGate
+        && acks.stream().allMatch(ack -> ack.queue().incarnation().equals(snapshot.incarnation()))
+        && (sends.isEmpty() || send(snapshot, time.now().truncatedTo(ChronoUnit.MILLIS)));
+  }
+
+  private boolean send(QueueStateSnapshot snapshot, Instant now) {
     List<IntakeRow> rows = new ArrayList<>();
     MessageVolume amount = MessageVolume.NONE;
     for (DeferredQueueWrite.Send send : sends) {

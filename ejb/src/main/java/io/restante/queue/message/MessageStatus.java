@@ -140,8 +140,13 @@ public record MessageStatus(
 
   /** Returns the same version, as a message that waits until a time. */
   MessageStatus scheduledAt(Instant when) {
+    return at(MessageState.SCHEDULED, when);
+  }
+
+  /** Returns the same version with another state and time. */
+  MessageStatus at(MessageState other, Instant when) {
     return new MessageStatus(
-        MessageState.SCHEDULED,
+        other,
         version,
         generation,
         attempts,

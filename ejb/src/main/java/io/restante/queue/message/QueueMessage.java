@@ -185,6 +185,13 @@ public record QueueMessage(
     return status.time();
   }
 
+  /** Returns the message with a later time, if it was finished before. This is no transition. */
+  public QueueMessage finishedNotBefore(Instant time) {
+    return state().isTerminal() && finishedAt().isBefore(time)
+        ? with(status.at(state(), time))
+        : this;
+  }
+
   /** Returns true if the message is ready or scheduled. */
   public boolean isWaiting() {
     return state() == MessageState.READY || state() == MessageState.SCHEDULED;

@@ -14,6 +14,8 @@ import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.selector.Selector;
 import io.restante.error.NotFoundException;
+import io.restante.platform.time.ClockReading;
+import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
@@ -31,8 +33,6 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ public class QueueBrowsers {
   @Inject private MessageHeadReader heads;
   @Inject private MessageEncryption encryption;
   @Inject private AuditTrail audit;
-  @Inject private Clock clock;
+  @Inject private ExpiryClock clock;
 
   /**
    * An open browser.
@@ -80,7 +80,7 @@ public class QueueBrowsers {
   public Browser open(Caller caller, QueueAddress address, Selector selector) {
     access.require(caller, Capability.QUEUE_READ, address);
     QueueEntry queue = directory.requireCurrent(address);
-    if (intake.backlog(queue.id(), clock.instant()).isPresent()) {
+    if (intake.backlog(queue.id(), clock.read().now()).isPresent()) {
       // The messages that applications have committed have no sequence before a command takes them
       // in.
       transaction.runWithCaller(new QueueChangeCommand<>(queue, LockedQueue::now));
@@ -119,9 +119,9 @@ public class QueueBrowsers {
   private MessageListStore.SearchResult matches(Browser browser, long after, Protection hidden) {
     MessageListStore.SearchResult found =
         lists.unfinishedUpTo(browser.queue().id(), after, browser.last(), PAGE_SIZE);
-    Instant now = clock.instant();
+    ClockReading time = clock.read();
     List<QueueMessage> ready =
-        found.messages().stream().filter(message -> isReady(message, now)).toList();
+        found.messages().stream().filter(message -> isReady(message, time)).toList();
     if (browser.selector() == null) {
       return new MessageListStore.SearchResult(ready, found.end(), false);
     }
@@ -137,10 +137,10 @@ public class QueueBrowsers {
   }
 
   /** A message whose delay is over is ready, even if no command has changed its row yet. */
-  private static boolean isReady(QueueMessage message, Instant now) {
-    return !message.isExpired(now)
+  private static boolean isReady(QueueMessage message, ClockReading time) {
+    return !message.isExpired(time.expiryTime())
         && (message.state() == MessageState.READY
-            || (message.state() == MessageState.SCHEDULED && message.isDue(now)));
+            || (message.state() == MessageState.SCHEDULED && message.isDue(time.now())));
   }
 
   /** Checks the grants after the read of the bodies, which may have waited. */

@@ -34,7 +34,7 @@ public final class DueTransitions {
   /** How long consumers wait before they look again at a due message that is busy. */
   private static final Duration BUSY_RETRY_DELAY = Duration.ofMillis(250);
 
-  /** The same while the clocks differ. The first timer then stays due. */
+  /** The same while the clocks differ, because nothing announces the end of a withholding. */
   private static final Duration WRONG_CLOCK_RETRY_DELAY = Duration.ofSeconds(1);
 
   private final TransitionRecorder recorder;
@@ -46,6 +46,7 @@ public final class DueTransitions {
   private final LeasedMessageLocks leased;
   private final LastValueIndex replacements;
   private final Instant now;
+  private final Instant expiryTime;
   private final boolean mayExpire;
   private final Executor afterCommit;
   private boolean hasBusyDue;
@@ -62,6 +63,7 @@ public final class DueTransitions {
     this.leased = shared.leased();
     this.replacements = shared.replacements();
     this.now = shared.now();
+    this.expiryTime = shared.time().expiryTime();
     this.mayExpire = shared.time().agrees();
     this.afterCommit = shared.afterCommit();
   }
@@ -172,7 +174,7 @@ public final class DueTransitions {
     Duration delay = mayExpire ? Duration.ZERO : WRONG_CLOCK_RETRY_DELAY;
     Instant soonest = now.plus(hasBusyDue ? BUSY_RETRY_DELAY : delay);
     return Stream.concat(
-            Stream.ofNullable(starts.isDue(now) ? soonest : starts.firstTimer()),
+            Stream.ofNullable(starts.isDue(expiryTime) ? soonest : starts.firstTimer()),
             rate.blockedUntil(now).stream())
         .min(Comparator.naturalOrder());
   }

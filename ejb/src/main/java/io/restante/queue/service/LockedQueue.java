@@ -2,6 +2,7 @@ package io.restante.queue.service;
 
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.platform.time.ClockReading;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.message.LeaseRateLimiter;
 import io.restante.queue.message.QueueCounterRow;
@@ -32,7 +33,7 @@ public final class LockedQueue {
   private final Queue queue;
   private final QueueStores stores;
   private final MessageChangeSet changes;
-  private final Instant now;
+  private final ClockReading time;
   private final TransitionRecorder recorder;
   private final LeaseRateLimiter rate;
   private final QueueLeases leases;
@@ -49,7 +50,7 @@ public final class LockedQueue {
     this.queue = locked.queue();
     this.stores = shared.stores();
     this.changes = shared.changes();
-    this.now = shared.now();
+    this.time = shared.time();
     this.recorder = new TransitionRecorder(entry, locked, remembered, shared);
     this.rate = new LeaseRateLimiter(recorder.policy(), recorder.counters());
     this.leases = new QueueLeases(recorder, rate, shared);
@@ -95,7 +96,11 @@ public final class LockedQueue {
   }
 
   public Instant now() {
-    return now;
+    return time.now();
+  }
+
+  ClockReading time() {
+    return time;
   }
 
   Instant createdAt() {

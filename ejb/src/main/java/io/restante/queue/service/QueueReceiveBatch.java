@@ -135,7 +135,7 @@ final class QueueReceiveBatch {
       if (message == null) {
         break;
       }
-      if (message.isExpired(queue.now())) {
+      if (message.isExpired(queue.time().expiryTime())) {
         if (!passExpired(message)) {
           break;
         }

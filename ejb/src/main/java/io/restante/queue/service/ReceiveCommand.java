@@ -216,7 +216,9 @@ public record ReceiveCommand(
       return new Received(current, page, nextDue, locked.counters().arrivals(), limit, isDrained);
     }
     if (earlier.isEmpty()) {
-      key().map(key -> stored(key, page, locked.now())).ifPresent(queues.storedReceives()::add);
+      key()
+          .map(key -> stored(key, page, locked.time().laterTime()))
+          .ifPresent(queues.storedReceives()::add);
     }
     return new Received(current, page, null, 0, limit, isDrained);
   }

@@ -76,7 +76,8 @@ final class SelectorReceive {
       QueueMessage message = changes.find(key).orElse(null);
       if (message == null || message.shown().state().isTerminal()) {
         gone.add(key.sequence());
-      } else if (message.state() == MessageState.READY && !message.isExpired(queue.now())) {
+      } else if (message.state() == MessageState.READY
+          && !message.isExpired(queue.time().expiryTime())) {
         ready.add(message);
       }
     }

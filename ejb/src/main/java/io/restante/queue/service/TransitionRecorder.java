@@ -113,10 +113,12 @@ final class TransitionRecorder {
   }
 
   /** Records a changed message. A new dead letter also gets a reference in the broker. */
-  QueueMessage change(QueueMessage before, QueueMessage after) {
-    if (before.version().equals(after.version())) {
-      return after;
+  QueueMessage change(QueueMessage before, QueueMessage changed) {
+    if (before.version().equals(changed.version())) {
+      return changed;
     }
+    // The id of a finished message deduplicates for a time, which neither clock may cut.
+    QueueMessage after = time.agrees() ? changed : changed.finishedNotBefore(time.laterTime());
     changes.change(after);
     counters.count(before.state(), after.state());
     if (before.state().isParked() && !after.state().isParked()) {

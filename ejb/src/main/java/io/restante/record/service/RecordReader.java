@@ -2,6 +2,7 @@ package io.restante.record.service;
 
 import io.restante.engine.resource.NameRange;
 import io.restante.platform.time.ExpiryClock;
+import io.restante.platform.time.ForExpiry;
 import io.restante.record.CollectionAddress;
 import io.restante.record.StoredRecord;
 import io.restante.record.store.CollectionRow;
@@ -27,7 +28,7 @@ public class RecordReader {
   @Inject private CollectionStore collections;
   @Inject private RecordStore records;
   @Inject private RecordEncryption encryption;
-  @Inject private Clock clock;
+  @Inject @ForExpiry private Clock clock;
   @Inject private ExpiryClock expiryClock;
 
   /** Returns a record, unless it has expired. */

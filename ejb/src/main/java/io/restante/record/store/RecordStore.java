@@ -5,6 +5,7 @@ import io.restante.engine.resource.NameRange;
 import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.time.ForExpiry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -80,7 +81,7 @@ public class RecordStore {
               "value");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private Clock clock;
+  @Inject @ForExpiry private Clock clock;
 
   /** A record with its encrypted value. */
   public record WithValue(RecordRow row, EncryptedBody value) {}

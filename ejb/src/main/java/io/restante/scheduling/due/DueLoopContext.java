@@ -8,6 +8,7 @@ import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.time.ServerClock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,8 @@ class DueLoopContext {
   @Inject private DueRows rows;
   @Inject private CommandBus bus;
   @Inject private CommandTransaction transaction;
-  @Inject private ServerClock clock;
+  @Inject private Clock clock;
+  @Inject private ServerClock ownClock;
   @Inject private DispatchGate gate;
 
   DueRows rows() {
@@ -38,7 +40,7 @@ class DueLoopContext {
   }
 
   Instant now() {
-    return clock.clock().instant();
+    return clock.instant();
   }
 
   /** Returns false if the installation is paused or restored. */
@@ -61,17 +63,19 @@ class DueLoopContext {
 
   /** Returns false if this node would send too early, or would skip occurrences as late. */
   boolean hasRightClock() {
-    if (clock.isAdjustable()) {
+    if (ownClock.isAdjustable()) {
       return true;
     }
-    Instant earliest = now().minus(MAX_CLOCK_SKEW);
+    Clock own = ownClock.clock();
+    Instant earliest = own.instant().minus(MAX_CLOCK_SKEW);
     Instant database = rows.now();
-    boolean isRight = !database.isBefore(earliest) && !database.isAfter(now().plus(MAX_CLOCK_SKEW));
+    boolean isRight =
+        !database.isBefore(earliest) && !database.isAfter(own.instant().plus(MAX_CLOCK_SKEW));
     if (wasRight.getAndSet(isRight) && !isRight) {
       LOG.errorf(
           "The clock of this node differs from that of the database by %d s. The node leaves"
               + " schedules and deadlines to other nodes until the clocks agree.",
-          Duration.between(database, now()).toSeconds());
+          Duration.between(database, own.instant()).toSeconds());
     }
     return isRight;
   }

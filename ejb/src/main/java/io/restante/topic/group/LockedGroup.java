@@ -4,7 +4,6 @@ import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.engine.failure.FailureChanges;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.platform.time.ClockReading;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.MessageState;
 import io.restante.queue.RetryJitter;
@@ -44,10 +43,6 @@ public final class LockedGroup {
   private final StoredGroup stored;
   private final GroupSettings settings;
   private final Instant now;
-
-  /** The due time of an event that is ready now. A clock that is ahead must not hold it back. */
-  private final Instant readyAt;
-
   private final GroupWorkingSet events;
   private final StrictKeyOrder order;
   private final EventFilterEvaluator selection;
@@ -64,13 +59,12 @@ public final class LockedGroup {
   private long parkedEvents;
   private boolean modified;
 
-  LockedGroup(GroupStores stores, StoredGroup stored, FailureChanges failures, ClockReading time) {
+  LockedGroup(GroupStores stores, StoredGroup stored, FailureChanges failures, Instant now) {
     this.failures = failures;
     this.stores = stores;
     this.stored = stored;
     this.settings = stored.group().settings();
-    this.now = time.now();
-    this.readyAt = time.earlierTime();
+    this.now = now;
     this.events = new GroupWorkingSet(stored.progress(), now);
     this.selection =
         new EventFilterEvaluator(settings.filter(), stores.events(), stores.encryption());
@@ -228,7 +222,7 @@ public final class LockedGroup {
         yield MessageState.LEASED;
       }
       case RELEASE -> {
-        change(event.release(readyAt));
+        change(event.release(now));
         notifyConsumers();
         yield MessageState.READY;
       }
@@ -364,9 +358,9 @@ public final class LockedGroup {
   private void redrive(DeadEvent redriven, StoredEvent event) {
     UnfinishedEvent held = events.find(event.position());
     if (held == null) {
-      add(row(event, 0).redrive(redriven, readyAt));
+      add(row(event, 0).redrive(redriven, now));
     } else {
-      change(held.redrive(redriven, readyAt));
+      change(held.redrive(redriven, now));
     }
     events.park(redriven);
     notifyConsumers();
@@ -393,7 +387,7 @@ public final class LockedGroup {
   /** Makes an event available that has waited for its key. */
   private void makeReady(UnfinishedEvent waiting) {
     events.track(UnfinishedEventRange.of(waiting));
-    change(waiting.ready(readyAt));
+    change(waiting.ready(now));
     notifyConsumers();
   }
 
@@ -458,7 +452,7 @@ public final class LockedGroup {
 
   private UnfinishedEvent row(StoredEvent event, long number) {
     return UnfinishedEvent.create(
-        new UnfinishedEvent.Key(id(), event.position()), order.keyOf(event), number, readyAt);
+        new UnfinishedEvent.Key(id(), event.position()), order.keyOf(event), number, now);
   }
 
   private UnfinishedEvent add(UnfinishedEvent event) {

@@ -83,7 +83,7 @@ public final class LockedGroups implements UnitOfWorkParticipant {
     locked.forEach(
         group ->
             groups.put(
-                group.progress().groupId(), new LockedGroup(stores, group, failures, work.time())));
+                group.progress().groupId(), new LockedGroup(stores, group, failures, work.now())));
     track(expectedEvents);
     storedReceives.read();
   }

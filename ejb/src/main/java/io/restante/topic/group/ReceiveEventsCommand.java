@@ -133,7 +133,9 @@ record ReceiveEventsCommand(
     EventReceive.Page page =
         new EventReceive(groups, locked, holder, new PageLimit(request, memory)).run();
     if (!page.leased().isEmpty()) {
-      key().map(key -> stored(key, page, locked.now())).ifPresent(groups.storedReceives()::add);
+      key()
+          .map(key -> stored(key, page, work.time().laterTime()))
+          .ifPresent(groups.storedReceives()::add);
     }
     return received(groups, locked, page);
   }

@@ -8,13 +8,12 @@ import io.restante.engine.prepared.PreparedCommit;
 import io.restante.inbox.InboxClaim;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
+import io.restante.platform.time.ClockReading;
 import io.restante.platform.time.Deadline;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +65,7 @@ class ClaimTransactionTest {
             Deadline.in(Duration.ZERO),
             connections,
             store,
-            Clock.fixed(DECIDED.plus(age), ZoneOffset.UTC));
+            () -> ClockReading.agreed(DECIDED.plus(age)));
     claims.claim(MESSAGE, connection -> new InboxClaim.Claimed(1));
     claims.complete(MESSAGE);
     return claims;

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExpiryClockTest {
   private static final Duration STEP = Duration.ofDays(8);
@@ -41,6 +43,56 @@ class ExpiryClockTest {
 
     error = Duration.ofSeconds(2);
     assertThat(clock.requireAgreedTime()).isEqualTo(node());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, -8})
+  void nodeWhoseClockHasSteppedWorksByTheDatabase(int days) {
+    clock.learn(right, nanos);
+
+    error = Duration.ofDays(days);
+    assertThat(clock.clock().instant()).isEqualTo(right);
+    pass(Duration.ofHours(1));
+    clock.learn(right, nanos);
+
+    assertThat(clock.clock().instant()).isEqualTo(right);
+    assertThat(clock.clockForExpiry().instant()).isEqualTo(days > 0 ? node() : right);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, -8})
+  void nodeIgnoresAStepOfTheDatabase(int days) {
+    clock.learn(right, nanos);
+    pass(Duration.ofHours(1));
+
+    clock.learn(right.plus(Duration.ofDays(days)), nanos);
+
+    assertThat(clock.clock().instant()).isEqualTo(right);
+    assertThat(clock.clockForExpiry().instant()).isEqualTo(right);
+    assertThat(clock.deletionTime()).isEqualTo(Instant.EPOCH);
+  }
+
+  @Test
+  void nodeThatStartsWithADifferenceWorksByTheEarlierClock() {
+    error = STEP;
+    clock.learn(right, nanos);
+    assertThat(clock.clock().instant()).isEqualTo(right);
+    assertThat(clock.clockForExpiry().instant()).isEqualTo(node());
+
+    error = STEP.negated();
+    assertThat(clock.clock().instant()).isEqualTo(node());
+    assertThat(clock.laterTime()).isEqualTo(right);
+  }
+
+  @Test
+  void stepOfBothClocksCountsFromTheNextComparison() {
+    clock.learn(right, nanos);
+    error = STEP;
+    clock.learn(node(), nanos);
+    assertThat(clock.read()).isEqualTo(ClockReading.agreed(node()));
+
+    error = STEP.multipliedBy(2);
+    assertThat(clock.clock().instant()).isEqualTo(right.plus(STEP));
   }
 
   @Test

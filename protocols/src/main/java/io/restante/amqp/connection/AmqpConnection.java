@@ -112,7 +112,7 @@ public final class AmqpConnection implements PeerConnection {
     this.input = new FrameInput(memory);
     this.login = new SaslLogin(nodeServices.logins(), nodeServices.shared(), address);
     this.links = new ConnectionLinks(this);
-    this.openedAt = nodeServices.shared().clock().instant();
+    this.openedAt = nodeServices.shared().time().get().now();
     this.begun = now();
     this.stallDetector = new StallDetector(memory, nodeServices.shared(), begun);
     this.accessChecked = begun;

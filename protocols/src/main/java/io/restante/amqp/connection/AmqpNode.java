@@ -129,7 +129,7 @@ public class AmqpNode {
                 rates,
                 metrics,
                 transactions,
-                clock.laterClock(),
+                clock::read,
                 ticker),
             authenticator,
             new ConnectionLimits(config),

@@ -5,6 +5,7 @@ import io.restante.amqp.AmqpConfig;
 import io.restante.amqp.AmqpMetrics;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.platform.config.MemoryBudget;
+import io.restante.platform.time.ClockReading;
 import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.FeedFactory;
 import io.restante.protocol.resource.ResourceAutoCreator;
@@ -12,7 +13,7 @@ import io.restante.protocol.resource.SendTargets;
 import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.SubscriptionRemover;
 import io.restante.protocol.resource.TemporaryResources;
-import java.time.Clock;
+import java.util.function.Supplier;
 
 /**
  * The dependencies that all links of a node share.
@@ -31,5 +32,5 @@ public record LinkServices(
     RequestRateLimiter rates,
     AmqpMetrics metrics,
     MemoryBudget transactionMemory,
-    Clock clock,
+    Supplier<ClockReading> time,
     Ticker ticker) {}

@@ -203,7 +203,7 @@ final class ProducerLink extends IncomingLink {
     return InboundMessage.of(
         named,
         sent,
-        node.clock().instant(),
+        node.time().get(),
         new InboundMessage.Sender(peer.owner(), publisher, node.targets()));
   }
 
@@ -379,7 +379,7 @@ final class ProducerLink extends IncomingLink {
   static boolean isLate(InboundMessage item, RestanteException refusal, PeerConnection peer) {
     return refusal instanceof ValidationFailedException invalid
         && invalid.field().equals("expiresAt")
-        && item.isExpired(peer.shared().clock().instant());
+        && item.isExpired(peer.shared().time().get().laterTime());
   }
 
   private void refuse(Delivery delivery, RestanteException refusal) {

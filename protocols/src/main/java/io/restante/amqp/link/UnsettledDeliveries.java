@@ -214,7 +214,8 @@ final class UnsettledDeliveries {
       // Qpid JMS says this of a message that has expired in its prefetch. A release lets it expire
       // here, too.
       return message.expiresAt != null
-              && !message.expiresAt.isAfter(peer.shared().clock().instant().plus(EXPIRY_TOLERANCE))
+              && !message.expiresAt.isAfter(
+                  peer.shared().time().get().laterTime().plus(EXPIRY_TOLERANCE))
           ? Optional.empty()
           : Optional.of(new DeliverySettlement(token, null, MessageFeed.UNDELIVERABLE, true));
     }

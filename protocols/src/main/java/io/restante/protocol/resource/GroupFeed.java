@@ -81,7 +81,9 @@ final class GroupFeed extends LeasedFeed {
     List<OutboundDelivery> wanted = new ArrayList<>();
     List<OutboundDelivery> surplus = new ArrayList<>();
     for (OutboundDelivery event : page) {
-      (event.isExpired(time.now()) ? expired : wanted.size() < demand.messages() ? wanted : surplus)
+      (event.isExpired(time.expiryTime())
+              ? expired
+              : wanted.size() < demand.messages() ? wanted : surplus)
           .add(event);
     }
     if (wanted.size() == page.size()) {

@@ -16,6 +16,7 @@ import io.restante.identifier.Times;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.platform.config.WarningOnce;
+import io.restante.platform.time.ClockReading;
 import io.restante.protocol.ErrorConditions;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
@@ -55,13 +56,15 @@ public record InboundMessage(
   /**
    * Converts a message. A delayed event becomes a message for the queue in which it waits.
    *
-   * @param now the time of its arrival
+   * @param arrival the time of its arrival
    * @throws io.restante.error.RestanteException if its target cannot take it
    */
-  public static InboundMessage of(Address target, AmqpMessage sent, Instant now, Sender sender) {
+  public static InboundMessage of(
+      Address target, AmqpMessage sent, ClockReading arrival, Sender sender) {
+    Instant now = arrival.laterTime();
     ArtemisProperties artemis = ArtemisProperties.of(sent, target instanceof QueueAddress);
     String id = artemis.id() == null ? id(sent) : artemis.id();
-    Instant notBefore = notBefore(sent, artemis, now);
+    Instant notBefore = notBefore(sent, artemis, arrival.now());
     String to = sent.properties().getTo();
     if (target instanceof QueueAddress queue) {
       return new InboundMessage(

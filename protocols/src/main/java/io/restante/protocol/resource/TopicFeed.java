@@ -145,7 +145,8 @@ final class TopicFeed extends CursorFeed {
                             Long.toString(event.position()),
                             event.position()))
             .toList();
-    List<OutboundDelivery> alive = events.stream().filter(event -> !event.isExpired(now)).toList();
+    List<OutboundDelivery> alive =
+        events.stream().filter(event -> !event.isExpired(time.expiryTime())).toList();
     // The position would pass an event for good that only a wrong clock takes for expired.
     if (alive.size() < events.size() && !time.agrees()) {
       throw ExpiryClock.clocksDiffer();

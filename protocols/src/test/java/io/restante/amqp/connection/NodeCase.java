@@ -22,6 +22,7 @@ import io.restante.error.RestanteException;
 import io.restante.platform.config.MemoryBudget;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.metrics.MeterFactory;
+import io.restante.platform.time.ClockReading;
 import io.restante.protocol.resource.Commands;
 import io.restante.protocol.resource.FakeQueue;
 import io.restante.protocol.resource.FakeServices;
@@ -176,7 +177,7 @@ public abstract class NodeCase {
             new RequestRateLimiter(ofTest, threads.ticker(), meters),
             new AmqpMetrics(meters, connections::size, bytes),
             transactions,
-            threads.clock(),
+            () -> ClockReading.agreed(threads.clock().instant()),
             threads.ticker()),
         new FakeLogins(),
         new ConnectionLimits(config),

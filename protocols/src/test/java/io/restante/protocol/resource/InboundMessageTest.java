@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.restante.engine.body.AmqpCodec;
 import io.restante.engine.body.AmqpMessage;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.time.ClockReading;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import java.time.Duration;
@@ -34,7 +35,8 @@ class InboundMessageTest {
 
     assertThat(forQueue(sent).expiresAt()).isNull();
     assertThat(
-            InboundMessage.of(new MailboxAddress("main", "anna"), sent, NOW, SENDER)
+            InboundMessage.of(
+                    new MailboxAddress("main", "anna"), sent, ClockReading.agreed(NOW), SENDER)
                 .envelope()
                 .ttlSeconds())
         .isGreaterThan(Duration.ofDays(365_000).toSeconds());
@@ -55,7 +57,9 @@ class InboundMessageTest {
   }
 
   private static OutgoingMessage forQueue(AmqpMessage sent) {
-    return InboundMessage.of(new QueueAddress("main", "orders"), sent, NOW, SENDER).message();
+    return InboundMessage.of(
+            new QueueAddress("main", "orders"), sent, ClockReading.agreed(NOW), SENDER)
+        .message();
   }
 
   private static AmqpMessage message(long expiry, long deliveryTime) {

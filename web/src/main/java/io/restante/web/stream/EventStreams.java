@@ -7,6 +7,7 @@ import io.restante.engine.notification.WaitingClient;
 import io.restante.error.RestanteException;
 import io.restante.platform.config.DedicatedExecutor;
 import io.restante.platform.job.NamedThreads;
+import io.restante.platform.time.ForExpiry;
 import io.restante.web.request.Authentication;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -47,7 +48,7 @@ public class EventStreams {
 
   private static final Duration HEARTBEAT_RESOLUTION = Duration.ofMillis(500);
 
-  @Inject private Clock clock;
+  @Inject @ForExpiry private Clock clock;
   @Inject private Authentication authentication;
   @Inject private StreamLimits limits;
   @Inject private ArrivalNotifier arrivals;

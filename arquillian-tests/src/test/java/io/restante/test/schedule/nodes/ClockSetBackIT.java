@@ -7,10 +7,10 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.ExtendedServer;
 import io.restante.test.harness.OnExtendedServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.RestClient;
 import io.restante.test.queue.RestQueue;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,14 +37,13 @@ class ClockSetBackIT {
     older.awaitSent(older.first().plusSeconds(1));
 
     ExtendedServer.setProcessClock("-5m");
+    RestClient health = RestClient.at(own.rootUri(0).resolve("health"));
     await("libfaketime has set the clock back")
         .atMost(Duration.ofMinutes(1))
-        .until(() -> serverTime(domain).isBefore(older.first()));
+        .until(() -> health.get("/ready").status() == 503);
     SteadySchedule newer = eachSecond(domain);
-    newer.awaitSent(newer.first());
-    long sent = older.queue().counter("storedMessages");
+    assertThat(newer.first()).as("follows the database's clock").isAfter(older.first());
     newer.assertSentOnceUntil(newer.first().plusSeconds(3));
-    assertThat(older.queue().counter("storedMessages")).isPositive().isEqualTo(sent);
 
     ExtendedServer.setProcessClock("+0");
     older.assertSentOnceUntil(clock.instant());
@@ -54,10 +53,5 @@ class ClockSetBackIT {
   private static SteadySchedule eachSecond(TestDomain domain) {
     return SteadySchedule.create(
         RestQueue.in(domain, Map.of()), Duration.ofSeconds(1), Map.of("every", "PT1S"));
-  }
-
-  private static Instant serverTime(TestDomain domain) {
-    return Instant.parse(
-        RestQueue.in(domain, Map.of()).enqueue("now").expect(201).text("enqueuedAt"));
   }
 }

@@ -11,6 +11,7 @@ import io.restante.test.harness.OnExtendedServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
+import io.restante.test.harness.ServerLog;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
@@ -22,9 +23,11 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +61,7 @@ class WrongClockIT {
     mailbox.acknowledge(sender, "finalized");
     mailbox.submit("pending", BODY, Map.of("ttlSeconds", HOUR)).expect(201);
     queue.enqueue("leased").expect(201);
-    queue.take(Map.of("leaseSeconds", 300));
+    RestQueue.Given leased = queue.take(Map.of("leaseSeconds", 300));
     queue.enqueue("waiting").expect(201);
     collection.write("key", "old", HOUR).expect(201);
     topic.publish("event").expect(201);
@@ -83,7 +86,8 @@ class WrongClockIT {
     correctTheClock();
 
     assertThat(mailbox.pendingIds()).containsExactly("pending");
-    assertThat(queue.drain()).containsExactlyInAnyOrder("leased", "waiting");
+    assertThat(queue.result("ack", leased)).isEqualTo("ACKED");
+    assertThat(queue.drain()).containsExactly("waiting");
     assertThat(collection.read("key").expect(200).text("value")).isEqualTo("old");
     assertThat(topic.readAll(10)).hasSize(1);
   }
@@ -140,6 +144,80 @@ class WrongClockIT {
     assertThat(ready().text()).doesNotContain("late by");
   }
 
+  @Test
+  void nothingWaitsForTheTimeOfAClockThatWasAhead() throws SQLException {
+    RestGroup group = RestGroup.of(topic, Map.of());
+    RestQueue parking = RestQueue.in(domain, Map.of("maxAttempts", 1));
+    ServerLog log = ServerLog.fromNow(own);
+    step("+8d");
+    queue.enqueue("leased").expect(201);
+    group.publish("leased");
+    parking.enqueue("dead").expect(201);
+    parking.parkAll();
+    queue.take(Map.of("leaseSeconds", 8));
+    group.take(Map.of("leaseSeconds", 8));
+
+    correctTheClock();
+
+    assertThat(queue.take(Map.of("waitSeconds", 20)).id()).isEqualTo("leased");
+    assertThat(group.take(Map.of("waitSeconds", 20)).id()).isEqualTo("leased");
+    assertThat(
+            own.queryNumber(
+                "SELECT COUNT(*) FROM restante.outbox"
+                    + " WHERE available_at > UTC_TIMESTAMP() + INTERVAL 7 DAY"))
+        .isZero();
+    assertThat(log.lines()).noneMatch(line -> line.matches(".*WFLYEJB002[012].*"));
+  }
+
+  @Test
+  void consumerThatWaitsGetsAWithheldMessageAfterTheCorrection() {
+    queue.enqueue("withheld").expect(201);
+    step("+8d");
+    CompletableFuture<Reply> waiting = queue.receiveAsync(Map.of("waitSeconds", 20));
+    assertThat(queue.deliveriesOf(queue.receive(Map.of("waitSeconds", 1)))).isEmpty();
+
+    correctTheClock();
+
+    assertThat(queue.deliveriesOf(waiting.join())).hasSize(1);
+  }
+
+  @Test
+  void clockThatIsAheadNeitherEndsNorLengthensADelay() {
+    RestQueue delaying = RestQueue.in(domain, Map.of());
+    delaying.enqueue("before", Map.of("notBefore", inAnHour())).expect(201);
+    step("+8d");
+
+    try (JMSContext jms = connect()) {
+      jms.createProducer()
+          .setDeliveryDelay(HOUR * 1_000L)
+          .setProperty("_AMQ_DUPL_ID", "jms")
+          .send(jms.createQueue(delaying.path()), "");
+    }
+
+    assertThat(delaying.drain()).isEmpty();
+    assertThat(delaying.counter("storedMessages")).isEqualTo(2);
+  }
+
+  @Test
+  void clockThatWasBehindShortensNoDeduplication() {
+    step("-400d");
+    queue.enqueue("finished").expect(201);
+    queue.settle("ack", queue.take()).expect(200);
+    queue.enqueue("leased").expect(201);
+    Map<String, ?> receive = Map.of("requestId", "once", "leaseSeconds", 300);
+    long fence = queue.take(receive).fence();
+
+    correctTheClock();
+    run("apply due transitions of messages", "delete old receipts");
+
+    assertThat(queue.enqueue("finished").status()).isEqualTo(200);
+    assertThat(queue.take(receive).fence()).isEqualTo(fence);
+  }
+
+  private String inAnHour() {
+    return clock.instant().plusSeconds(HOUR).truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
   private JMSContext connect() {
     String url = "amqpws://127.0.0.1:" + own.node(0).httpPort() + "/restante/amqp";
     return new JmsConnectionFactory("test", own.adminToken(), url).createContext();
@@ -151,15 +229,19 @@ class WrongClockIT {
   }
 
   private void runTasksThatDelete() {
+    run(
+        "expire envelopes",
+        "delete old tombstones",
+        "delete old audit records",
+        "delete expired records",
+        "apply due transitions of messages",
+        "remove old events",
+        "delete rows of removed events");
+  }
+
+  private void run(String... tasks) {
     try (Management management = own.management(0)) {
-      Stream.of(
-              "expire envelopes",
-              "delete old tombstones",
-              "delete old audit records",
-              "delete expired records",
-              "apply due transitions of messages",
-              "remove old events",
-              "delete rows of removed events")
+      Stream.of(tasks)
           .forEach(
               task ->
                   // The node replaces its timers after a step.
