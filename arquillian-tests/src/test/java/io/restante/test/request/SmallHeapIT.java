@@ -21,8 +21,10 @@ import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.mcp.RawMcp;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Queue;
 import jakarta.jms.StreamMessage;
@@ -30,12 +32,14 @@ import jakarta.jms.TextMessage;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.message.JmsMessage;
@@ -65,6 +69,14 @@ class SmallHeapIT {
 
   /** Less than one large message. The first use of a route loads classes and fills caches. */
   private static final int IDLE_GROWTH = 12 * MIB;
+
+  private static final String EXPENSIVE =
+      ("h LIKE '%" + "a_".repeat(250) + "b' OR ").repeat(30) + "h = 'wanted'";
+
+  private static final String LONG_PROPERTY = "a".repeat(24_000);
+
+  /** The selector needs several seconds for so many events with a long property. */
+  private static final int EXCLUDED = 200;
 
   private static OwnServer own;
   private static Duration second;
@@ -229,9 +241,7 @@ class SmallHeapIT {
   @Test
   void expensiveSelectorDelaysNoOtherTenant() {
     RestTopic topic = RestTopic.in(domain, Map.of());
-    String like = "h LIKE '%" + "a_".repeat(250) + "b'";
-    String selector = String.join(" OR ", Collections.nCopies(30, like)) + " OR h = 'wanted'";
-    RestGroup group = RestGroup.of(topic, Map.of("filter", Map.of("selector", selector)));
+    RestGroup group = RestGroup.of(topic, Map.of("filter", Map.of("selector", EXPENSIVE)));
     Map<String, ?> excluded = Map.of("headers", Map.of("h", "a".repeat(1_024)));
     for (int batch = 0; batch < 20; batch++) {
       topic.publishBatch(
@@ -255,6 +265,94 @@ class SmallHeapIT {
                     .until(() -> group.consume(100).equals(List.of("wanted"))));
 
     assertThat(longestWaitUntil(search, () -> other.receive(Map.of()))).isLessThan(second);
+  }
+
+  @Test
+  void expensiveSelectorInAStrictGroupDelaysNoOtherTenant() {
+    RestTopic topic = RestTopic.in(domain, Map.of());
+    RestGroup group =
+        RestGroup.of(
+            topic, Map.of("ordering", "STRICT_PER_KEY", "filter", Map.of("selector", EXPENSIVE)));
+    publishExpensive(topic);
+    RestGroup.Delivery first = group.take(Map.of("leaseSeconds", 300));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                group.lease(1).isEmpty()
+                    && group.event(EXCLUDED + 2).text("state").equals("WAITING"));
+    RestGroup other = RestGroup.of(RestTopic.in(domain, Map.of()), Map.of());
+    other.receive(Map.of()).expect(200);
+
+    CompletableFuture<String> ack = CompletableFuture.supplyAsync(() -> group.result("ack", first));
+
+    assertThat(longestWaitUntil(ack, () -> other.receive(Map.of()))).isLessThan(second);
+    assertThat(ack).isCompletedWithValue("ACKED");
+    assertThat(group.consume(100)).containsExactly("last");
+    assertThat(log.lines()).noneMatch(line -> line.contains("ERROR"));
+  }
+
+  @Test
+  void replayWithAnExpensiveSelectorEndsInTime() {
+    RestTopic topic = RestTopic.in(domain, Map.of());
+    RestGroup group = RestGroup.of(topic, Map.of("filter", Map.of("selector", EXPENSIVE)));
+    publishExpensive(topic);
+    group.seek("END").expect(200);
+    group.resume().expect(200);
+
+    List<Long> all = LongStream.rangeClosed(1, EXCLUDED + 2).boxed().toList();
+    assertThat(group.replay(Map.of("positions", all)).code()).isEqualTo("RESOURCE_EXHAUSTED");
+    assertThat(group.lease(100)).isEmpty();
+
+    Reply part = group.replay(Map.of("key", "k")).expect(200);
+    assertThat(part.text("hasMore")).isEqualTo("true");
+    while (part.json().has("through")) {
+      part = group.replay(Map.of("key", "k", "after", part.json().get("through"))).expect(200);
+    }
+    assertThat(group.consume(100)).containsExactly("first", "last");
+  }
+
+  @Test
+  void expensiveSelectorThatMatchesDelaysNoOtherQueue() {
+    RestQueue queue = RestQueue.in(domain, Map.of("payloadLimitBytes", MIB));
+    try (JMSContext jms = amqp()) {
+      jms.createProducer()
+          .setProperty("h", "a".repeat(900_000))
+          .send(jms.createQueue(queue.path()), "");
+    }
+    RestQueue other = RestQueue.in(domain, Map.of());
+    other.receive().expect(200);
+    String selector = "h LIKE '%b' OR ".repeat(1_000) + "h IS NOT NULL";
+
+    CompletableFuture<RestQueue.Given> match =
+        CompletableFuture.supplyAsync(() -> queue.take(Map.of("selector", selector)));
+
+    assertThat(longestWaitUntil(match, other::receive)).isLessThan(second);
+  }
+
+  @Test
+  void subscriberAndBrowserWithAnExpensiveSelectorMissNothing() throws JMSException {
+    RestTopic topic = RestTopic.in(domain, Map.of());
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    try (JMSContext jms = amqp()) {
+      JMSConsumer subscriber = jms.createConsumer(jms.createTopic(topic.path()), EXPENSIVE);
+      jms.stop();
+      for (int i = 0; i < 24; i++) {
+        JMSProducer producer =
+            jms.createProducer().setProperty("h", i % 8 == 7 ? "wanted" : LONG_PROPERTY);
+        producer.send(jms.createTopic(topic.path()), "m" + i);
+        producer.send(jms.createQueue(queue.path()), "m" + i);
+      }
+      jms.start();
+
+      Enumeration<?> browser =
+          jms.createBrowser(jms.createQueue(queue.path()), EXPENSIVE).getEnumeration();
+      for (String wanted : List.of("m7", "m15", "m23")) {
+        assertThat(subscriber.receiveBody(String.class, 30_000)).isEqualTo(wanted);
+        assertThat(((TextMessage) browser.nextElement()).getText()).isEqualTo(wanted);
+      }
+      assertThat(browser.hasMoreElements()).isFalse();
+    }
   }
 
   @Test
@@ -335,6 +433,20 @@ class SmallHeapIT {
         topic.publishBatch(
             IntStream.range(0, events).mapToObj(i -> topic.item("e" + i, fields)).toList());
     assertThat(RestTopic.statuses(reply)).containsOnly(201);
+  }
+
+  /** Publishes two wanted events of one key, and excluded ones between them. */
+  private static void publishExpensive(RestTopic topic) {
+    Map<String, ?> wanted = Map.of("key", "k", "headers", Map.of("h", "wanted"));
+    topic.publish("first", wanted).expect(201);
+    try (JMSContext jms = amqp()) {
+      JMSProducer producer =
+          jms.createProducer().setProperty("JMSXGroupID", "k").setProperty("h", LONG_PROPERTY);
+      for (int i = 0; i < EXCLUDED; i++) {
+        producer.send(jms.createTopic(topic.path()), "");
+      }
+    }
+    topic.publish("last", wanted).expect(201);
   }
 
   private static byte[] message(String id, String payload) {

@@ -42,6 +42,7 @@ public final class UnitOfWork {
   private final PreparedCommitChanges prepared;
   private ClockReading time;
   private boolean requiresFlush;
+  private boolean isOnWorker;
 
   /** The transaction of a unit of work. */
   enum RunMode {
@@ -62,6 +63,11 @@ public final class UnitOfWork {
   /** Returns true in the transaction of a caller, and false in a batch. */
   public boolean isOfCaller() {
     return run == RunMode.WITH_CALLER;
+  }
+
+  /** Returns true if the requests of other resources wait for this thread. */
+  public boolean isOnWorker() {
+    return isOnWorker;
   }
 
   /** Returns true if participants may use and store {@link ResourceStateCache}. */
@@ -183,6 +189,7 @@ public final class UnitOfWork {
 
   /** Locks the resources kind by kind, in the order of {@link ResourceKind}. */
   void lock(Collection<ResourceId> resources, boolean waiting) {
+    isOnWorker = !waiting;
     Map<ResourceKind, SortedSet<Long>> ids = byKind(resources);
     for (ResourceKind kind : ResourceKind.values()) {
       if (ids.containsKey(kind)) {

@@ -1,12 +1,19 @@
 package io.restante.engine.pipeline;
 
+import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.database.TransactionRetry;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Runs a batch until each request has a decision. Never throws.
@@ -15,6 +22,8 @@ import java.util.List;
  *   <li>If the transaction fails because of another one, the whole batch is repeated.
  *   <li>If it still fails, or fails for another reason, each request runs alone. So only the
  *       request that causes the failure fails.
+ *   <li>If the work on one resource is too slow, its requests are contended, and the others are
+ *       repeated.
  *   <li>If the database accepts no writes at all, all requests fail at once.
  * </ul>
  */
@@ -30,11 +39,17 @@ final class BatchRunner<Q, R> {
 
   private final String name;
   private final BatchTransaction<Q, R> transaction;
+  private final Function<Q, Collection<ResourceId>> lanes;
   private final PipelineMetrics metrics;
 
-  BatchRunner(String name, BatchTransaction<Q, R> transaction, PipelineMetrics metrics) {
+  BatchRunner(
+      String name,
+      BatchTransaction<Q, R> transaction,
+      Function<Q, Collection<ResourceId>> lanes,
+      PipelineMetrics metrics) {
     this.name = name;
     this.transaction = transaction;
+    this.lanes = lanes;
     this.metrics = metrics;
   }
 
@@ -58,6 +73,8 @@ final class BatchRunner<Q, R> {
       BatchTransaction.Attempt attempt = new BatchTransaction.Attempt(waiting, repetition == 0);
       try {
         return transaction.run(requests, attempt);
+      } catch (SlowRequestException slow) {
+        return decideWithout(slow.resource(), requests);
       } catch (RuntimeException | Error failure) {
         int limit =
             waiting && DatabaseErrors.isDeadlock(failure) ? MAX_DEADLOCK_RETRIES : MAX_RETRIES;
@@ -75,6 +92,18 @@ final class BatchRunner<Q, R> {
         }
       }
     }
+  }
+
+  private List<RequestDecision<R>> decideWithout(ResourceId slow, List<Q> requests) {
+    Predicate<Q> isQuick = request -> !lanes.apply(request).contains(slow);
+    List<Q> quick = requests.stream().filter(isQuick).toList();
+    Deque<RequestDecision<R>> decided =
+        new ArrayDeque<>(quick.isEmpty() ? List.of() : decide(quick, false));
+    List<RequestDecision<R>> decisions = new ArrayList<>();
+    for (Q request : requests) {
+      decisions.add(isQuick.test(request) ? decided.remove() : RequestDecision.contended(slow));
+    }
+    return decisions;
   }
 
   private static boolean isWorthSplitting(Throwable failure, BatchTransaction.Attempt attempt) {

@@ -61,7 +61,7 @@ public final class WritePipeline<Q, R> {
     this.backlog = new PipelineBacklog<>(config, resources.lanes());
     this.size = size;
     this.metrics = new PipelineMetrics(resources.meters(), name, admission);
-    BatchRunner<Q, R> runner = new BatchRunner<>(name, transaction, metrics);
+    BatchRunner<Q, R> runner = new BatchRunner<>(name, transaction, lanes, metrics);
     this.workers =
         IntStream.range(0, config.workers())
             .mapToObj(i -> new PipelineWorker<>(backlog, admission, runner, resources))

@@ -14,7 +14,15 @@ public final class SelectorTimer {
   /** A usual selector decides 10,000 messages in less time. */
   public static final Duration LIMIT = Duration.ofMillis(100);
 
-  private long nanosLeft = LIMIT.toNanos();
+  private long nanosLeft;
+
+  public SelectorTimer() {
+    this(LIMIT);
+  }
+
+  public SelectorTimer(Duration limit) {
+    nanosLeft = limit.toNanos();
+  }
 
   public boolean hasTime() {
     return nanosLeft > 0;

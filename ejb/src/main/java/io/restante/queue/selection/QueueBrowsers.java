@@ -13,8 +13,10 @@ import io.restante.engine.body.PageLimit;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.selector.Selector;
+import io.restante.engine.selector.SelectorTimer;
 import io.restante.error.NotFoundException;
 import io.restante.platform.time.ClockReading;
+import io.restante.platform.time.Deadline;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
@@ -91,8 +93,8 @@ public class QueueBrowsers {
   }
 
   /**
-   * Looks at the next 100 messages, and returns those that are ready and match. The page may be
-   * empty before the end. A damaged message is left out.
+   * Looks at the next 100 messages for a limited time, and returns those that are ready and match.
+   * The page may be empty before the end. A damaged message is left out.
    */
   public Page page(Caller caller, Browser browser, long after, PageLimit limit) {
     QueueAddress address = browser.queue().address();
@@ -127,13 +129,17 @@ public class QueueBrowsers {
     }
     MessageHeadReader.Step step = heads.first(ready, found.end());
     QueueSelector selector = new QueueSelector(browser.selector(), hidden);
-    return new MessageListStore.SearchResult(
-        step.read().stream()
-            .filter(selector::selects)
-            .map(MessageHeadReader.MessageWithHead::message)
-            .toList(),
-        step.last(),
-        false);
+    List<QueueMessage> selected = new ArrayList<>();
+    Deadline end = Deadline.in(SelectorTimer.LIMIT);
+    for (MessageHeadReader.MessageWithHead read : step.read()) {
+      if (selector.selects(read)) {
+        selected.add(read.message());
+      }
+      if (end.isOver()) {
+        return new MessageListStore.SearchResult(selected, read.message().sequence(), false);
+      }
+    }
+    return new MessageListStore.SearchResult(selected, step.last(), false);
   }
 
   /** A message whose delay is over is ready, even if no command has changed its row yet. */

@@ -1,7 +1,6 @@
 package io.restante.queue.selection;
 
 import io.restante.access.Protection;
-import io.restante.engine.body.MessageBody;
 import io.restante.engine.body.MessageHead;
 import io.restante.engine.selector.JmsIds;
 import io.restante.engine.selector.MessageFields;
@@ -35,12 +34,6 @@ record QueueSelector(Selector selector, Protection hidden) {
   /** A message that cannot be decrypted is selected, so that its receive reports or parks it. */
   boolean selects(MessageHeadReader.MessageWithHead read) {
     return read.head() == null || selector.matches(fields(read.message(), read.head(), hidden));
-  }
-
-  boolean selects(QueueMessage message, MessageBody body) {
-    return selects(
-        new MessageHeadReader.MessageWithHead(
-            message, MessageHead.of(body.headers(), body.amqp())));
   }
 
   /** Returns the id that the queue usually has for the only message that can match. */

@@ -1,6 +1,7 @@
 package io.restante.queue.selection;
 
 import io.restante.access.Caller;
+import io.restante.engine.body.MessageHead;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.command.ConsumerIdleState;
@@ -153,7 +154,10 @@ public class SelectorReceiveService {
     return command.among(
         new SelectorCandidates(
             selection.candidates(),
-            new QueueSelector(selection.selector(), command.hidden())::selects));
+            selection.selector(),
+            (message, body) ->
+                QueueSelector.fields(
+                    message, MessageHead.of(body.headers(), body.amqp()), command.hidden())));
   }
 
   private static boolean isBlocked(ReceiveCommand.Received received) {

@@ -212,6 +212,15 @@ final class QueueReceiveBatch {
           && limit.isTooSlow(messageBytes * Math.min(available, limit.request().maxMessages()));
     }
 
+    /** Returns true if the page has a message, or the receive can be repeated as a slow one. */
+    boolean mayEndEarly() {
+      return !leased.isEmpty() || limit.mustBeQuick();
+    }
+
+    void endEarly() {
+      ended = leased.isEmpty() ? Page.SLOW : Page.of(leased);
+    }
+
     MessageVolume wanted() {
       return new MessageVolume(
           limit.request().maxMessages() - leased.size(), limit.request().maxBytes() - bytes);

@@ -3,6 +3,7 @@ package io.restante.queue.service;
 import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.body.MessageBody;
 import io.restante.engine.resource.MessageVolume;
+import io.restante.engine.selector.SelectorTimer;
 import io.restante.platform.keys.MissingKeyException;
 import io.restante.queue.MessageState;
 import io.restante.queue.message.MessageKey;
@@ -31,6 +32,7 @@ final class SelectorReceive {
   private final MessageChangeSet changes;
   private final MessageBodyBuffer bodies;
   private final List<Long> gone = new ArrayList<>();
+  private final SelectorTimer timer = new SelectorTimer();
 
   SelectorReceive(
       LockedQueue queue, QueueStores stores, MessageChangeSet changes, MessageBodyBuffer bodies) {
@@ -100,11 +102,20 @@ final class SelectorReceive {
       return;
     }
     Optional<MessageBody> body = page.admit(message, () -> firstBody(next, page.wanted()));
-    if (body.isPresent() && candidates.matches().test(message, body.get())) {
-      bodies.give(message);
-      page.lease(message, body.get());
-    } else if (body.isPresent()) {
-      gone.add(message.sequence());
+    if (body.isPresent()) {
+      Optional<Boolean> matches =
+          timer.matches(
+              candidates.selector(),
+              candidates.fields().apply(message, body.get()),
+              page.mayEndEarly());
+      if (matches.isEmpty()) {
+        page.endEarly();
+      } else if (matches.get()) {
+        bodies.give(message);
+        page.lease(message, body.get());
+      } else {
+        gone.add(message.sequence());
+      }
     } else if (page.isOpen()) {
       queue.leases().parkDamaged(message);
     }

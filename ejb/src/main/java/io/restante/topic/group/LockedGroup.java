@@ -1,5 +1,6 @@
 package io.restante.topic.group;
 
+import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.command.UnitOfWorkSavepoint;
 import io.restante.engine.failure.FailureChanges;
 import io.restante.error.ErrorCode;
@@ -59,16 +60,16 @@ public final class LockedGroup {
   private long parkedEvents;
   private boolean modified;
 
-  LockedGroup(GroupStores stores, StoredGroup stored, FailureChanges failures, Instant now) {
+  LockedGroup(GroupStores stores, StoredGroup stored, FailureChanges failures, UnitOfWork work) {
     this.failures = failures;
     this.stores = stores;
     this.stored = stored;
     this.settings = stored.group().settings();
-    this.now = now;
+    this.now = work.now();
     this.events = new GroupWorkingSet(stored.progress(), now);
     this.selection =
         new EventFilterEvaluator(settings.filter(), stores.events(), stores.encryption());
-    this.order = new StrictKeyOrder(stores, stored, selection);
+    this.order = new StrictKeyOrder(stores, stored, selection, work.isOnWorker());
     restore(stored.progress());
   }
 
@@ -366,11 +367,15 @@ public final class LockedGroup {
     notifyConsumers();
   }
 
-  /** Makes those of the events available again that the group has finished. Returns how many. */
+  /**
+   * Makes those of the events available again that the group has finished. Returns how many.
+   *
+   * @param wanted events that the filter selects
+   */
   public int replay(List<StoredEvent> wanted) {
     order.read(wanted);
     List<StoredEvent> finished =
-        selection.selected(wanted, wanted.size()).stream()
+        wanted.stream()
             .filter(event -> event.position() <= window.issued())
             .filter(event -> events.find(event.position()) == null && !order.passesOver(event))
             .toList();

@@ -82,8 +82,7 @@ public final class LockedGroups implements UnitOfWorkParticipant {
   public void read() {
     locked.forEach(
         group ->
-            groups.put(
-                group.progress().groupId(), new LockedGroup(stores, group, failures, work.now())));
+            groups.put(group.progress().groupId(), new LockedGroup(stores, group, failures, work)));
     track(expectedEvents);
     storedReceives.read();
   }

@@ -1,5 +1,8 @@
 package io.restante.topic.group;
 
+import io.restante.engine.pipeline.SlowRequestException;
+import io.restante.engine.resource.ResourceKind;
+import io.restante.platform.time.Deadline;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.group.store.BusyKey;
 import io.restante.topic.group.store.StoredGroup;
@@ -7,6 +10,7 @@ import io.restante.topic.group.store.UnfinishedEvent;
 import io.restante.topic.store.EventFilterEvaluator;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +31,9 @@ final class StrictKeyOrder {
 
   private static final int MAX_FETCH_SIZE = 1_000;
 
+  /** A worker searches for this long behind excluded events, in all keys of the group together. */
+  private static final Duration MAX_SEARCH_TIME = Duration.ofMillis(250);
+
   private final GroupStores stores;
   private final long groupId;
   private final long topicId;
@@ -34,8 +41,12 @@ final class StrictKeyOrder {
   private final EventFilterEvaluator selection;
   private final Map<String, BusyKey> known = new HashMap<>();
   private final Map<String, BusyKey> changed = new TreeMap<>();
+  private final boolean isOnWorker;
+  private Deadline searchEnd;
 
-  StrictKeyOrder(GroupStores stores, StoredGroup group, EventFilterEvaluator selection) {
+  StrictKeyOrder(
+      GroupStores stores, StoredGroup group, EventFilterEvaluator selection, boolean isOnWorker) {
+    this.isOnWorker = isOnWorker;
     this.selection = selection;
     this.stores = stores;
     this.groupId = group.progress().groupId();
@@ -125,12 +136,43 @@ final class StrictKeyOrder {
               .events()
               .withoutBodies(
                   new EventStore.Range(topicId, after + 1, issued + 1, null, key.key()), limit);
-      Optional<StoredEvent> next = selection.selected(events, 1).stream().findFirst();
+      Optional<StoredEvent> next = firstSelected(events);
       if (next.isPresent() || events.size() < limit) {
         return next;
       }
       after = events.get(limit - 1).position();
     }
+  }
+
+  /**
+   * Returns the first event that the filter selects. The search cannot continue in a later
+   * transaction, because only the row of the next event holds the checkpoint of its key.
+   *
+   * @throws SlowRequestException if it takes too long for a worker
+   */
+  private Optional<StoredEvent> firstSelected(List<StoredEvent> events) {
+    if (!isOnWorker) {
+      return selection.selected(events, 1).stream().findFirst();
+    }
+    if (searchEnd == null) {
+      searchEnd = Deadline.in(MAX_SEARCH_TIME);
+    }
+    int decided = 0;
+    while (decided < events.size()) {
+      EventFilterEvaluator.FilterResult part =
+          selection.first(
+              events.subList(decided, events.size()),
+              EventFilterEvaluator.MAX_DECRYPTED_BYTES,
+              false);
+      if (!part.selected().isEmpty()) {
+        return Optional.of(part.selected().get(0));
+      }
+      if (!selection.hasTime() || searchEnd.isOver()) {
+        throw new SlowRequestException(ResourceKind.GROUP.resource(groupId));
+      }
+      decided += part.decided();
+    }
+    return Optional.empty();
   }
 
   void write() {

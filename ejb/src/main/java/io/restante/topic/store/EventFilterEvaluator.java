@@ -26,7 +26,7 @@ public final class EventFilterEvaluator {
   private final Selector selector;
   private final EventStore store;
   private final EventEncryption encryption;
-  private final SelectorTimer timer = new SelectorTimer();
+  private final SelectorTimer timer;
 
   /**
    * The first events of a list.
@@ -38,6 +38,12 @@ public final class EventFilterEvaluator {
   public record FilterResult(List<StoredEvent> selected, int decided, long bytes) {}
 
   public EventFilterEvaluator(EventFilter filter, EventStore store, EventEncryption encryption) {
+    this(filter, store, encryption, new SelectorTimer());
+  }
+
+  public EventFilterEvaluator(
+      EventFilter filter, EventStore store, EventEncryption encryption, SelectorTimer timer) {
+    this.timer = timer;
     this.filter = filter;
     this.selector = Selector.parse(filter.selector()).orElse(null);
     this.store = store;
@@ -108,6 +114,21 @@ public final class EventFilterEvaluator {
       if (isSelected.get()) {
         selected.add(event);
       }
+    }
+    return new FilterResult(selected, decided, bytes);
+  }
+
+  /** Decides the first event, and as many further ones as fit into the time. */
+  public FilterResult inTime(List<StoredEvent> events) {
+    List<StoredEvent> selected = new ArrayList<>();
+    int decided = 0;
+    long bytes = 0;
+    while (decided < events.size() && hasTime()) {
+      FilterResult part =
+          first(events.subList(decided, events.size()), MAX_DECRYPTED_BYTES, decided == 0);
+      selected.addAll(part.selected());
+      decided += part.decided();
+      bytes += part.bytes();
     }
     return new FilterResult(selected, decided, bytes);
   }

@@ -331,6 +331,33 @@ class WritePipelineTest {
   }
 
   @Test
+  void slowResourceRunsInOrderOnAnotherThreadAndTheRestOfItsBatchGoesOn() {
+    CountDownLatch search = new CountDownLatch(1);
+    open(
+        config(1),
+        (requests, attempt) -> {
+          awaitGate();
+          if (attempt.waitsForLocks()) {
+            await(search);
+          } else if (requests.contains(1)) {
+            throw new SlowRequestException(lane(1));
+          }
+          return answers(requests);
+        });
+    occupyWorker();
+    List<CompletableFuture<String>> answers =
+        IntStream.of(1, 2, 11, 3).mapToObj(this::submit).toList();
+    gate.countDown();
+
+    assertThat(answers.get(1).join()).isEqualTo("done 2");
+    assertThat(answers.get(3).join()).isEqualTo("done 3");
+    assertThat(answers.get(2)).isNotDone();
+    search.countDown();
+    assertThat(answers.get(2).join()).isEqualTo("done 11");
+    assertThat(batches).hasSize(4).endsWith(List.of(2, 3), List.of(1, 11));
+  }
+
+  @Test
   void closingWaitsForRequestsThatWaitForLocks() {
     openWithLocked(1);
     List<CompletableFuture<String>> taken =

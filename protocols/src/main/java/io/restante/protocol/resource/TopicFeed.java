@@ -8,8 +8,10 @@ import io.restante.engine.body.MessageHead;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.selector.MessageFields;
 import io.restante.engine.selector.Selector;
+import io.restante.engine.selector.SelectorTimer;
 import io.restante.identifier.Address;
 import io.restante.platform.time.ClockReading;
+import io.restante.platform.time.Deadline;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.ReceiveRequest;
@@ -20,6 +22,7 @@ import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.store.TopicEntry;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -45,6 +48,9 @@ final class TopicFeed extends CursorFeed {
 
   /** The next attempt of each event that comes again, by its position. */
   private final NavigableMap<Long, Integer> repeated = new TreeMap<>();
+
+  /** The events of a page that the selector has chosen, up to a position. */
+  private record Matches(List<PublishedEvent> events, long position, boolean hasMore) {}
 
   TopicFeed(FeedFactory.Services services, TopicEntry entry, FeedRequest request) {
     super(services, entry.resource(), services.events().lastPosition(entry));
@@ -107,9 +113,14 @@ final class TopicFeed extends CursorFeed {
    */
   @Override
   Page read(Caller caller, long after, int limit, int memory) {
+    Deadline end = Deadline.in(SelectorTimer.LIMIT);
     Page page = readOnce(caller, after, limit, memory);
     for (int i = 0;
-        i < MAX_EMPTY_PAGES && !page.hasMessages() && page.hasMore() && page.neededMemory() == 0;
+        i < MAX_EMPTY_PAGES
+            && !page.hasMessages()
+            && page.hasMore()
+            && page.neededMemory() == 0
+            && !end.isOver();
         i++) {
       page = readOnce(caller, page.position(), ReceiveRequest.MAX_MESSAGES, memory);
     }
@@ -133,9 +144,9 @@ final class TopicFeed extends CursorFeed {
                 });
     ClockReading time = services.expiryClock().read();
     Instant now = time.now();
+    Matches matches = matchesIn(page, shownTo(caller, entry, page.events()));
     List<OutboundDelivery> events =
-        shownTo(caller, entry, page.events()).stream()
-            .filter(this::selects)
+        matches.events().stream()
             .map(
                 event ->
                     OutboundDelivery.of(event, now)
@@ -151,7 +162,23 @@ final class TopicFeed extends CursorFeed {
     if (alive.size() < events.size() && !time.agrees()) {
       throw ExpiryClock.clocksDiffer();
     }
-    return new Page(alive, page.position(), page.hasMore(), page.lastPosition() + 1, needed.get());
+    return new Page(
+        alive, matches.position(), matches.hasMore(), page.lastPosition() + 1, needed.get());
+  }
+
+  /** Ends the page early if the selector is slow, because other links wait for this thread. */
+  private Matches matchesIn(EventPage page, List<PublishedEvent> shown) {
+    List<PublishedEvent> selected = new ArrayList<>();
+    Deadline end = Deadline.in(SelectorTimer.LIMIT);
+    for (PublishedEvent event : shown) {
+      if (selects(event)) {
+        selected.add(event);
+      }
+      if (end.isOver() && event.position() < page.position()) {
+        return new Matches(selected, event.position(), true);
+      }
+    }
+    return new Matches(selected, page.position(), page.hasMore());
   }
 
   private List<PublishedEvent> shownTo(
