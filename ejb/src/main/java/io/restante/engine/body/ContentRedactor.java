@@ -2,11 +2,7 @@ package io.restante.engine.body;
 
 import io.restante.access.Protection;
 import io.restante.content.AmqpForm;
-import jakarta.json.spi.JsonProvider;
-import jakarta.json.stream.JsonParser;
-import jakarta.json.stream.JsonParser.Event;
-import jakarta.json.stream.JsonParserFactory;
-import java.io.StringReader;
+import jakarta.json.JsonException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Removes protected fields and headers from content. It reads JSON as a stream, and keeps the order
- * of fields and the spelling of numbers. Names are compared after their escapes are resolved.
+ * Removes protected fields and headers from content. It reads JSON in place, and keeps the order of
+ * fields and the spelling of values. Names are compared after their escapes are resolved.
  */
 public final class ContentRedactor {
   /** The headers by which a CloudEvent says that its payload is text or bytes instead of JSON. */
@@ -25,15 +21,22 @@ public final class ContentRedactor {
   private static final String CONTENT_TYPE = "datacontenttype";
 
   private static final Pattern JSON_TYPE = Pattern.compile("(?i)[^/;]+/([^;]*\\+)?json *(;.*)?");
-  private static final JsonProvider JSON = JsonProvider.provider();
-  private static final JsonParserFactory PARSERS = JSON.createParserFactory(Map.of());
 
-  private final JsonParser parser;
-  private final StringBuilder copy = new StringBuilder();
-  private boolean removed;
+  /** Session beans of the first release had no limit, and each level needs room on the stack. */
+  private static final int MAX_DEPTH = 1_000;
 
-  private ContentRedactor(JsonParser parser) {
-    this.parser = parser;
+  private final String text;
+  private final JsonCursor json;
+
+  /** Null while the redactor only searches. */
+  private final StringBuilder copy;
+
+  private boolean hasFound;
+
+  private ContentRedactor(String text, StringBuilder copy) {
+    this.text = text;
+    this.json = new JsonCursor(text);
+    this.copy = copy;
   }
 
   /** Returns content without the protected parts. A payload that is no JSON becomes null. */
@@ -83,16 +86,15 @@ public final class ContentRedactor {
     if (parts.fields().isEmpty()) {
       return json;
     }
-    try (JsonParser parser = PARSERS.createParser(new StringReader(json))) {
-      ContentRedactor redactor = new ContentRedactor(parser);
-      redactor.value(
-          parser.next(), parts.fields().stream().map(ContentRedactor::segments).toList());
-      if (parser.hasNext()) {
-        return "null";
+    List<List<String>> paths = parts.fields().stream().map(ContentRedactor::segments).toList();
+    try {
+      if (!new ContentRedactor(json, null).read(paths)) {
+        return json;
       }
-      return redactor.removed ? redactor.copy.toString() : json;
-    } catch (RuntimeException malformed) {
-      // The parser has no exception of its own for too many levels.
+      StringBuilder copy = new StringBuilder(json.length());
+      new ContentRedactor(json, copy).read(paths);
+      return copy.toString();
+    } catch (JsonException malformed) {
       return "null";
     }
   }
@@ -103,50 +105,83 @@ public final class ContentRedactor {
         .toList();
   }
 
+  /** Reads the whole text. Returns true if it has a protected field. */
+  private boolean read(List<List<String>> paths) {
+    value(paths, 1);
+    if (json.peek() != JsonCursor.END) {
+      throw new JsonException("The text has more than one value.");
+    }
+    return hasFound;
+  }
+
   /** Copies a value. Each path has the segments that lead from it to a protected field. */
-  private void value(Event first, List<List<String>> paths) {
-    switch (first) {
-      case START_OBJECT -> object(paths);
-      case START_ARRAY -> array(paths);
-      case VALUE_STRING -> copy.append(JSON.createValue(parser.getString()));
-      case VALUE_NUMBER -> copy.append(parser.getString());
-      case VALUE_TRUE -> copy.append("true");
-      case VALUE_FALSE -> copy.append("false");
-      default -> copy.append("null");
+  private void value(List<List<String>> paths, int level) {
+    if (level > MAX_DEPTH) {
+      throw new JsonException("The text has too many levels.");
+    }
+    switch (json.peek()) {
+      case '{' -> object(paths, level);
+      case '[' -> array(paths, level);
+      default -> copyFrom(json.skipScalar());
     }
   }
 
-  private void object(List<List<String>> paths) {
-    int start = copy.append('{').length();
-    while (parser.next() != Event.END_OBJECT) {
-      String name = parser.getString();
-      List<List<String>> below = below(paths, name);
-      int before = copy.length();
-      copy.append(before > start ? "," : "").append(JSON.createValue(name)).append(':');
-      value(parser.next(), below);
+  private void object(List<List<String>> paths, int level) {
+    append("{");
+    String comma = "";
+    for (boolean hasMore = json.enter('}'); hasMore; hasMore = json.hasNext('}')) {
+      json.peek();
+      int start = json.position();
+      List<List<String>> below = below(paths, json.name());
       if (below.contains(List.<String>of())) {
-        copy.setLength(before);
-        removed = true;
+        remove(level);
+      } else {
+        append(comma);
+        copyFrom(start);
+        value(below, level + 1);
+        comma = ",";
       }
     }
-    copy.append('}');
+    append("}");
   }
 
-  private void array(List<List<String>> paths) {
-    copy.append('[');
+  private void array(List<List<String>> paths, int level) {
+    append("[");
     int index = 0;
-    for (Event next = parser.next(); next != Event.END_ARRAY; next = parser.next(), index++) {
-      copy.append(index > 0 ? "," : "");
+    for (boolean hasMore = json.enter(']'); hasMore; hasMore = json.hasNext(']'), index++) {
+      append(index > 0 ? "," : "");
       List<List<String>> below = paths.isEmpty() ? paths : below(paths, Integer.toString(index));
-      int before = copy.length();
-      value(next, below);
       if (below.contains(List.<String>of())) {
+        remove(level);
         // The later elements keep their numbers.
-        copy.replace(before, copy.length(), "null");
-        removed = true;
+        append("null");
+      } else {
+        value(below, level + 1);
       }
     }
-    copy.append(']');
+    append("]");
+  }
+
+  /** Passes a protected value. The search checks its syntax, so that its end is certain. */
+  private void remove(int level) {
+    hasFound = true;
+    if (copy == null) {
+      value(List.of(), level + 1);
+    } else {
+      json.skipValue();
+    }
+  }
+
+  private void copyFrom(int start) {
+    if (copy != null) {
+      copy.append(text, start, json.position());
+    }
+  }
+
+  private void append(String part) {
+    if (copy != null) {
+      copy.append(part);
+    }
   }
 
   /** Returns the rest of the paths that lead through a field or an element. */

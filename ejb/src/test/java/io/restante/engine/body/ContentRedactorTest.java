@@ -3,8 +3,10 @@ package io.restante.engine.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.restante.access.Protection;
 import io.restante.error.ValidationFailedException;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -39,11 +41,40 @@ class ContentRedactorTest {
           /card            | {"z":1.10,"card":0,"e":1e400,"n":-0,"t":true}  | {"z":1.10,"e":1e400,"n":-0,"t":true}
           /card            | {"card":0,"a\\"b":"\\n\\"ü"}                      | {"a\\"b":"\\n\\"ü"}
           /card            | {"card":1                                      | null
+          /card            | {"card":[1},"a":2}                             | null
           /card            | {} {"card":1}                                  | null
           """)
   void removesTheFieldAndKeepsTheRest(String pointer, String json, String expected) {
     assertThat(ContentRedactor.withoutFields(Protection.ofFields(pointer), json))
         .isEqualTo(expected);
+  }
+
+  @Test
+  void longStringIsCopiedOnlyIntoTheResult() {
+    int length = 4 << 20;
+    String string = '"' + "x".repeat(length) + '"';
+    String withCard = "{\"card\":1,\"a\":" + string + "}";
+
+    assertThat(allocatedFor(string)).isLessThan(length / 4);
+    assertThat(allocatedFor(withCard)).isLessThan(5L * length / 2);
+  }
+
+  @Test
+  void payloadWithTooManyLevelsIsLeftOut() {
+    String deep = "[".repeat(100_000) + "]".repeat(100_000);
+
+    assertThat(ContentRedactor.withoutFields(Protection.ofFields("/card"), deep)).isEqualTo("null");
+  }
+
+  private static long allocatedFor(String json) {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    Protection card = Protection.ofFields("/card");
+    assertThat(ContentRedactor.withoutFields(card, "{\"card\":1}")).isEqualTo("{}");
+    long before = threads.getCurrentThreadAllocatedBytes();
+    String shown = ContentRedactor.withoutFields(card, json);
+    long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+    assertThat(shown.length()).isGreaterThan(json.length() - 10);
+    return bytes;
   }
 
   @Test
