@@ -48,7 +48,12 @@ class SlowClientsIT {
   void unfinishedRequestsUseNoThread() {
     for (int i = 0; i < CLIENTS; i++) {
       send("POST", "/principals", 1_000, i % 2 == 0 ? "" : CREDENTIALS, "{");
-      send("POST", "/domains/main/envelopes", 10_000_000, CREDENTIALS, " ".repeat(LARGE));
+      send(
+          "POST",
+          "/domains/main/mailboxes/any/envelopes",
+          5_000_000,
+          CREDENTIALS,
+          " ".repeat(LARGE));
     }
 
     assertOthersAreServed(RestQueue.in(domain, Map.of()));

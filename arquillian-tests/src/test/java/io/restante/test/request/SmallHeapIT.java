@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.InsideServer;
@@ -29,6 +30,8 @@ import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Queue;
 import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
@@ -36,11 +39,13 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.provider.amqp.message.AmqpJmsMessageFacade;
@@ -52,6 +57,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -381,6 +387,56 @@ class SmallHeapIT {
             () -> otherGroup.receive(Map.of()));
 
     assertThat(List.of(ofQueue, ofGroup)).allMatch(wait -> wait.compareTo(second) < 0);
+  }
+
+  /** A refused client sends again at once, so that bodies arrive while others are converted. */
+  @ParameterizedTest
+  @CsvSource({"events, 31, 16", "envelopes, 60, 8"})
+  void manyBatchesAtOnceEndNoNode(String route, int items, int clients) {
+    Map<String, ?> event = Map.of("payload", "€" + DEFAULT_SIZE.substring(3));
+    String body = Base64.getEncoder().encodeToString(new byte[256 << 10]);
+    AtomicInteger accepted = new AtomicInteger();
+
+    together(
+        clients,
+        i -> {
+          RestTopic topic = RestTopic.in(domain, Map.of());
+          String mailbox = domain.mailbox().name();
+          Supplier<Reply> send =
+              () ->
+                  route.equals("events")
+                      ? topic.publishBatch(
+                          IntStream.range(0, items)
+                              .mapToObj(n -> topic.item("e" + n, event))
+                              .toList())
+                      : post(route, batch(items, "mailbox", mailbox, "body", body));
+          Reply reply = send.get();
+          for (int again = 0; again < 3 && reply.status() != 200; again++) {
+            reply = send.get();
+          }
+          accepted.addAndGet(reply.status() == 200 ? 1 : 0);
+          return reply;
+        });
+
+    assertThat(accepted).hasPositiveValue();
+  }
+
+  @Test
+  void packedBatchBeyondBothReservationsIsStored() throws IOException {
+    RestMailbox mailbox = domain.mailbox();
+    String body = Base64.getEncoder().encodeToString(new byte[256 << 10]);
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    new ObjectMapper()
+        .writeValue(
+            new GZIPOutputStream(packed), batch(40, "mailbox", mailbox.name(), "body", body));
+
+    domain
+        .admin()
+        .with("Content-Encoding", "gzip")
+        .post("/domains/" + domain.domain() + "/envelopes", packed.toByteArray())
+        .expect(200);
+
+    assertThat(mailbox.count()).isEqualTo(40);
   }
 
   /** While the node has no memory for responses, a receive gets an empty page. */

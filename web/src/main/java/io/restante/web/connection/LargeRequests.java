@@ -23,9 +23,8 @@ import org.xnio.XnioExecutor;
 final class LargeRequests implements HttpHandler {
   private static final Duration TURN = Duration.ofSeconds(10);
   private static final Pattern SEND =
-      Pattern.compile("/v1/domains/[^/]+/(queues|topics)/[^/]+/(messages|events)");
-  private static final Pattern BATCH =
-      Pattern.compile("/v1/domains/[^/]+/(messages|events|commands)");
+      Pattern.compile(
+          "/v1/domains/[^/]+/(((queues|topics)/[^/]+/)?(messages|events)|envelopes|commands)");
 
   private final ByteSemaphore turns = LargeMessageMemory.newSemaphore(HeapShare.LARGE_INCOMING);
   private final HttpHandler next;
@@ -48,12 +47,9 @@ final class LargeRequests implements HttpHandler {
   }
 
   private static boolean isLargeSend(HttpServerExchange exchange) {
-    long length = exchange.getRequestContentLength();
-    return length > SlowClients.USUAL_SEND
+    return exchange.getRequestContentLength() > SlowClients.USUAL_SEND
         && ArrivingRequests.mayHaveBody(exchange)
-        && (SEND.matcher(exchange.getRelativePath()).matches()
-            || (length > SlowClients.USUAL_BATCH
-                && BATCH.matcher(exchange.getRelativePath()).matches()));
+        && SEND.matcher(exchange.getRelativePath()).matches();
   }
 
   private void awaitTurn(HttpServerExchange exchange) {

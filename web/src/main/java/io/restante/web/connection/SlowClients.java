@@ -24,11 +24,11 @@ import org.jboss.logging.Logger;
  */
 public final class SlowClients implements ServletExtension {
 
-  /** The limit of a request with one message, unless its target allows large messages. */
+  /**
+   * The limit of a request with one message, unless its target allows large messages. A larger send
+   * or batch waits for the memory for large messages.
+   */
   public static final int USUAL_SEND = 2 << 20;
-
-  /** A batch up to this size does not wait for the memory for large messages. */
-  public static final int USUAL_BATCH = 8 << 20;
 
   private static final Logger LOG = Logger.getLogger(SlowClients.class);
   private static final AttachmentKey<ClientMemory> MEMORY =

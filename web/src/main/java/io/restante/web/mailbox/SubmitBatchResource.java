@@ -48,7 +48,7 @@ public class SubmitBatchResource {
   @Inject private RequestRateLimiter limits;
 
   @POST
-  @BodyLimit(BATCH_LIMIT)
+  @BodyLimit(value = BATCH_LIMIT, large = BodyLimit.Large.IN_A_BATCH)
   @Limited(RateLimit.SUBMIT)
   @Operation(
       operationId = "submitEnvelopes",

@@ -23,7 +23,7 @@ public @interface BodyLimit {
      * The queue or topic of the path may allow one. The limit of the body then follows its limit.
      */
     IF_THE_PATH_ALLOWS,
-    /** The body names its targets, and the limit has room for one. */
+    /** The body names its targets, and the limit has room for one, or for as many bytes. */
     IN_A_BATCH,
 
     /** The body is copied once for each level around its payloads, so 1 MiB is large already. */

@@ -1,5 +1,6 @@
 package io.restante.web.request;
 
+import io.restante.engine.body.ByteSemaphore;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
@@ -27,6 +28,9 @@ import java.util.function.LongConsumer;
 @Provider
 @Priority(Priorities.USER)
 public class BodyLimitFilter implements ContainerRequestFilter {
+  /** A batch of unknown size first reserves this much, so that several of them run at once. */
+  private static final int USUAL_BATCH = 8 << 20;
+
   @Context private ResourceInfo route;
   @Inject private LargeBodies large;
 
@@ -52,6 +56,7 @@ public class BodyLimitFilter implements ContainerRequestFilter {
     private final long statedSize;
     private final BodyLimit.Large kind;
     private long largest;
+    private ByteSemaphore.Share share;
 
     /** A body up to this size needs no further check. */
     private long checked;
@@ -64,7 +69,7 @@ public class BodyLimitFilter implements ContainerRequestFilter {
       this.largest = limitOf(route);
       this.checked =
           switch (kind) {
-            case IN_A_BATCH -> SlowClients.USUAL_BATCH;
+            case IN_A_BATCH -> SlowClients.USUAL_SEND;
             case IN_A_TOOL_CALL -> LargeMessageMemory.THRESHOLD_BYTES;
             case NEVER, IF_THE_PATH_ALLOWS -> largest;
           };
@@ -85,8 +90,14 @@ public class BodyLimitFilter implements ContainerRequestFilter {
       } else {
         require(bytes, largest, "");
       }
-      large.reserve(statedSize > 0 ? statedSize : largest);
-      checked = largest;
+      boolean mayEndSoon =
+          kind == BodyLimit.Large.IN_A_BATCH && statedSize == 0 && bytes <= USUAL_BATCH;
+      checked = mayEndSoon ? USUAL_BATCH : largest;
+      if (share != null) {
+        // Two requests that hold a share and wait for another one would wait for each other.
+        share.release();
+      }
+      share = large.reserve(statedSize > 0 ? statedSize : checked);
     }
   }
 

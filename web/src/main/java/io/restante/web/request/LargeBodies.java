@@ -19,7 +19,10 @@ import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 
-/** The limit and the memory of request bodies that may have a message above 1 MiB. */
+/**
+ * The limit and the memory of request bodies that may have a message above 1 MiB, or many smaller
+ * ones.
+ */
 @ApplicationScoped
 class LargeBodies {
   /** Enough for base64, and for a text in which many characters are escaped. */
@@ -48,7 +51,7 @@ class LargeBodies {
    *
    * @throws RestanteException OVERLOADED if too many requests wait, or if it takes too long
    */
-  void reserve(long bodyBytes) {
+  ByteSemaphore.Share reserve(long bodyBytes) {
     if (!waiting.tryAcquire()) {
       throw ByteSemaphore.overloaded();
     }
@@ -56,6 +59,7 @@ class LargeBodies {
       ByteSemaphore.Share share =
           memory.incoming().await(Math.min(bodyBytes, QueuePolicy.LARGEST_PAYLOAD_LIMIT));
       var unused = SlowClients.whenAnswered().thenRun(share::release);
+      return share;
     } finally {
       waiting.release();
     }
