@@ -1,5 +1,6 @@
 package io.restante.installation;
 
+import io.restante.platform.database.DatabaseTime;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.dispatch.DispatchState;
@@ -25,7 +26,6 @@ class InstallationStore {
   private static final SqlStatement UPDATE =
       new SqlStatement(
           "UPDATE installation SET beat = ?, dispatch = ?, dispatch_since = ? WHERE slot = 1");
-  private static final SqlStatement NOW = new SqlStatement("SELECT UTC_TIMESTAMP(3)");
   private static final SqlStatement WAITING =
       new SqlStatement(
           """
@@ -58,7 +58,7 @@ class InstallationStore {
 
   /** Returns the time of the database, which is the same for all nodes. */
   Instant databaseTime() {
-    return NOW.list(entities, ResultRow::instant).get(0);
+    return DatabaseTime.read(entities);
   }
 
   /** Counts the work that a resume would start. Takes no locks. */

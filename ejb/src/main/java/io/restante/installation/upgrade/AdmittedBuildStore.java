@@ -1,5 +1,6 @@
 package io.restante.installation.upgrade;
 
+import io.restante.platform.database.DatabaseTime;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,7 +39,6 @@ class AdmittedBuildStore {
           ORDER BY name
           """);
   private static final SqlStatement LOCK_NODES = new SqlStatement(NODES.text() + " FOR UPDATE");
-  private static final SqlStatement NOW = new SqlStatement("SELECT UTC_TIMESTAMP(3)");
 
   @PersistenceContext private EntityManager entities;
 
@@ -85,7 +85,7 @@ class AdmittedBuildStore {
   }
 
   Instant databaseTime() {
-    return NOW.list(entities, ResultRow::instant).get(0);
+    return DatabaseTime.read(entities);
   }
 
   private static EarlierNode node(ResultRow row) throws SQLException {

@@ -1,7 +1,7 @@
 package io.restante.scheduling.due;
 
 import io.restante.engine.resource.ResourceKind;
-import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.DatabaseTime;
 import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -24,7 +24,6 @@ public class DueRows {
         FROM %1$s FORCE INDEX (%1$s_due)
         WHERE (due_at > ? OR (due_at = ? AND id > ?)) AND due_at <= ? ORDER BY due_at, id LIMIT ?
       """;
-  private static final SqlStatement NOW = new SqlStatement("SELECT UTC_TIMESTAMP(3)");
 
   @PersistenceContext private EntityManager entities;
 
@@ -64,6 +63,6 @@ public class DueRows {
 
   /** Returns the time of the database. */
   public Instant now() {
-    return NOW.list(entities, ResultRow::instant).get(0);
+    return DatabaseTime.read(entities);
   }
 }
