@@ -19,8 +19,9 @@ class FrozenMigrationsTest {
   private static final Path ROOT = Path.of("..");
   private static final Path HASHES = ROOT.resolve("compatibility/migrations.sha256");
 
-  /** This file changes no schema, so each release may have its own. */
-  private static final String QUERY = "db/src/main/resources/db/older-nodes.sql";
+  /** These files change no schema, so each release may have its own. */
+  private static final String QUERIES =
+      "db/src/main/resources/db/(older-nodes|flush-remedy|other-galera-server)\\.sql";
 
   @Test
   void eachMigrationIsListedAndUnchanged() throws IOException, NoSuchAlgorithmException {
@@ -29,7 +30,7 @@ class FrozenMigrationsTest {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module))) {
         for (Path file : files.toList()) {
           String name = ROOT.relativize(file).toString().replace('\\', '/');
-          if (name.matches(".*/src/main/resources/.*\\.sql") && !name.equals(QUERY)) {
+          if (name.matches(".*/src/main/resources/.*\\.sql") && !name.matches(QUERIES)) {
             present.add(sha256(file) + "  " + name);
           }
         }

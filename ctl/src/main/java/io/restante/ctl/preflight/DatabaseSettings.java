@@ -1,6 +1,10 @@
 package io.restante.ctl.preflight;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Checks the version, the rights, the clock and the settings that the install guide asks for. */
 final class DatabaseSettings {
@@ -87,22 +90,16 @@ final class DatabaseSettings {
         "Restante needs MariaDB 10.11 or newer.");
   }
 
-  /** Has the rules by which a node refuses a database. */
+  /** Runs the queries by which a node refuses a database. */
   private void durability() throws SQLException {
-    List<String> missing = new ArrayList<>();
-    if (!value("@@innodb_flush_log_at_trx_commit").matches("[13]")) {
-      missing.add("GLOBAL innodb_flush_log_at_trx_commit = 1");
-    }
-    if (!value("IF(@@log_bin, @@sync_binlog, 1)").equals("1")) {
-      missing.add("GLOBAL sync_binlog = 1");
-    }
+    String remedy = valueOfNodeQuery("flush-remedy.sql");
     String loss =
         ("A crash loses confirmed writes, because the database does not flush each commit. Run"
-                + " \"SET %s\", and set the same in MariaDB's configuration file.")
-            .formatted(String.join(", ", missing));
-    if (missing.isEmpty()) {
+                + " \"%s\", and set the same in MariaDB's configuration file.")
+            .formatted(remedy);
+    if (remedy == null) {
       findings.ok("durability", "The database flushes each commit.");
-    } else if (galeraServers() > 1) {
+    } else if (valueOfNodeQuery("other-galera-server.sql").equals("1")) {
       findings.ok("durability", "Another server of the Galera cluster has each commit.");
     } else if (variables.flag("RESTANTE_DB_ACCEPT_DATA_LOSS", false)) {
       findings.warn("durability", loss);
@@ -111,15 +108,12 @@ final class DatabaseSettings {
     }
   }
 
-  /** An arbitrator has no data, and no address. */
-  private long galeraServers() throws SQLException {
-    return column(
-            "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
-                + " WHERE VARIABLE_NAME = 'wsrep_incoming_addresses' AND VARIABLE_VALUE <> ''")
-        .stream()
-        .flatMap(addresses -> Stream.of(addresses.split(",")))
-        .filter(address -> !address.isBlank())
-        .count();
+  private String valueOfNodeQuery(String name) throws SQLException {
+    try (InputStream query = DatabaseSettings.class.getResourceAsStream("/db/" + name)) {
+      return column(new String(query.readAllBytes(), StandardCharsets.UTF_8)).get(0);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The time of the database lies between the two readings, so a slow network is no skew. */
