@@ -1,18 +1,12 @@
 package io.restante.platform.database.migration;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.format1.Format1Upgrade;
 import io.restante.platform.keys.KeyRing;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -142,17 +136,8 @@ public final class MigrationRunner {
 
   private void refuseOlderNodes(Connection connection) throws SQLException {
     int applied = lastApplied();
-    if (applied < NODE_TABLE_MIGRATION || applied >= last()) {
-      return;
-    }
-    try (InputStream query = MigrationRunner.class.getResourceAsStream("/db/older-nodes.sql");
-        Statement statement = connection.createStatement();
-        ResultSet names = statement.executeQuery(new String(query.readAllBytes(), UTF_8))) {
-      if (names.next() && names.getString(1) != null) {
-        throw new OlderNodesException(names.getString(1));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (applied >= NODE_TABLE_MIGRATION && applied < last()) {
+      OlderNodes.refuse(connection);
     }
   }
 

@@ -5,7 +5,9 @@ import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.platform.keys.KeyRing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.sql.Connection;
 import java.sql.SQLException;
+import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
 /**
@@ -22,6 +24,7 @@ public class SchemaMigration {
 
   private boolean applies;
   private boolean repairsHistory;
+  private volatile boolean waitsForOlderNodes;
   private volatile String version;
   private volatile int lastMigration;
 
@@ -37,12 +40,23 @@ public class SchemaMigration {
    */
   public void migrate() {
     try {
-      MigrationRunner migrations = new MigrationRunner(ConnectionPools.open());
+      DataSource database = ConnectionPools.open();
+      if (waitsForOlderNodes) {
+        // The start tries again each second, and Flyway logs a line each time it is set up.
+        waitsForOlderNodes = false;
+        try (Connection connection = database.getConnection()) {
+          OlderNodes.refuse(connection);
+        }
+      }
+      MigrationRunner migrations = new MigrationRunner(database);
       if (repairsHistory) {
         migrations.repairHistory();
       }
       version = applies ? migrations.apply(keys) : migrations.check();
       lastMigration = migrations.last();
+    } catch (OlderNodesException stillRunning) {
+      waitsForOlderNodes = true;
+      throw stillRunning;
     } catch (SQLException e) {
       throw new IllegalStateException("The schema cannot be brought up to date.", e);
     }
