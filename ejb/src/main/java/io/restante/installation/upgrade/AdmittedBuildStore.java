@@ -45,7 +45,7 @@ class AdmittedBuildStore {
   /**
    * @param silence null until a node of a later build has checked it
    */
-  record AdmittedBuild(int lastMigration, String version, Silence silence) {}
+  record AdmittedBuild(int lastMigration, String version, HeartbeatSilence silence) {}
 
   /**
    * @param heartbeat a checksum that changes with each heartbeat
@@ -65,7 +65,7 @@ class AdmittedBuildStore {
     INSERT.execute(entities, lastMigration, version);
   }
 
-  void update(int lastMigration, Silence silence) {
+  void update(int lastMigration, HeartbeatSilence silence) {
     UPDATE.execute(
         entities, silence.heartbeats(), silence.since(), silence.checkedAt(), lastMigration);
   }
@@ -95,7 +95,7 @@ class AdmittedBuildStore {
   private static AdmittedBuild build(ResultRow row) throws SQLException {
     int lastMigration = row.integer();
     String version = row.text();
-    Silence silence = new Silence(row.number(), row.instant(), row.instant());
+    HeartbeatSilence silence = new HeartbeatSilence(row.number(), row.instant(), row.instant());
     return new AdmittedBuild(lastMigration, version, silence.since() == null ? null : silence);
   }
 }

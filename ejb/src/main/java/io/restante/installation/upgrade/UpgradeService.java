@@ -48,9 +48,10 @@ public class UpgradeService {
   private TransactionSynchronizationRegistry transaction;
 
   /** An upgrade that is not complete, with the nodes of the earlier builds. */
-  private record OpenUpgrade(AdmittedBuild from, List<EarlierNode> nodes, Silence silence) {
+  private record OpenUpgrade(
+      AdmittedBuild from, List<EarlierNode> nodes, HeartbeatSilence silence) {
     boolean isDue() {
-      return silence.hasLasted(Silence.UNTIL_COMPLETION);
+      return silence.hasLasted(HeartbeatSilence.UNTIL_COMPLETION);
     }
 
     List<String> withoutAStop() {
@@ -148,9 +149,11 @@ public class UpgradeService {
   private OpenUpgrade observe(AdmittedBuild from, List<EarlierNode> nodes) {
     long heartbeats = nodes.stream().mapToLong(EarlierNode::heartbeat).sum();
     Instant now = store.databaseTime();
-    Silence last = from.silence();
+    HeartbeatSilence last = from.silence();
     return new OpenUpgrade(
-        from, nodes, last == null ? Silence.begin(heartbeats, now) : last.check(heartbeats, now));
+        from,
+        nodes,
+        last == null ? HeartbeatSilence.begin(heartbeats, now) : last.check(heartbeats, now));
   }
 
   private void complete(OpenUpgrade upgrade, String principalId, String reason) {

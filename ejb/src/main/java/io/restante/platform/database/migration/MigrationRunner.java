@@ -1,6 +1,5 @@
 package io.restante.platform.database.migration;
 
-
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.format1.Format1Upgrade;
 import io.restante.platform.keys.KeyRing;

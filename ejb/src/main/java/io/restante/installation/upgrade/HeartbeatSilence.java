@@ -14,21 +14,21 @@ import java.time.Instant;
  * @param heartbeats a checksum of the heartbeats at the last check
  * @param since when the checksum last changed, plus the time that does not count
  */
-record Silence(long heartbeats, Instant since, Instant checkedAt) {
+record HeartbeatSilence(long heartbeats, Instant since, Instant checkedAt) {
   /** The time in which an operator can go back. */
   static final Duration UNTIL_COMPLETION = Duration.ofHours(1);
 
-  static Silence begin(long heartbeats, Instant now) {
-    return new Silence(heartbeats, now, now);
+  static HeartbeatSilence begin(long heartbeats, Instant now) {
+    return new HeartbeatSilence(heartbeats, now, now);
   }
 
-  Silence check(long currentHeartbeats, Instant now) {
+  HeartbeatSilence check(long currentHeartbeats, Instant now) {
     if (currentHeartbeats != heartbeats) {
       return begin(currentHeartbeats, now);
     }
     Duration gap = Duration.between(checkedAt, now);
     boolean counts = !gap.isNegative() && gap.compareTo(MixedVersions.NODE_TIMEOUT) <= 0;
-    return new Silence(heartbeats, counts ? since : since.plus(gap), now);
+    return new HeartbeatSilence(heartbeats, counts ? since : since.plus(gap), now);
   }
 
   /** Returns when the upgrade completes if the silence lasts. */

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-class SilenceTest {
+class HeartbeatSilenceTest {
   private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
   private Instant now = START;
-  private Silence silence = Silence.begin(1, START);
+  private HeartbeatSilence silence = HeartbeatSilence.begin(1, START);
 
   @Test
   void upgradeIsDueAfterAnHourOfChecksWithoutAHeartbeat() {
@@ -63,6 +63,6 @@ class SilenceTest {
   }
 
   private boolean isDue() {
-    return silence.hasLasted(Silence.UNTIL_COMPLETION);
+    return silence.hasLasted(HeartbeatSilence.UNTIL_COMPLETION);
   }
 }
