@@ -152,7 +152,7 @@ class DriverResultsIT {
         "DECLARE CONTINUE HANDLER FOR 1062 DO 1; INSERT INTO a (id) VALUES (1); DROP TABLE staging",
         "SET autocommit = 1; SET autocommit = 0",
         "COMMIT",
-        "START TRANSACTION; DELETE FROM a; ROLLBACK"
+        "START TRANSACTION; SAVEPOINT s; DELETE FROM a; ROLLBACK TO s"
       })
   void workThatARoutineHasCommittedIsCompletedWithOneWarning(String body) throws SQLException {
     routine(body);
@@ -217,22 +217,52 @@ class DriverResultsIT {
     }
   }
 
-  @Test
-  void routineThatRollsBackAndCommitsHasItsOwnWarning() throws SQLException {
-    routine("ROLLBACK; INSERT INTO staging VALUES (1); COMMIT");
+  /** The commit is that of an application which has caught the refusal of the message. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ROLLBACK; INSERT INTO staging VALUES (1); COMMIT | BOOK, CALL work()            | 08007 | 1, 2, 3
+          ROLLBACK; TRUNCATE staging                       | BOOK, CALL work()            | 08007 | 1, 2, 3
+          COMMIT; DELETE FROM a; ROLLBACK                  | BOOK, CALL work()            | 08007 | 1, 2, 3, 4
+          ROLLBACK                                         | BOOK, CALL work(), COMMIT    | 40000 | 1, 2, 3
+          ROLLBACK                                         | TRUNCATE staging, BOOK, CALL work() | 40000 | 1, 2, 3
+          DO 1                                             | BOOK, COMMIT, DELETE FROM a, ROLLBACK | 08007 | 1, 2, 3, 4
+          DO 1                                             | BOOK, ROLLBACK, DELETE FROM staging, COMMIT | 08007 | 1, 2, 3
+          DELETE FROM a; ROLLBACK                          | CALL work()                  | 40000 | 1, 2, 3
+          DELETE FROM a; ROLLBACK; DELETE FROM staging; COMMIT | CALL work()              | 08007 | 1, 2, 3
+          DELETE FROM a; ROLLBACK                          | BOOK, COMMIT, CALL work()    | 08007 | 1, 2, 3, 4
+          """)
+  void messageIsRefusedAfterARollbackWhateverSqlHasCommitted(
+      String body, String statements, String state, String stored) throws SQLException {
+    routine(body);
     try (Connection connection = transaction()) {
-      execute(connection, "/* restante */ " + IDS, "TRUNCATE staging");
-      connection.commit();
-      execute(connection, BOOK, "CALL work()", SEND);
-      connection.commit();
+      execute(connection, statements.replace("BOOK", BOOK).split(", ", 0));
 
-      assertThat(query(connection, IDS)).isEqualTo("[1, 2, 3, 5]");
-      assertThat(warnings).hasSize(2).last().asString().contains("without the rows");
+      assertThatThrownBy(() -> execute(connection, SEND))
+          .hasFieldOrPropertyWithValue("SQLState", "40000")
+          .hasMessageContaining("savepoint");
+      assertThatThrownBy(connection::commit).hasFieldOrPropertyWithValue("SQLState", state);
+      connection.rollback();
+      assertThat(query(connection, IDS)).isEqualTo("[" + stored + "]");
     }
   }
 
   @Test
-  void rollbacksOfEarlierTransactionsAndOfTheFirstRoutineFailNoCommit() throws SQLException {
+  void firstRoutineThatReportsItsRollbackAllowsAMessage() throws SQLException {
+    routine("DELETE FROM a; ROLLBACK; SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'rejected'");
+    try (Connection connection = transaction()) {
+      assertThatThrownBy(() -> execute(connection, "CALL work()")).hasMessageContaining("rejected");
+      execute(connection, SEND);
+      connection.commit();
+
+      assertThat(query(connection, IDS)).isEqualTo("[1, 2, 3, 5]");
+    }
+  }
+
+  @Test
+  void rollbacksOfEarlierTransactionsFailNoCommit() throws SQLException {
     routine("ROLLBACK");
     try (Connection connection = transaction()) {
       execute(connection, BOOK, "CALL work()");
@@ -241,7 +271,13 @@ class DriverResultsIT {
       connection.rollback();
       execute(connection, BOOK, "EXECUTE IMMEDIATE 'DO 1'", SEND);
       connection.rollback();
-      execute(connection, "CALL work()", BOOK, "EXECUTE IMMEDIATE 'DO 1'", SEND);
+      execute(connection, IDS);
+      connection.commit();
+      // Right after a commit, the driver delays this switch until the next statement.
+      connection.setAutoCommit(true);
+      execute(connection, "CALL work()");
+      connection.setAutoCommit(false);
+      execute(connection, "EXECUTE IMMEDIATE 'DO 1'", BOOK, SEND);
       connection.commit();
 
       assertThat(query(connection, IDS)).isEqualTo("[1, 2, 3, 4, 5]");

@@ -84,6 +84,7 @@ final class JdbcSequence {
 
   private final Connection connection;
   private final Random random;
+  private boolean hasWorked;
   private final List<String> seen = new ArrayList<>();
 
   private interface Call {
@@ -157,12 +158,16 @@ final class JdbcSequence {
     } else {
       connection.rollback();
     }
+    hasWorked = false;
     connection.setAutoCommit(true);
     connection.setAutoCommit(random.nextInt(5) == 0);
     seen.add((commits ? "commit" : "rollback") + ", auto-commit " + connection.getAutoCommit());
   }
 
-  private void statement(String sql) {
+  private void statement(String wanted) {
+    // The start of a transaction can overwrite ROW_COUNT(), and a routine does not delay it.
+    String sql = hasWorked ? wanted : wanted.replace("echoes(ROW_COUNT())", "echoes(?)");
+    hasWorked |= WRITES.contains(sql) || sql.startsWith("CALL");
     int value = value();
     boolean isPrepared = random.nextBoolean();
     int variant = random.nextInt(8);

@@ -130,7 +130,8 @@ class GuestOfRestanteIT extends GuestContract {
     "START TRANSACTION; COMMIT, true",
     "CREATE OR REPLACE TABLE shop.staging (n INT); TRUNCATE TABLE shop.staging, true",
     "ROLLBACK, false",
-    "ROLLBACK; INSERT INTO shop.booking (order_id) VALUES ('log'), false"
+    "ROLLBACK; INSERT INTO shop.booking (order_id) VALUES ('log'), false",
+    "ROLLBACK; INSERT INTO shop.booking (order_id) VALUES ('log'); COMMIT, false"
   })
   void onlyARollbackInARoutineFailsTheCommit(String body, boolean commits) throws SQLException {
     String text = TestDomain.unique("routine");

@@ -36,6 +36,11 @@ final class LazyAutoCommitClient extends SharedSessionClient {
   }
 
   @Override
+  boolean commitsNextStatement() {
+    return owesAutoCommit || super.commitsNextStatement();
+  }
+
+  @Override
   public int sendQuery(ClientMessage message) throws SQLException {
     justCommitted = false;
     if (owesAutoCommit) {

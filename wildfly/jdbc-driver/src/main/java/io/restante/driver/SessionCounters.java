@@ -23,7 +23,7 @@ final class SessionCounters {
 
   private enum State {
     CURRENT,
-    /** A routine has run in an open transaction. The baseline stays until its effect is known. */
+    /** A routine has run without auto-commit. The baseline stays until its effect is known. */
     BEFORE_ROUTINE,
     /** Another statement of this transaction may have changed the counters. */
     OF_THIS_TRANSACTION,
@@ -70,8 +70,8 @@ final class SessionCounters {
   }
 
   /** Returns true if the baseline must be renewed before a statement without auto-commit. */
-  boolean needsBaseline(String sql, TransactionEffect effect, boolean isOpen) {
-    boolean isChecked = isOpen && effect == TransactionEffect.ROUTINE;
+  boolean needsBaseline(String sql, TransactionEffect effect) {
+    boolean isChecked = effect == TransactionEffect.ROUTINE;
     return switch (state) {
       case CURRENT, BEFORE_ROUTINE -> false;
       case OF_THIS_TRANSACTION -> isChecked && !SqlText.readsDiagnostics(sql);
@@ -96,12 +96,12 @@ final class SessionCounters {
   }
 
   /** Notes a statement before it is sent. */
-  void count(TransactionEffect effect, boolean isOpen) {
+  void count(TransactionEffect effect, boolean autoCommit) {
     if (effect == TransactionEffect.COMMIT) {
       baseline = baseline.plus(1, 0);
     } else if (effect == TransactionEffect.ROLLBACK) {
       baseline = baseline.plus(0, 1);
-    } else if (effect == TransactionEffect.ROUTINE && isOpen) {
+    } else if (effect == TransactionEffect.ROUTINE && !autoCommit) {
       state = State.BEFORE_ROUTINE;
     } else if (effect == TransactionEffect.ROUTINE || effect == TransactionEffect.OTHER) {
       outdate();
@@ -111,6 +111,13 @@ final class SessionCounters {
   /** Notes that the counters may differ from the baseline. */
   void outdate() {
     if (state == State.CURRENT) {
+      state = State.OF_THIS_TRANSACTION;
+    }
+  }
+
+  /** Notes that the effect of the last routine does not matter. */
+  void skipRoutine() {
+    if (state == State.BEFORE_ROUTINE) {
       state = State.OF_THIS_TRANSACTION;
     }
   }

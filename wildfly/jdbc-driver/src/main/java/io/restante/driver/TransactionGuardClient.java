@@ -239,6 +239,11 @@ class TransactionGuardClient extends StandardClient {
     return exchange.run();
   }
 
+  /** Returns true if the next statement runs with auto-commit. */
+  boolean commitsNextStatement() {
+    return hasStatus(ServerStatus.AUTOCOMMIT);
+  }
+
   final boolean hasStatus(int flag) {
     return (getContext().getServerStatus() & flag) != 0;
   }
@@ -264,13 +269,13 @@ class TransactionGuardClient extends StandardClient {
   }
 
   private void admit(String firstSql, List<ClientMessage> messages) throws SQLException {
-    boolean autoCommit = hasStatus(ServerStatus.AUTOCOMMIT);
-    for (int i = 0; i < messages.size(); i++) {
-      String sql = SqlText.of(messages.get(i));
+    boolean autoCommit = commitsNextStatement();
+    for (ClientMessage message : messages) {
+      String sql = SqlText.of(message);
       // A reset or a change of the schema has no text, and belongs to no transaction.
       if (!sql.isEmpty()
           && (!autoCommit || SqlText.isOfRestante(sql))
-          && transaction.needsCounters(sql, i > 0)) {
+          && transaction.needsCounters(sql)) {
         readCounters();
       }
     }

@@ -4,7 +4,6 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransactionRollbackException;
-import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -22,7 +21,9 @@ import java.util.Set;
  * </ul>
  *
  * <p>SQL can also commit a part of a transaction, as DDL does. A repetition would store that part
- * again. So such a transaction goes on with a warning, unless a statement of Restante may be lost.
+ * again. So such a transaction goes on with a warning, unless SQL has also rolled back. The
+ * counters show neither which came first nor what was lost, so each rollback counts as a loss of
+ * rows.
  *
  * <p>With auto-commit, no transaction counts as open. Not thread-safe.
  */
@@ -36,14 +37,12 @@ final class TransactionWatch {
   private static final Set<Integer> ROLLBACK_ERRORS = Set.of(DEADLOCK, 1020, 1206);
 
   private static final String ROLLED_BACK_BY_SQL =
-      "A statement of the application has ended the transaction, by ROLLBACK or in a routine.";
+      "A statement of the application has ended the transaction, by ROLLBACK or in a routine. To undo only a part, roll back to a savepoint.";
   private static final String COMMITTED_IN_PART =
       "A transaction with messages is not atomic: SQL of the application has committed a part of it. After a failure, that part can be stored twice. Move COMMIT, START TRANSACTION and DDL such as TRUNCATE out of the transaction and its routines.";
-  private static final String ROLLED_BACK_IN_PART =
-      "A transaction with messages is not atomic: SQL of the application has both committed and rolled back. Messages can be sent and acknowledged without the rows that were rolled back. Let a routine report its failure with RESIGNAL, or roll back to a savepoint.";
 
   private final SessionCounters counters = new SessionCounters();
-  private final Set<String> warnings = new HashSet<>();
+  private boolean hasWarned;
 
   private boolean timeoutRollsBack;
   private boolean open;
@@ -52,6 +51,9 @@ final class TransactionWatch {
   private boolean committedBySql;
   private boolean endedInRoutine;
   private Loss loss;
+
+  /** Whether the transaction had no uncommitted or unchecked work before the last statement. */
+  private boolean canOnlyUndoItself;
 
   /** The effect of the statement whose answer had no status, or null. */
   private TransactionEffect doubt;
@@ -125,6 +127,10 @@ final class TransactionWatch {
       counters.outdate();
     }
     if (!open) {
+      if (effect == TransactionEffect.ROUTINE && canOnlyUndoItself) {
+        // The application has got the error, and the routine can have undone only its own work.
+        counters.skipRoutine();
+      }
       return;
     }
     if (ROLLBACK_ERRORS.contains(number) || (number == LOCK_WAIT_TIMEOUT && timeoutRollsBack)) {
@@ -137,16 +143,12 @@ final class TransactionWatch {
     }
   }
 
-  /**
-   * Returns true if {@link #counted} must come before a statement without auto-commit.
-   *
-   * @param followsAnother whether an earlier statement of its batch may begin a transaction
-   */
-  boolean needsCounters(String sql, boolean followsAnother) {
+  /** Returns true if {@link #counted} must come before a statement without auto-commit. */
+  boolean needsCounters(String sql) {
     return loss == null
         && (counters.hasUncheckedRoutine()
             ? SqlText.isOfRestante(sql)
-            : counters.needsBaseline(sql, effectOf(sql), open || followsAnother));
+            : counters.needsBaseline(sql, effectOf(sql)));
   }
 
   /** Returns true if {@link #counted} must come before the commit. */
@@ -172,9 +174,14 @@ final class TransactionWatch {
     suspected = null;
   }
 
-  /** Notes a statement before it is sent to run. */
+  /**
+   * Notes a statement before it is sent to run.
+   *
+   * @param followsAnother whether an earlier statement of its batch may begin a transaction
+   */
   void sends(String sql, boolean followsAnother, boolean autoCommit) {
-    counters.count(effectOf(sql), !autoCommit && (open || followsAnother));
+    canOnlyUndoItself = !open && !followsAnother && !counters.hasUncheckedRoutine();
+    counters.count(effectOf(sql), autoCommit);
     if (autoCommit && !counters.hasUncheckedRoutine()) {
       counters.transactionEnded();
     }
@@ -184,7 +191,7 @@ final class TransactionWatch {
   void admit(String sql) throws SQLException {
     if (SqlText.isOfRestante(sql)) {
       hasStatementOfRestante = true;
-      if (rolledBackBySql && !committedBySql) {
+      if (rolledBackBySql) {
         lose(new Loss(ROLLED_BACK_BY_SQL, 0, true));
       }
     } else if (loss != null
@@ -231,11 +238,9 @@ final class TransactionWatch {
 
   /** Forgets the transaction, because its commit or rollback follows. */
   void end() {
-    if (committedBySql && hasStatementOfRestante) {
-      String warning = rolledBackBySql ? ROLLED_BACK_IN_PART : COMMITTED_IN_PART;
-      if (warnings.add(warning)) {
-        LOG.log(Level.WARNING, warning);
-      }
+    if (committedBySql && hasStatementOfRestante && !hasWarned) {
+      hasWarned = true;
+      LOG.log(Level.WARNING, COMMITTED_IN_PART);
     }
     open = false;
     doubt = null;

@@ -97,6 +97,16 @@ class TransactionWatchTest {
     requireState("40000", () -> watch.admit(OF_RESTANTE));
   }
 
+  @Test
+  void commitInARoutineDoesNotExcuseItsRollback() {
+    watch.sends("CALL work()", false, false);
+    watch.answered("CALL work()", false);
+    watch.counted(new SessionCounters.Counts(1, 1, 1));
+
+    requireState("40000", () -> watch.admit(OF_RESTANTE));
+    requireState("08007", watch::admitCommit);
+  }
+
   private static void requireState(String state, ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
