@@ -14,10 +14,12 @@ import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.Queue;
 import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
@@ -49,6 +51,9 @@ class ConnectionsIT {
 
   @Resource(lookup = "java:/restante/ConnectionFactory")
   private ConnectionFactory factory;
+
+  @Resource(lookup = "java:/JmsXA")
+  private ConnectionFactory artemis;
 
   @Resource private UserTransaction transaction;
 
@@ -227,13 +232,53 @@ class ConnectionsIT {
   }
 
   @Test
+  void modeSessionTransactedIsRefusedOutsideATransactionAsOnArtemis() throws JMSException {
+    for (ConnectionFactory provider : List.of(artemis, factory)) {
+      String remedy = provider == factory ? "LocalConnectionFactory" : "Invalid Session Mode";
+      try (Connection connection = provider.createConnection()) {
+        assertThatThrownBy(() -> connection.createSession(true, Session.SESSION_TRANSACTED))
+            .hasStackTraceContaining(remedy);
+        assertThatThrownBy(() -> connection.createSession(Session.SESSION_TRANSACTED))
+            .hasStackTraceContaining(remedy);
+        assertThatThrownBy(() -> connection.createSession(true, Session.CLIENT_ACKNOWLEDGE))
+            .isInstanceOfAny(JMSException.class, JMSRuntimeException.class);
+      }
+      assertThatThrownBy(() -> provider.createContext(JMSContext.SESSION_TRANSACTED).close())
+          .hasStackTraceContaining(remedy);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void transactedFlagBesideAutoAcknowledgeIsIgnoredAsOnArtemis() throws JMSException {
+    for (ConnectionFactory provider : List.of(artemis, factory)) {
+      try (Connection connection = provider.createConnection()) {
+        connection.start();
+        Queue queue;
+        try (Session session = connection.createSession(true, Session.AUTO_ACKNOWLEDGE)) {
+          assertThat(session.getTransacted()).isFalse();
+          queue = session.createTemporaryQueue();
+          session.createProducer(queue).send(session.createTextMessage("first"));
+          assertThat(session.createConsumer(queue).receive(WAIT)).isNotNull();
+          assertThatThrownBy(session::rollback).isInstanceOf(JMSException.class);
+          session.createProducer(queue).send(session.createTextMessage("second"));
+        }
+        try (Session session = connection.createSession()) {
+          assertThat(session.createConsumer(queue).receive(WAIT).getBody(String.class))
+              .isEqualTo("second");
+        }
+      }
+    }
+  }
+
+  @Test
   void containerIgnoresTheModeAndRefusesWhatTheSpecificationForbids() throws JMSException {
     assertThat(factory)
         .isInstanceOf(QueueConnectionFactory.class)
         .isInstanceOf(TopicConnectionFactory.class)
         .isNotInstanceOf(XAConnectionFactory.class);
     try (Connection connection = factory.createConnection()) {
-      Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+      Session session = connection.createSession(true, Session.AUTO_ACKNOWLEDGE);
       MessageConsumer consumer = session.createConsumer(session.createQueue(name));
       session.createProducer(session.createQueue(name)).send(session.createMessage());
 

@@ -19,7 +19,8 @@ import jakarta.jms.TopicSession;
  */
 abstract class AbstractConnection implements QueueConnection, TopicConnection {
   /** Opens a session for the mode that the application has requested. */
-  abstract ServerSession open(ServerSession.Type type, int mode) throws JMSException;
+  abstract ServerSession open(ServerSession.Type type, boolean isTransacted, int mode)
+      throws JMSException;
 
   @Override
   public Session createSession() throws JMSException {
@@ -28,22 +29,22 @@ abstract class AbstractConnection implements QueueConnection, TopicConnection {
 
   @Override
   public Session createSession(int mode) throws JMSException {
-    return open(ServerSession.Type.ANY, mode);
+    return createSession(mode == Session.SESSION_TRANSACTED, mode);
   }
 
   @Override
   public Session createSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.ANY, SessionModes.of(isTransacted, mode));
+    return open(ServerSession.Type.ANY, isTransacted, mode);
   }
 
   @Override
   public QueueSession createQueueSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.QUEUE, SessionModes.of(isTransacted, mode));
+    return open(ServerSession.Type.QUEUE, isTransacted, mode);
   }
 
   @Override
   public TopicSession createTopicSession(boolean isTransacted, int mode) throws JMSException {
-    return open(ServerSession.Type.TOPIC, SessionModes.of(isTransacted, mode));
+    return open(ServerSession.Type.TOPIC, isTransacted, mode);
   }
 
   @Override

@@ -83,7 +83,8 @@ public final class ServerConnection extends AbstractConnection
   }
 
   @Override
-  synchronized ServerSession open(ServerSession.Type type, int mode) throws JMSException {
+  synchronized ServerSession open(ServerSession.Type type, boolean isTransacted, int mode)
+      throws JMSException {
     requireOpen();
     sessions.removeIf(ServerSession::isClosed);
     if (demarcation != Demarcation.LOCAL && !sessions.isEmpty()) {
@@ -96,7 +97,7 @@ public final class ServerConnection extends AbstractConnection
           "RESOURCE_EXHAUSTED");
     }
     ServerSession session =
-        new ServerSession(this, type, SessionModes.granted(mode, demarcation, isInTransaction()));
+        new ServerSession(this, type, SessionModes.granted(isTransacted, mode, demarcation));
     sessions.add(session);
     return session;
   }

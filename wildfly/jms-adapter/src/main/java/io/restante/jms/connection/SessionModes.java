@@ -1,5 +1,6 @@
 package io.restante.jms.connection;
 
+import io.restante.jms.server.JtaTransactions;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,36 +17,45 @@ final class SessionModes {
 
   private SessionModes() {}
 
-  /** As on Artemis, {@code createSession(false, 0)} is not transacted. */
-  static int of(boolean isTransacted, int mode) {
-    if (isTransacted) {
-      return Session.SESSION_TRANSACTED;
+  /**
+   * Outside a transaction, the specification lets the container ignore the mode. A wish to
+   * acknowledge by hand is granted, because a message would otherwise be lost before it is
+   * processed.
+   */
+  static int granted(boolean isTransacted, int mode, Demarcation demarcation) throws JMSException {
+    if (demarcation == Demarcation.CONTAINER && JtaTransactions.isPresent()) {
+      return Session.AUTO_ACKNOWLEDGE;
     }
-    return mode == Session.SESSION_TRANSACTED ? Session.AUTO_ACKNOWLEDGE : mode;
+    if (isTransacted) {
+      return demarcation == Demarcation.LOCAL
+          ? Session.SESSION_TRANSACTED
+          : withoutLocalTransaction(mode);
+    }
+    return switch (mode) {
+      // As on Artemis, createSession(false, 0) is not transacted.
+      case Session.AUTO_ACKNOWLEDGE, Session.SESSION_TRANSACTED, PRE_ACKNOWLEDGE ->
+          Session.AUTO_ACKNOWLEDGE;
+      case Session.DUPS_OK_ACKNOWLEDGE, Session.CLIENT_ACKNOWLEDGE -> mode;
+      default ->
+          throw new JMSException(
+              mode
+                  + " is no session mode of JMS."
+                  + (mode == INDIVIDUAL_ACKNOWLEDGE ? " Use CLIENT_ACKNOWLEDGE." : ""),
+              "VALIDATION_FAILED");
+    };
   }
 
   /**
-   * Outside a transaction, the specification lets the container ignore the mode. Programs rely on
-   * that for a transacted session, and never commit its sends. A wish to acknowledge by hand is
-   * granted, because a message would otherwise be lost before it is processed.
+   * Refuses the transacted sessions that Artemis refuses. Beside an automatic mode, Artemis ignores
+   * the flag. Programs rely on that and never commit, so a local transaction would lose their
+   * sends.
    */
-  static int granted(int mode, Demarcation demarcation, boolean isInTransaction)
-      throws JMSException {
-    if (mode == Session.AUTO_ACKNOWLEDGE || mode == PRE_ACKNOWLEDGE || isInTransaction) {
-      return Session.AUTO_ACKNOWLEDGE;
-    }
-    if (mode == Session.DUPS_OK_ACKNOWLEDGE || mode == Session.CLIENT_ACKNOWLEDGE) {
-      return mode;
-    }
-    if (mode != Session.SESSION_TRANSACTED) {
+  private static int withoutLocalTransaction(int mode) throws JMSException {
+    if ((mode == Session.SESSION_TRANSACTED || mode == Session.CLIENT_ACKNOWLEDGE)
+        && !JtaTransactions.isPresent()) {
       throw new JMSException(
-          mode
-              + " is no session mode of JMS."
-              + (mode == INDIVIDUAL_ACKNOWLEDGE ? " Use CLIENT_ACKNOWLEDGE." : ""),
+          "This connection factory has no transacted session outside a transaction of the container. Begin one, or use java:/restante/LocalConnectionFactory. If each send and receive may take effect at once, use AUTO_ACKNOWLEDGE.",
           "VALIDATION_FAILED");
-    }
-    if (demarcation == Demarcation.LOCAL) {
-      return mode;
     }
     if (HAS_WARNED.compareAndSet(false, true)) {
       LOG.warn(
