@@ -1,5 +1,7 @@
 package io.restante.engine.body;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.restante.content.AmqpForm;
 import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
@@ -118,11 +120,30 @@ public final class AmqpBodies {
 
   private static byte[] encode(Section first, MessageBody content, Properties properties) {
     String type = content.contentType();
+    if (type == null) {
+      return encodeData(first, content, properties);
+    }
     if (!TEXT.equals(type)) {
-      properties.setContentType(type == null ? JSON : Symbol.valueOf(type));
+      properties.setContentType(Symbol.valueOf(type));
     }
     ApplicationProperties others = AmqpHeaders.apply(content.headers(), properties);
     return AmqpCodec.encode(first, properties, others, section(type, content.payload()));
+  }
+
+  /** Encodes JSON, or the text or bytes that the headers of a CloudEvent say it is. */
+  private static byte[] encodeData(Section first, MessageBody content, Properties properties) {
+    CloudEventData data = CloudEventData.of(content.payload(), content.headers());
+    Map<String, String> headers = new HashMap<>(content.headers());
+    if (data.form() == CloudEventData.Form.BYTES) {
+      headers.remove(CloudEventData.BASE64);
+    }
+    properties.setContentType(
+        data.form() == CloudEventData.Form.JSON ? JSON : Symbol.valueOf(data.type()));
+    Section body =
+        data.form() == CloudEventData.Form.TEXT
+            ? new AmqpValue(new String(data.bytes(), UTF_8))
+            : new Data(new Binary(data.bytes()));
+    return AmqpCodec.encode(first, properties, AmqpHeaders.apply(headers, properties), body);
   }
 
   private static MessageBody content(

@@ -34,6 +34,39 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AmqpBodiesTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          image/png                      | true  | "AP8=" | image/png                      | 00ff
+                                         | true  | "AP8=" | application/octet-stream       | 00ff
+          text/plain; charset=ISO-8859-1 | true  | "9g==" | text/plain; charset=ISO-8859-1 | f6
+          application/xml                | false | "<a/>" | application/xml                | <a/>
+          image/png                      | false | null   | image/png                      | ''
+          application/ld+json            | false | "a"    | application/json               | 226122
+          image/png                      | true  | 1      | application/json               | 31
+          """)
+  void receiverGetsTheDataOfACloudEvent(
+      String type, boolean isBase64, String payload, String sentType, String body) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    headers.compute("datacontenttype", (name, absent) -> type);
+    headers.compute("data_base64", (name, absent) -> isBase64 ? "true" : null);
+
+    AmqpMessage message =
+        AmqpMessage.read(
+            AmqpBodies.sections(new MessageBody(payload, headers, null, null), new Properties()));
+
+    assertThat(message.properties().getContentType().toString()).isEqualTo(sentType);
+    assertThat(
+            message.body().get(0) instanceof AmqpValue text
+                ? text.getValue()
+                : HexFormat.of().formatHex(message.data().orElseThrow()))
+        .isEqualTo(body);
+    assertThat(message.applicationProperties().containsKey("data_base64"))
+        .isEqualTo(isBase64 && sentType.equals("application/json"));
+  }
+
   @Test
   @SuppressWarnings("JavaUtilDate")
   void valuesAppearAsJson() {
