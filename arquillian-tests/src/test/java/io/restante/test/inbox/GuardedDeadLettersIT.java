@@ -274,10 +274,20 @@ class GuardedDeadLettersIT {
   }
 
   @Test
+  void settingsWithoutTheInterceptorFailTheDeploymentOfAnEjbJarWithoutBeansXml() {
+    assertIsRefused(ear(ejbJar()));
+  }
+
+  @Test
   void settingsWithoutTheInterceptorFailTheDeploymentOnRestanteWithoutCdi() {
     File binding = new File("../example/src/main/webapp/WEB-INF/jboss-ejb3.xml");
+    StringAsset noCdi = new StringAsset("<beans bean-discovery-mode=\"none\"/>");
 
-    assertIsRefused(ear(ejbJar().addAsManifestResource(binding, "jboss-ejb3.xml")));
+    assertIsRefused(
+        ear(
+            ejbJar()
+                .addAsManifestResource(binding, "jboss-ejb3.xml")
+                .addAsManifestResource(noCdi, "beans.xml")));
   }
 
   private static JavaArchive ejbJar() {

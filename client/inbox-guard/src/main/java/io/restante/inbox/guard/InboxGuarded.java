@@ -2,6 +2,7 @@ package io.restante.inbox.guard;
 
 import io.restante.inbox.Inbox;
 import io.restante.inbox.InboxScope;
+import jakarta.enterprise.inject.Stereotype;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
@@ -11,7 +12,10 @@ import java.lang.annotation.Target;
 /**
  * The settings of {@link InboxGuard} for a message-driven bean. The bean also names the guard with
  * {@code @Interceptors}. Otherwise its deployment fails.
+ *
+ * <p>That check needs CDI. As a stereotype, this annotation switches CDI on for the bean's archive.
  */
+@Stereotype
 @Target(ElementType.TYPE)
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
