@@ -557,6 +557,7 @@ CREATE TABLE `queue` (
   `is_last_value` tinyint(1) NOT NULL DEFAULT 0,
   `max_moves` int(11) DEFAULT NULL,
   `has_message_groups` tinyint(1) NOT NULL DEFAULT 0,
+  `has_default_groups` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
   UNIQUE KEY `queue_name` (`domain_id`,`name`),
   KEY `queue_temporary` (`temporary_until`),

@@ -121,6 +121,36 @@ class IntakeIT extends OnSharedServer {
   }
 
   @Test
+  void withMessageGroupsOnlyASendWithAKeyTakesTheLock() {
+    RestQueue queue = queue(Map.of("ordering", "STRICT_PER_KEY", "messageGroups", true));
+    long locked = steps.writes(true);
+
+    Supplier<Steps.Outcome> late = steps.hang(new Step().send(queue, "late"));
+    steps.commit(new Step().send(queue, "first").send(queue, "second"));
+    assertThat(steps.writes(true)).isEqualTo(locked);
+    steps.commit(
+        new Step()
+            .send(queue, "third")
+            .send(queue, Map.of("payload", "keyed", "orderingKey", "k")));
+
+    assertThat(steps.writes(true)).isEqualTo(locked + 2);
+    assertThat(late.get().code()).isEqualTo(COMMITTED);
+    assertThat(Steps.takeAll(queue)).containsExactly("first", "second", "third", "keyed", "late");
+    assertThat(Steps.faults(queue)).isEmpty();
+  }
+
+  @Test
+  void queueWithMessageGroupsGetsRoomForTheRestOfItsIntake() {
+    RestQueue queue =
+        queue(Map.of("ordering", "STRICT_PER_KEY", "messageGroups", true, "maxStoredMessages", 10));
+    String id = steps.leaveInIntake(queue, Map.of("payload", "rest"));
+
+    queue.put(Map.of("maxStoredMessages", 20)).expect(200);
+
+    assertThat(queue.drain()).hasSize(11).endsWith(id);
+  }
+
+  @Test
   void generatedIdIsTakenForOtherSendsAndNoMessageIsLost() {
     RestQueue queue = queue(Map.of());
     String id = steps.commit(new Step().send(queue, "first")).get(0);

@@ -117,6 +117,8 @@ class MovedMessagesIT {
   @Test
   void pagedBacklogMovesOnceAndInOrderThroughThreeKills(@TempDir Path directory)
       throws JMSException {
+    // With message groups, one consumer would not see the order of all messages.
+    target.put(Map.of("ordering", "COMPETING", "payloadLimitBytes", 1 << 20)).expect(201);
     List<String> sent = new ArrayList<>();
     for (int from = 0; from < BACKLOG; from += PER_TRANSACTION) {
       sent.addAll(application.call("/backlog?from=" + from + "&count=" + PER_TRANSACTION));

@@ -125,7 +125,7 @@ class HotStatementsIT {
           q.max_in_flight_bytes, q.max_lease_seconds, q.retry_base_millis, q.retry_max_millis,
           q.retry_factor, q.retry_jitter, q.max_dead_letter_messages, q.max_dead_letter_bytes,
           q.ordering, q.parked_head, q.payload_limit_bytes, q.paused, q.created_at, NULL, NULL, NULL,
-          NULL, NULL, NULL, FALSE, NULL, NULL, NULL, FALSE, NULL, FALSE
+          NULL, NULL, NULL, FALSE, NULL, NULL, NULL, FALSE, NULL, FALSE, FALSE
           FROM (SELECT * FROM queue LIMIT 1) q JOIN seq_1_to_1000 s
       """;
 

@@ -39,8 +39,7 @@ public final class QueueBooks {
 
   /**
    * Counts messages that should have a place and do not. Messages that are leased in the order of
-   * arrival have none. In strict order, the first message of each key and those without a key have
-   * one.
+   * arrival have none. In strict order, the first message of each key has one.
    */
   private static final String WITHOUT_PLACE =
       """
@@ -50,7 +49,7 @@ public final class QueueBooks {
           AND p.place = m.place AND p.sequence = m.sequence
         WHERE d.name = ? AND q.name = ? AND p.sequence IS NULL
           AND (m.state = 4 OR m.state = 1 AND m.priority IS NULL AND IF(m.ordering_key IS NULL,
-            q.has_message_groups OR m.place <> m.sequence OR m.sequence < c.next_unread,
+            m.place <> m.sequence OR m.sequence < c.next_unread,
             m.sequence = (SELECT o.sequence FROM queue_order o WHERE o.queue_id = m.queue_id
               AND o.ordering_key = m.ordering_key ORDER BY o.place LIMIT 1)))
       """;

@@ -175,7 +175,7 @@ final class Beans {
           bean.where(),
           subject,
           cause.formatted("queue")
-              + "give the queue ordering: STRICT_PER_KEY in the definitions, without messageGroups.");
+              + "give the queue ordering: STRICT_PER_KEY and messageGroups: false in the definitions.");
     }
   }
 

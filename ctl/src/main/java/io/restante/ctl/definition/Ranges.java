@@ -40,6 +40,8 @@ final class Ranges {
     merged.remove("defaultTtlSeconds");
     // An expiryQueue changes this field.
     merged.remove("onExpiry");
+    // An ordering ends this field if it is the default of JMS, which only the server knows.
+    merged.remove("messageGroups");
     merged.putAll(wanted.settings());
     merged.remove("send");
     Ranges ranges = new Ranges(Json.object(merged));

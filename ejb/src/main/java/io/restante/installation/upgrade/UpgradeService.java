@@ -40,6 +40,7 @@ public class UpgradeService {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
   @Inject private AdmittedBuildStore store;
+  @Inject private UpgradeCompletion completion;
   @Inject private SchemaMigration schema;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -71,13 +72,15 @@ public class UpgradeService {
       return Optional.of(builds.get(0).version());
     }
     store.admit(schema.lastMigration(), version);
-    checkSilence();
+    completion.update(checkSilence().isEmpty());
     return Optional.empty();
   }
 
   /** Completes the upgrade if no node of an earlier build has reported for an hour. */
   public void completeIfDue() {
-    if (earlierOf(store.read()).isEmpty()) {
+    boolean isComplete = earlierOf(store.read()).isEmpty();
+    completion.update(isComplete);
+    if (isComplete) {
       return;
     }
     checkSilence()

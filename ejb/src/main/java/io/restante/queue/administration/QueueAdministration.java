@@ -20,13 +20,13 @@ import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueBacklog;
-import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.queue.deadletter.QueueDeadLetterGuard;
 import io.restante.queue.deadletter.QueuePolicyChange;
 import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
+import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.service.DueTransitions;
 import io.restante.queue.service.QueueChangeCommand;
@@ -44,7 +44,6 @@ import java.time.Clock;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -79,16 +78,12 @@ public class QueueAdministration {
    * queue is locked: a quarter of a second for 100,000 messages. A change of {@code
    * maxInFlightPerKey} reads all its subqueues.
    *
-   * @param policy returns the new policy for the present one, or for the default
    * @param protection null to keep the present one
    * @throws RestanteException CONFLICT if the order of messages would change, or if a message could
    *     never be leased
    */
   public UpsertResult<QueueState> put(
-      Caller caller,
-      QueueAddress address,
-      UnaryOperator<QueuePolicy> policy,
-      Protection protection) {
+      Caller caller, QueueAddress address, PolicyRequest request, Protection protection) {
     requireManager(caller, address);
     Optional<QueueEntry> entry = store.find(address);
     Optional<Queue> present = entry.flatMap(this::lockWithGate);
@@ -99,7 +94,8 @@ public class QueueAdministration {
       Queue queue = present.get();
       store.locked(queue.id()).requireConsistent();
       QueuePolicy earlier = queue.policy();
-      QueuePolicy wanted = policy.apply(earlier);
+      QueuePolicy kept = request.choosesOrder() ? queue.endDefaultGroups() : earlier;
+      QueuePolicy wanted = request.policy().apply(kept);
       sweep(entry.get());
       QueueCounterRow counters = store.locked(queue.id());
       queue.change(wanted, counters, () -> messages.largest(queue.id()));
@@ -113,7 +109,7 @@ public class QueueAdministration {
           caller,
           address,
           queue,
-          policy.apply(earlier.toBuilder().deadLetterQueue(null).expiryQueue(null).build()));
+          request.policy().apply(kept.toBuilder().deadLetterQueue(null).expiryQueue(null).build()));
       deadLetterGuard.requireForChange(
           caller,
           source(address, queue),
@@ -127,7 +123,7 @@ public class QueueAdministration {
               .withChange("protected", before, after));
       return UpsertResult.existing(queue.state(address, counters));
     }
-    return UpsertResult.created(create(caller, address, policy, after));
+    return UpsertResult.created(create(caller, address, request, after));
   }
 
   /** Creates a queue, unless it exists. */
@@ -139,19 +135,19 @@ public class QueueAdministration {
   /** Does {@link #ensure} for a queue that Restante needs for the caller. Checks no grant. */
   public void ensureOwn(Caller caller, QueueAddress address, QueuePolicy policy) {
     if (store.find(address).isEmpty()) {
-      create(caller, address, usual -> policy, Protection.NONE);
+      create(caller, address, new PolicyRequest(usual -> policy, false), Protection.NONE);
     }
   }
 
   private QueueState create(
-      Caller caller,
-      QueueAddress address,
-      UnaryOperator<QueuePolicy> policy,
-      Protection protection) {
+      Caller caller, QueueAddress address, PolicyRequest request, Protection protection) {
     Identifiers.requireNewName("queue", address.queue());
-    QueuePolicy wanted = policy.apply(QueuePolicy.DEFAULT);
+    QueuePolicy wanted = request.policy().apply(QueuePolicy.DEFAULT);
     Queue queue =
         new Queue(domains.requireId(address.domain()), address.queue(), wanted, clock.instant());
+    if (!request.choosesOrder()) {
+      queue.beginDefaultGroups();
+    }
     queue.protect(protection);
     requireKnownLimits(queue.policy());
     store.add(queue);
@@ -278,7 +274,7 @@ public class QueueAdministration {
             ? intake.gate(counters.queueId()).map(IntakeStore.Gate::largest).orElse(0)
             : 0;
     if (largest > Math.min(policy.maxStoredBytes(), policy.maxInFlightBytes())
-        || (largest > 0 && policy.ordering() != QueueOrdering.COMPETING)) {
+        || (largest > 0 && MessageTerms.requiresKey(policy))) {
       throw new RestanteException(
           ErrorCode.CONFLICT,
           "A message of %d bytes waits in the intake of the queue. maxStoredBytes and maxInFlightBytes must not be less, and the ordering must stay."

@@ -65,8 +65,9 @@ class QueueCountStore extends CountStore<QueueTotals> {
   private static final String MISPLACED =
       """
       (SELECT COALESCE(SUM(
-          (x.state = 4 OR x.state = 1 AND x.priority IS NULL AND IF(r.ordering = 'COMPETING',
-            x.place <> x.sequence OR x.sequence < k.next_unread, x.key_place <=> h.first))
+          (x.state = 4 OR x.state = 1 AND x.priority IS NULL AND IF(x.ordering_key IS NULL,
+            x.place <> x.sequence OR x.sequence < k.next_unread
+              OR r.has_message_groups AND p.sequence IS NOT NULL, x.key_place <=> h.first))
             <> (p.sequence IS NOT NULL)
           OR (x.state = 1 AND x.priority IS NOT NULL
             AND (r.ordering = 'COMPETING' OR x.key_place <=> h.first)) <> (u.sequence IS NOT NULL)

@@ -7,6 +7,7 @@ import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.service.QueueDirectory;
 import io.restante.queue.store.QueueEntry;
@@ -41,7 +42,7 @@ public class TemporaryQueues {
   public QueueEntry create(Caller caller) {
     wide.requireAmqp("Temporary queues");
     QueueAddress address = QueueAddress.of(TemporaryResource.PREFIX + UUID.randomUUID());
-    administration.put(caller, address, TemporaryQueues::policy, null);
+    administration.put(caller, address, new PolicyRequest(TemporaryQueues::policy, false), null);
     QueueEntry queue = store.find(address).orElseThrow();
     extend(queue);
     return queue;
@@ -89,6 +90,8 @@ public class TemporaryQueues {
         .maxStoredBytes(MAX_BYTES)
         .maxInFlightMessages(MAX_MESSAGES)
         .maxInFlightBytes(MAX_BYTES)
+        .ordering(QueueOrdering.STRICT_PER_KEY)
+        .messageGroups(true)
         .build();
   }
 }

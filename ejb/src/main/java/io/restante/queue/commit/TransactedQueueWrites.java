@@ -13,7 +13,6 @@ import io.restante.queue.intake.IntakeRow;
 import io.restante.queue.message.AcknowledgementMark;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageTerms;
-import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.QueueEntry;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -77,8 +76,7 @@ final class TransactedQueueWrites {
   }
 
   private boolean bypass(QueueStateSnapshot snapshot) {
-    if (!snapshot.isUsable()
-        || (!sends.isEmpty() && !MessageIndex.isInArrivalOrder(snapshot.policy()))) {
+    if (!snapshot.isUsable() || (!sends.isEmpty() && MessageTerms.requiresKey(snapshot.policy()))) {
       return false;
     }
     ClockReading time = parts.clock().read();
@@ -98,7 +96,10 @@ final class TransactedQueueWrites {
     for (DeferredQueueWrite.Send send : sends) {
       MessageTerms terms = send.terms().apply(snapshot.policy());
       // Only the lock tells which message a send replaces, and how much room it needs.
-      if (terms.replacement() != null || !terms.isValid(snapshot.policy(), now)) {
+      // And only the lock gives the messages of an ordering key the order of their commits.
+      if (terms.replacement() != null
+          || terms.orderingKey() != null
+          || !terms.isValid(snapshot.policy(), now)) {
         return false;
       }
       rows.add(

@@ -21,6 +21,7 @@ import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.ReplacementTerms;
+import io.restante.queue.store.IgnoredGroups;
 import io.restante.queue.store.ProducerMessageId;
 import io.restante.queue.store.QueueEntry;
 import java.util.Collection;
@@ -40,6 +41,7 @@ import java.util.Set;
 record EnqueueCommand(
     List<Item> items,
     DefaultKey defaultKey,
+    IgnoredGroups ignoredGroups,
     ItemOrder order,
     Optional<ReplayOptions<List<RequestDecision<EnqueueReceipt>>>> replay)
     implements ItemsCommand<EnqueueReceipt> {
@@ -92,7 +94,7 @@ record EnqueueCommand(
   record OrderingKey(QueueAddress queue, String key) {}
 
   EnqueueCommand inOrder(ItemOrder wanted) {
-    return new EnqueueCommand(items, defaultKey, wanted, replay);
+    return new EnqueueCommand(items, defaultKey, ignoredGroups, wanted, replay);
   }
 
   @Override
@@ -188,9 +190,7 @@ record EnqueueCommand(
     MessageTerms terms =
         item.terms().forQueue(policy, item.amqpKey() == null ? defaultKey : item.amqpKey());
     if (terms.orderingKey() == null && item.hasGroupId()) {
-      WarningOnce.log(
-          "The queue %s of the domain %s ignores JMSXGroupID. To keep the order of each group, give it the ordering STRICT_PER_KEY and messageGroups."
-              .formatted(item.queue().address().queue(), item.queue().address().domain()));
+      ignoredGroups.note(item.queue());
     }
     if (item.neverExpires()) {
       terms = terms.withoutDefaultTtl(policy);

@@ -6,6 +6,7 @@ import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.failure.FailureDetailStore;
 import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.engine.resource.ResourceKind;
+import io.restante.installation.upgrade.UpgradeCompletion;
 import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.replace.LastValueStore;
@@ -41,6 +42,7 @@ class LockedQueuesFactory implements ParticipantFactory {
   @Inject private MessageEncryption encryption;
   @Inject private FailureDetailStore.OfQueues failures;
   @Inject private QueueConfig config;
+  @Inject private UpgradeCompletion upgrade;
   @Inject private ResourceStateCache memories;
   private QueueStores stores;
 
@@ -63,6 +65,7 @@ class LockedQueuesFactory implements ParticipantFactory {
             encryption,
             failures,
             config,
+            upgrade,
             memories,
             new SecureRandom());
   }

@@ -96,6 +96,7 @@ record MultiQueueReader(QueueStores stores, MessageChangeSet changes, Instant no
           .memory()
           .unknownFrom(queue.counters().starts().nextUnread())
           .filter(first -> first < last && messages <= MAX_MESSAGES_PER_QUEUE)
+          .filter(first -> !queue.recorder().index().unreadMayHavePlaces())
           .map(first -> new Range(queue, first, Math.min(last, first + messages)));
     }
 

@@ -40,6 +40,7 @@ import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.message.MessageTerms;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.ReplacementTerms;
+import io.restante.queue.store.IgnoredGroups;
 import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -73,6 +74,7 @@ public class QueueCommands {
   @Inject private QueueStore store;
   @Inject private TimerStore timers;
   @Inject private LastReceiveTimes receives;
+  @Inject private IgnoredGroups ignoredGroups;
   @Inject private Clock clock;
 
   /** Returns a command that sends messages. */
@@ -91,6 +93,7 @@ public class QueueCommands {
     return new EnqueueCommand(
         List.of(item(caller, RequestDecision.of(message), new HashMap<>())),
         defaultKey,
+        ignoredGroups,
         ItemOrder.NONE,
         Optional.empty());
   }
@@ -183,6 +186,7 @@ public class QueueCommands {
     return new EnqueueCommand(
         messages.stream().map(message -> item(caller, message, targets)).toList(),
         null,
+        ignoredGroups,
         ItemOrder.NONE,
         replay);
   }

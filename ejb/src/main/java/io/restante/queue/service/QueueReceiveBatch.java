@@ -17,7 +17,6 @@ import io.restante.queue.message.QueueMessage;
 import io.restante.queue.message.QueueScanOffsets;
 import io.restante.queue.store.MessageBodyBuffer;
 import io.restante.queue.store.MessageChangeSet;
-import io.restante.queue.store.MessageIndex;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessageCursor;
 import io.restante.queue.subqueue.RoundRobinCursor;
@@ -291,7 +290,8 @@ final class QueueReceiveBatch {
       if (queue.recorder().index().isUnread(message)) {
         counters.starts().includeUnread(message.sequence());
         queue.memory().forgetUnread();
-      } else {
+      }
+      if (queue.recorder().index().mayHavePlace(message)) {
         counters.starts().includeReady(message.place());
       }
     }
@@ -356,11 +356,6 @@ final class QueueReceiveBatch {
   }
 
   private List<QueueMessage> readUnread(long first, int limit, long largest) {
-    // A repair or a restore skips sequences, so the start can lie before messages that wait for
-    // their keys.
-    if (!MessageIndex.isInArrivalOrder(queue.policy())) {
-      return List.of();
-    }
     writeBeforeFirstRead();
     return hold(stores.messages().unread(counters, first, bounded(limit), largest), largest);
   }

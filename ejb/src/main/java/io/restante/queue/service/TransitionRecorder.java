@@ -67,12 +67,11 @@ final class TransitionRecorder {
     this.replacements = shared.replacements();
     this.now = shared.now();
     this.time = shared.time();
-    this.memory =
-        remembered.orElseGet(
-            () -> new QueueCache(!MessageIndex.isInArrivalOrder(policy) || !counters.hasUnread()));
+    this.memory = remembered.orElseGet(() -> new QueueCache(!counters.hasUnread()));
     this.subqueues =
         new SubqueueScheduler(counters, policy, stores.subqueues(), memory.subqueues());
-    this.index = new MessageIndex(counters, policy, changes, subqueues, memory.timers());
+    this.index =
+        new MessageIndex(counters, policy, changes, subqueues, memory.timers(), stores.upgrade());
     this.retention =
         new MessageRetention(
             counters, index, changes, stores.config().finishedMaxAge(), time.deletionTime());
@@ -97,7 +96,7 @@ final class TransitionRecorder {
     counters.count(null, message.state());
     noteDueTime(null, message);
     hasNewMessages |= index.add(message);
-    if (index.isUnread(message)) {
+    if (index.needsNoPlace(message)) {
       memory.add(message, body);
     } else if (!message.subqueue().isPlain() && message.state() == MessageState.READY) {
       memory.addOther(message, body);

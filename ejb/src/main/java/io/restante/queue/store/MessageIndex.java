@@ -1,6 +1,7 @@
 package io.restante.queue.store;
 
 import io.restante.engine.command.UnitOfWorkSavepoint;
+import io.restante.installation.upgrade.UpgradeCompletion;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
@@ -19,6 +20,9 @@ import java.util.Set;
  * Maintains the index rows by which the messages of a locked queue are found: places in the
  * delivery order, ordering keys and timers. They follow from the state of each message. Most ready
  * messages need no place, because they are leased in the order in which they arrived.
+ *
+ * <p>Release 7 finds the messages of a queue with strict order only by their places. So there, a
+ * message without a key has a place too if it was stored before the upgrade was complete.
  */
 public final class MessageIndex {
   private final long queueId;
@@ -29,6 +33,8 @@ public final class MessageIndex {
   private final MessageTimerCache timers;
   private final boolean strict;
   private final long nextUnread;
+  private final boolean placesAll;
+  private final boolean unreadMayHavePlaces;
   private final Set<String> changedKeys = new HashSet<>();
 
   /** The index of the messages that are not plain. It has their places while they are ready. */
@@ -52,7 +58,8 @@ public final class MessageIndex {
       QueuePolicy policy,
       MessageChangeSet changes,
       SubqueueListener others,
-      MessageTimerCache timers) {
+      MessageTimerCache timers,
+      UpgradeCompletion upgrade) {
     this.timers = timers;
     this.others = others;
     this.queueId = counters.queueId();
@@ -61,12 +68,14 @@ public final class MessageIndex {
     this.changes = changes;
     this.strict = !isInArrivalOrder(policy);
     this.nextUnread = starts.nextUnread();
+    this.placesAll = strict && !upgrade.isComplete();
+    this.unreadMayHavePlaces = placesAll || (strict && starts.firstReady() != null);
     if (starts.firstTimer() == null) {
       timers.clear();
     }
   }
 
-  /** Returns true if new plain messages are leased in the order in which they arrive. */
+  /** Returns true if all new plain messages are leased in the order in which they arrive. */
   public static boolean isInArrivalOrder(QueuePolicy policy) {
     return policy.ordering() != QueueOrdering.STRICT_PER_KEY;
   }
@@ -96,7 +105,7 @@ public final class MessageIndex {
       others.change(before, after, isOrdered(after));
     }
     if (before.state() == MessageState.DEAD_LETTERED
-        || (plain && before.state() == MessageState.READY && !isUnread(before))) {
+        || (plain && before.state() == MessageState.READY && mayHavePlace(before))) {
       changes.delete(MessagePlace.of(before));
     }
     boolean ready = plain && after.state() == MessageState.READY && !isOrdered(after);
@@ -135,13 +144,28 @@ public final class MessageIndex {
     return found;
   }
 
-  /** Returns true if a message is leased in the order of arrival, and so has no place. */
+  /** Returns true if a message is leased in the order of arrival, unless it has a place. */
   public boolean isUnread(QueueMessage message) {
-    return !strict
+    return !isOrdered(message)
         && message.subqueue().isPlain()
         && message.state() == MessageState.READY
         && message.place() == message.sequence()
         && message.sequence() >= nextUnread;
+  }
+
+  /** Returns true if a message that has just become ready gets no place. */
+  public boolean needsNoPlace(QueueMessage message) {
+    return isUnread(message) && !placesAll;
+  }
+
+  /** Returns false if a ready message is known to have no place. */
+  public boolean mayHavePlace(QueueMessage message) {
+    return !isUnread(message) || unreadMayHavePlaces;
+  }
+
+  /** Returns true if only the table of places can tell which messages have none. */
+  public boolean unreadMayHavePlaces() {
+    return unreadMayHavePlaces;
   }
 
   /** Returns true if a message can be leased only while it is the first of its ordering key. */
@@ -152,7 +176,7 @@ public final class MessageIndex {
   /** Lets receives find a plain message. */
   private void addReady(QueueMessage message) {
     // A selector may have leased the message before the other receives have come to it.
-    if (isUnread(message)) {
+    if (needsNoPlace(message)) {
       starts.includeUnread(message.sequence());
     } else {
       changes.insert(MessagePlace.of(message));

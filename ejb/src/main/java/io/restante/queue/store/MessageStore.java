@@ -107,14 +107,25 @@ public class MessageStore {
       " LEFT JOIN queue_body b FORCE INDEX (PRIMARY)"
           + " ON b.queue_id = m.queue_id AND b.sequence = m.sequence AND m.body_bytes <= ? ";
 
+  /** A message with a place is found by that place: see {@link MessageIndex}. */
+  private static final String WITH_PLACES =
+      "LEFT JOIN queue_place p FORCE INDEX (PRIMARY) ON p.queue_id = m.queue_id AND p.state = 1"
+          + " AND p.place = m.sequence AND p.sequence = m.sequence ";
+
+  private static final String IS_UNREAD =
+      " AND m.state = 1 AND m.priority IS NULL AND m.ordering_key IS NULL AND p.sequence IS NULL"
+          + " AND m.place = m.sequence";
+
   private static final SqlStatement UNREAD =
       new SqlStatement(
           "SELECT "
               + COLUMNS
               + ", b.encryption_key, b.body FROM queue_message m FORCE INDEX (PRIMARY)"
               + WITH_BODIES
-              + "WHERE m.queue_id = ? AND m.sequence >= ? AND m.state = 1 AND m.priority IS NULL"
-              + " AND m.place = m.sequence ORDER BY m.sequence LIMIT ?");
+              + WITH_PLACES
+              + "WHERE m.queue_id = ? AND m.sequence >= ?"
+              + IS_UNREAD
+              + " ORDER BY m.sequence LIMIT ?");
 
   /** A search reads this many finished messages in about 50 ms. */
   private static final long MAX_SCANNED_FINISHED = 100_000;
@@ -128,8 +139,10 @@ public class MessageStore {
               + " STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
               + " ON m.queue_id = u.queue_id AND m.sequence = u.sequence"
               + WITH_BODIES
-              + "WHERE u.queue_id = ? AND u.sequence >= ? AND m.state = 1 AND m.priority IS NULL"
-              + " AND m.place = m.sequence ORDER BY u.sequence LIMIT ?");
+              + WITH_PLACES
+              + "WHERE u.queue_id = ? AND u.sequence >= ?"
+              + IS_UNREAD
+              + " ORDER BY u.sequence LIMIT ?");
 
   private static final SqlStatement REMOVE_EXPIRY =
       new SqlStatement("UPDATE " + BY_KEYS + " SET m.expires_at = NULL");

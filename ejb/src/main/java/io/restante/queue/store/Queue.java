@@ -163,6 +163,13 @@ public class Queue {
   @Column(name = "has_message_groups")
   private boolean messageGroups;
 
+  /**
+   * Whether {@link #messageGroups} is the default of JMS, which no request has chosen. Only a
+   * change of the policy reads it, so it is not among the {@link #COLUMNS}.
+   */
+  @Column(name = "has_default_groups")
+  private boolean defaultGroups;
+
   private boolean paused;
 
   /** Only the overview reads it, so it is not among the {@link #COLUMNS}. */
@@ -297,6 +304,18 @@ public class Queue {
       requireDeliverable(largest.getAsInt(), limit);
     }
     apply(wanted);
+  }
+
+  /** Notes that no request has chosen the {@code messageGroups} of a new queue, if it has them. */
+  public void beginDefaultGroups() {
+    defaultGroups = messageGroups;
+  }
+
+  /** Notes that a request chooses the order. Returns the policy without default message groups. */
+  public QueuePolicy endDefaultGroups() {
+    QueuePolicy kept = defaultGroups ? policy().toBuilder().messageGroups(null).build() : policy();
+    defaultGroups = false;
+    return kept;
   }
 
   public void pause(Instant now) {

@@ -428,7 +428,7 @@ public final class LockedGroup {
                   .orElse(0L));
     }
     boolean wasFull = !hasRoom() || window.occupied() + finished.size() >= settings.maxWindow();
-    if (settings.isStrict() && !finished.isEmpty()) {
+    if (settings.isStrict() && finished.stream().anyMatch(event -> event.eventKey() != null)) {
       order.advance(finished, window.issued(), this::makeReady, this::takeNextOfKey);
       store.run();
       if (hasLostEventsNow()) {

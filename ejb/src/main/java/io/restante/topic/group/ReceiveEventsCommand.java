@@ -10,7 +10,6 @@ import io.restante.engine.pipeline.RequestSize;
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.queue.QueueOrdering;
 import io.restante.queue.ReceiveRequest;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.group.store.GroupEntry;
@@ -54,7 +53,7 @@ record ReceiveEventsCommand(
    *     none
    * @param examined how far the group has examined the topic; null if new events are of no use,
    *     because earlier ones cannot be leased
-   * @param isDrained whether no acknowledgement can make another event available
+   * @param isDrained whether the caller waits, and no acknowledgement can make an event available
    */
   record Received(
       EventReceive.Page page,
@@ -157,7 +156,7 @@ record ReceiveEventsCommand(
         atEnd ? ExcludedEventRange.none(progress, locked.settings().filter()) : null,
         locked.settings().maxLeaseSeconds(),
         locked.selection().hasSelector(),
-        atEnd && locked.settings().ordering() == QueueOrdering.COMPETING);
+        atEnd && waits && page.leased().isEmpty() && !locked.order().mayHaveWaitingEvents());
   }
 
   /** Returns the deliveries of an earlier receive again. */

@@ -175,6 +175,13 @@ final class StrictKeyOrder {
     return Optional.empty();
   }
 
+  /** Returns false if no event waits for its key. Reads no row if a key is known to be busy. */
+  boolean mayHaveWaitingEvents() {
+    return settings.isStrict()
+        && (known.values().stream().anyMatch(key -> !key.isFree())
+            || stores.keys().waiting(groupId).firstHead() != 0);
+  }
+
   void write() {
     stores.keys().save(groupId, changed.values());
     changed.clear();

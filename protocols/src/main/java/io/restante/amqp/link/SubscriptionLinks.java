@@ -9,7 +9,6 @@ import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.SubscriptionRemover;
 import io.restante.topic.GroupAddress;
-import io.restante.topic.GroupSettings;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.WhenFull;
 import io.restante.topic.group.administration.NamedSubscription;
@@ -97,7 +96,7 @@ final class SubscriptionLinks {
     if (peer.shared().config().strictIds()) {
       subscribers.requireNoOtherTopic(subscription);
     }
-    // The groups of other topics keep the defaults on which released programs rely.
+    // The groups of other topics keep the limits on which released programs rely.
     GroupAddress group =
         subscribers.subscribe(
             peer.caller(),
@@ -105,7 +104,7 @@ final class SubscriptionLinks {
             topic ->
                 topic.whenFull() == WhenFull.DROP_FINISHED
                     ? JmsPolicies.GROUP
-                    : GroupSettings.DEFAULT);
+                    : JmsPolicies.GROUP_OF_OTHER_TOPIC);
     // A link that is refused must change nothing, so the feed is opened first.
     MessageFeed feed = open(request, group);
     Source wanted = (Source) sender.getRemoteSource();

@@ -1,6 +1,7 @@
 package io.restante.protocol.resource;
 
 import io.restante.engine.body.LargeMessageMemory;
+import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
@@ -10,7 +11,8 @@ import io.restante.topic.WhenFull;
 
 /**
  * The settings of resources that JMS creates. As in Artemis, a message has ten attempts without a
- * delay, and a topic keeps what its subscriptions have not finished.
+ * delay, each {@code JMSXGroupID} keeps its order, and a topic keeps what its subscriptions have
+ * not finished.
  */
 public final class JmsPolicies {
 
@@ -31,10 +33,19 @@ public final class JmsPolicies {
           .maxAttempts(MAX_ATTEMPTS)
           .maxInFlightMessages(MAX_IN_FLIGHT)
           .retry(IMMEDIATE_RETRY)
+          .ordering(QueueOrdering.STRICT_PER_KEY)
+          .messageGroups(true)
           .payloadLimitBytes(LargeMessageMemory.THRESHOLD_BYTES)
           .build();
   public static final TopicSettings TOPIC = topic(TopicSettings.DEFAULT);
-  public static final GroupSettings GROUP = group(GroupSettings.DEFAULT);
+  public static final GroupSettings GROUP = group(MAX_IN_FLIGHT, MAX_ATTEMPTS, IMMEDIATE_RETRY);
+
+  /** The group of a subscription over AMQP, if its topic lacks the settings for JMS. */
+  public static final GroupSettings GROUP_OF_OTHER_TOPIC =
+      group(
+          GroupSettings.DEFAULT.maxWindow(),
+          GroupSettings.DEFAULT.maxAttempts(),
+          GroupSettings.DEFAULT.retry());
 
   private JmsPolicies() {}
 
@@ -51,15 +62,16 @@ public final class JmsPolicies {
         usual.filterHeaders());
   }
 
-  private static GroupSettings group(GroupSettings usual) {
+  private static GroupSettings group(int maxWindow, int maxAttempts, RetryPolicy retry) {
+    GroupSettings usual = GroupSettings.DEFAULT;
     return new GroupSettings(
         usual.filter(),
-        usual.ordering(),
+        QueueOrdering.STRICT_PER_KEY,
         usual.parkedHead(),
-        MAX_IN_FLIGHT,
+        maxWindow,
         usual.maxDeadLetters(),
-        MAX_ATTEMPTS,
+        maxAttempts,
         usual.maxLeaseSeconds(),
-        IMMEDIATE_RETRY);
+        retry);
   }
 }

@@ -7,6 +7,7 @@ import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
 import io.restante.queue.RetryPolicy;
+import io.restante.queue.administration.PolicyRequest;
 import io.restante.web.json.ProtectedParts;
 import io.restante.web.request.Defaults;
 
@@ -41,6 +42,10 @@ public record QueueRequest(
     Integer maxMoves,
     Boolean messageGroups,
     @JsonProperty("protected") ProtectedParts protection) {
+  PolicyRequest wanted() {
+    return new PolicyRequest(this::applyTo, ordering != null || messageGroups != null);
+  }
+
   QueuePolicy applyTo(QueuePolicy present) {
     RetryPolicy retry =
         Defaults.retry(present.retry(), retryBaseMillis, retryMaxMillis, retryFactor, retryJitter);

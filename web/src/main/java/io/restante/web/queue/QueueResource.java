@@ -77,7 +77,7 @@ public class QueueResource {
               queues.put(
                   call.caller(),
                   address,
-                  request::applyTo,
+                  request.wanted(),
                   ProtectedParts.wanted(request.protection()));
           return Responses.json(change.created() ? 201 : 200, QueueView.of(change.state()));
         });
