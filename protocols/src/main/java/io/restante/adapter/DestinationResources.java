@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
+import io.restante.identifier.Identifiers;
 import io.restante.identifier.JmsNames;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.ResourceAutoCreator;
@@ -13,10 +14,14 @@ import io.restante.queue.QueueAddress;
 import io.restante.topic.TopicAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.regex.Pattern;
 
 /** Finds the resources of JMS destinations, and creates missing queues and topics. */
 @ApplicationScoped
 public class DestinationResources {
+
+  /** Artemis reads {@code orders?consumer-priority=5} as the queue {@code orders}. */
+  private static final Pattern PARAMETERS = Pattern.compile("[?][\\w-]+=");
 
   @Inject private ApplicationAccess applications;
   @Inject private ResourceAutoCreator missing;
@@ -24,6 +29,8 @@ public class DestinationResources {
   /**
    * Returns the resource of a name. Artemis takes any text, and WildFly makes names such as {@code
    * shop_java:app/orders}. Such a name gets a valid one.
+   *
+   * @throws RestanteException NOT_FOUND if the name has parameters, or is a malformed address
    */
   public static Address addressOf(String name, boolean isTopic) {
     try {
@@ -31,6 +38,12 @@ public class DestinationResources {
     } catch (RestanteException malformed) {
       if (name.isBlank() || name.startsWith("/")) {
         throw malformed;
+      }
+      if (PARAMETERS.matcher(name).find()) {
+        throw new RestanteException(
+            ErrorCode.NOT_FOUND,
+            "The name %s has parameters, which only Artemis reads. Name only the queue or topic."
+                .formatted(Identifiers.quote(name)));
       }
       return isTopic ? TopicAddress.of(JmsNames.name(name)) : QueueAddress.of(JmsNames.name(name));
     }

@@ -249,14 +249,13 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   private ConsumerSource.OpenedFeed opening(Caller caller, SourceRequest request) {
     ConsumerService sources = services.sources();
     boolean isTemporary = request.place().kind().isTemporary();
-    SourceName name = SourceName.of(request.place().name());
     FeedRequest wanted =
         new FeedRequest(
-            DestinationResources.addressOf(name.address(), request.place().kind().isTopic()),
+            addressOf(request.place()),
             Selector.parseForJms(request.selector()).orElse(null),
             request.browses(),
             false,
-            name.complete());
+            SourceName.of(request.place().name()).complete());
     if (!(wanted.source() instanceof TopicAddress topic) || request.browses()) {
       return new ConsumerSource.OpenedFeed(
           request.user(), caller, sources.open(caller, wanted, isTemporary), false, () -> {});
@@ -313,8 +312,10 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
     return AdapterErrors.translated(() -> services.applications().call(user, work));
   }
 
+  /** A producer may use the destination of a consumer, whose name can end with its wish. */
   private static Address addressOf(Place place) {
-    return DestinationResources.addressOf(place.name(), place.kind().isTopic());
+    return DestinationResources.addressOf(
+        SourceName.of(place.name()).address(), place.kind().isTopic());
   }
 
   /** The first run is soon, because the engine before may have stopped just before its next one. */

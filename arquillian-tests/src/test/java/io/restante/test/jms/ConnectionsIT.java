@@ -145,6 +145,32 @@ class ConnectionsIT {
   }
 
   @Test
+  void nameThatOnlyArtemisReadsIsRefused() {
+    Map<String, String> causes =
+        Map.of("prices::" + name, "address::queue", name + "?consumer-priority=5", "parameters");
+    try (JMSContext jms = factory.createContext()) {
+      causes.forEach(
+          (text, cause) -> {
+            Queue queue = jms.createQueue(text);
+            assertThatThrownBy(() -> jms.createConsumer(queue)).hasMessageContaining(cause);
+            assertThatThrownBy(() -> jms.createProducer().send(queue, "lost"))
+                .hasMessageContaining(cause);
+          });
+    }
+  }
+
+  @Test
+  void producerCanUseTheDestinationOfAConsumerThatAcceptsRedactedMessages() {
+    try (JMSContext jms = factory.createContext()) {
+      Queue queue = jms.createQueue(name + "?complete=false");
+
+      jms.createProducer().send(queue, "same queue");
+
+      assertThat(jms.createConsumer(queue).receiveBody(String.class, WAIT)).isEqualTo("same queue");
+    }
+  }
+
+  @Test
   void modeReadsBackAndAWrongModeOrSelectorIsRefused() throws JMSException {
     try (JMSContext jms = factory.createContext(JMSContext.DUPS_OK_ACKNOWLEDGE);
         Connection connection = factory.createConnection()) {

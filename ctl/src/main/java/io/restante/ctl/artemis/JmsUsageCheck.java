@@ -165,9 +165,7 @@ record JmsUsageCheck(ServerConfiguration server) {
     boolean isPlain = !name.contains("::") && !name.contains("?");
     if (!isPlain) {
       report.problem(
-          where,
-          "the name " + name,
-          "Restante takes the whole text for the name of another destination. Name only the queue or topic.");
+          where, "the name " + name, "Restante refuses such a name. Name only the queue or topic.");
     }
     return isPlain;
   }

@@ -4,7 +4,9 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.pipeline.RequestDecision;
+import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
+import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.queue.QueueAddress;
@@ -55,8 +57,20 @@ public class ResourceAutoCreator {
         && isMissing(resource);
   }
 
-  /** Creates a queue or a topic, unless it exists. */
+  /**
+   * Creates a queue or a topic, unless it exists.
+   *
+   * @throws RestanteException NOT_FOUND for a name such as {@code prices::billing}. Artemis reads
+   *     it as a queue of an address, so a new resource would get none of the messages that are
+   *     meant
+   */
   public void create(Caller caller, Address resource) {
+    if (resource.resource().contains("::")) {
+      throw new RestanteException(
+          ErrorCode.NOT_FOUND,
+          "%s does not exist, and Restante has no names of the form address::queue. Name only the queue, or a subscription as /topics/TOPIC/groups/GROUP."
+              .formatted(AmqpAddresses.of(resource)));
+    }
     if (resource instanceof QueueAddress queue) {
       QueuePolicy policy = defaults.ofQueue(caller, queue);
       retry.run(() -> queueAdministration.ensure(caller, queue, policy));
