@@ -56,18 +56,20 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
 
   private final EngineServices services;
   private final EngineThreads threads;
+  private final ArtemisCheck artemis;
 
   /** The size of the pool of {@code RestanteDS}, or 0 until the server shows it. */
   private volatile int connections;
 
-  private LocalEngine(EngineServices services, ThreadFactory factory) {
+  private LocalEngine(EngineServices services, ThreadFactory factory, ArtemisCheck artemis) {
     this.services = services;
     this.threads = new EngineThreads(factory);
+    this.artemis = artemis;
   }
 
   static AdapterNode.RunningEngine start(
       EngineServices services, ThreadFactory factory, ArtemisCheck artemis) {
-    LocalEngine engine = new LocalEngine(services, factory);
+    LocalEngine engine = new LocalEngine(services, factory, artemis);
     engine.repeat(TemporaryResource.RENEWAL_INTERVAL, engine::extendTemporary);
     engine.repeat(ARTEMIS_CHECK_INTERVAL, () -> artemis.check(queuesOfBeans()));
     engine.repeat(RETRY_INTERVAL, engine::endEarlierLeases);
@@ -249,13 +251,17 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   private ConsumerSource.OpenedFeed opening(Caller caller, SourceRequest request) {
     ConsumerService sources = services.sources();
     boolean isTemporary = request.place().kind().isTemporary();
+    SourceName name = SourceName.of(request.place().name());
+    if (request.place().kind() == Place.Kind.QUEUE && !request.browses()) {
+      artemis.requireNoSelector(name.address());
+    }
     FeedRequest wanted =
         new FeedRequest(
             addressOf(request.place()),
             Selector.parseForJms(request.selector()).orElse(null),
             request.browses(),
             false,
-            SourceName.of(request.place().name()).complete());
+            name.complete());
     if (!(wanted.source() instanceof TopicAddress topic) || request.browses()) {
       return new ConsumerSource.OpenedFeed(
           request.user(), caller, sources.open(caller, wanted, isTemporary), false, () -> {});

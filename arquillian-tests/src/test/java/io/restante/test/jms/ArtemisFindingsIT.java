@@ -15,6 +15,7 @@ import io.restante.test.harness.ServerLog;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class ArtemisFindingsIT {
   @TempDir private Path directory;
 
   @Test
-  void administratorsLearnOfQueuesWithoutConsumersAndOfSelectors() {
+  void administratorsLearnOfQueuesWithoutConsumers() {
     ServerLog log = ServerLog.fromNow(own);
     try (Management management = own.management(0)) {
       management.deploy(
@@ -52,8 +53,31 @@ class ArtemisFindingsIT {
     patiently().until(() -> waiting(admin), Map::isEmpty);
     assertThat(String.join("\n", log.lines()))
         .containsOnlyOnce("left.orders\" of Artemis has messages")
-        .containsOnlyOnce("left.absent\" of Artemis has messages")
-        .containsOnlyOnce("left.orders\" has the selector \"region = 'EU'\"");
+        .containsOnlyOnce("left.absent\" of Artemis has messages");
+  }
+
+  @Test
+  void beanWaitsWhileTheDefinitionOfItsQueueHasASelector() {
+    try (Management management = own.management(0);
+        Application application = Application.on(own)) {
+      String[] queue = {
+        "subsystem", "messaging-activemq", "server", "default", "jms-queue", application.name()
+      };
+      ModelNode add = Management.operation("add", queue);
+      add.get("entries").add("java:/" + application.name());
+      add.get("selector").set("region = 'EU'");
+      management.execute(add);
+      try {
+        application.bean().deploy();
+        patiently().until(() -> application.listed().has("lastError"));
+        assertThat(application.listed().path("lastError").asText()).contains("region = 'EU'");
+        assertThat(application.listed().has("source")).isFalse();
+      } finally {
+        management.execute(Management.operation("remove", queue));
+      }
+
+      patiently().until(() -> application.listed().has("source"));
+    }
   }
 
   /** Returns the messages of each queue, without the prefix that WildFly generates. */

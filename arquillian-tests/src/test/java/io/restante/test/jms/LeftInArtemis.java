@@ -14,10 +14,7 @@ import jakarta.jms.Topic;
 /** Leaves messages in Artemis while it is deployed. Only one subscription has a consumer. */
 @Singleton
 @Startup
-@JMSDestinationDefinition(
-    name = "java:app/left.orders",
-    interfaceName = "jakarta.jms.Queue",
-    properties = "selector=region = 'EU'")
+@JMSDestinationDefinition(name = "java:app/left.orders", interfaceName = "jakarta.jms.Queue")
 @JMSDestinationDefinition(name = "java:app/left.events", interfaceName = "jakarta.jms.Topic")
 public class LeftInArtemis {
 
@@ -38,7 +35,7 @@ public class LeftInArtemis {
     jms.setClientID("left");
     jms.createDurableConsumer(events, "absent").close();
     jms.createDurableConsumer(events, "attached");
-    jms.createProducer().setProperty("region", "EU").send(orders, "order");
+    jms.createProducer().send(orders, "order");
     jms.createProducer().send(events, "first").send(events, "second");
   }
 
