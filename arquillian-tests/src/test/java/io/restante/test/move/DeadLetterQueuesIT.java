@@ -127,7 +127,7 @@ record DeadLetterQueuesIT(TestDomain domain, RestQueue source, RestQueue target)
     RestQueue.Given copy =
         target.take(Map.of("waitSeconds", 20, "selector", "restanteSourceId = 'm'"));
 
-    assertThat(headers(copy.id())).isEqualTo(all);
+    assertThat(headers(copy.id())).containsAllEntriesOf(all).containsEntry("restanteSourceId", "m");
     assertThat(copy.payload().path("of").asText()).isEqualTo("m");
   }
 

@@ -50,6 +50,17 @@ final class AmqpHeaders {
     return headers;
   }
 
+  /** Returns each property that has a value, also those that break the rule for headers. */
+  static Map<String, String> all(AmqpMessage message) {
+    Map<String, String> headers = new TreeMap<>();
+    forEach(
+        message,
+        (name, value) ->
+            headers.computeIfAbsent(
+                name, same -> AmqpValues.text(AmqpDecimals.decodeDescribed(value))));
+    return headers;
+  }
+
   /** Returns true if each property is a string, and is one of the headers. */
   static boolean areComplete(AmqpMessage message) {
     List<Object> values = new ArrayList<>();

@@ -61,6 +61,14 @@ public record MessageBody(
   }
 
   /**
+   * Returns the headers for a consumer, whose acknowledgement would destroy a property that it has
+   * not seen. Unlike {@link #headers}, which the hash covers, they may break the rule for a send.
+   */
+  public Map<String, String> allHeaders() {
+    return amqp == null ? headers : AmqpHeaders.all(AmqpMessage.readUpToBody(amqp));
+  }
+
+  /**
    * Returns the stored form. For JSON, this is the length of the headers, the headers as JSON, and
    * the payload. Other content is an AMQP message.
    *

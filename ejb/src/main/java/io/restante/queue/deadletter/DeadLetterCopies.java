@@ -71,7 +71,7 @@ public final class DeadLetterCopies {
     return Ids.isValid(first) ? first : message.orderingKey();
   }
 
-  /** Returns a header or null, also if it is behind the 32 that REST shows. */
+  /** Returns a header or null, also if it is beyond the 32 that a send may have. */
   public static String header(MessageBody content, String name) {
     Map<?, ?> all =
         content.amqp() == null

@@ -326,7 +326,7 @@ public class QueueCommands {
     return new Delivery(
         message.messageId(),
         body.payload(),
-        body.headers(),
+        body.allHeaders(),
         message.orderingKey(),
         tokens.encrypt(queue, receive.principalId(), message),
         message.fence(),

@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.service.AccessControl;
+import io.restante.engine.body.MessageBody;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.BatchLimit;
@@ -169,8 +170,8 @@ public class TopicCommands {
 
   private EventDraft draft(Caller caller, OutgoingEvent event, TopicEntry topic) {
     requireReadable(event);
-    protectedContent.requireSender(
-        caller, topic.address(), topic.protection(), EventContent.message(event));
+    MessageBody content = EventContent.message(event);
+    protectedContent.requireSender(caller, topic.address(), topic.protection(), content);
     EventEncryption.Encrypted encrypted = encryption.encrypt(topic.id(), event);
     return new EventDraft(
         topic,
@@ -179,7 +180,7 @@ public class TopicCommands {
         event.key(),
         encrypted.bytes(),
         event.payload().strip().equals("null"),
-        event.headers(),
+        content.allHeaders(),
         encrypted.digest(),
         encrypted.body(),
         event.expected());

@@ -105,7 +105,7 @@ public class EventEncryption {
         event.type(),
         event.key(),
         content.message().payload(),
-        content.message().headers(),
+        content.message().allHeaders(),
         content.details(),
         event.totals().publishedAt(),
         content.originalForm(),
@@ -139,7 +139,7 @@ public class EventEncryption {
   /** Returns the headers of an event that is not stored yet, or none if its content is damaged. */
   public Map<String, String> headers(long topicId, String eventId, EncryptedBody body) {
     return body.decrypt(keys, purpose(topicId, eventId))
-        .map(clear -> EventContent.ofBytes(clear).message().headers())
+        .map(clear -> EventContent.ofBytes(clear).message().allHeaders())
         .orElse(Map.of());
   }
 

@@ -109,14 +109,15 @@ class AmqpBodiesTest {
   }
 
   @Test
-  void propertiesThatAreNoValidHeadersAreKeptButNotShown() {
+  void propertiesThatAreNoValidHeadersAreOnlyForConsumers() {
     ApplicationProperties properties =
         new ApplicationProperties(Map.of("count", 3, "a name", "x", "long", "x".repeat(1_025)));
 
     MessageBody body = read(properties, new AmqpValue("text"));
 
     assertThat(body.headers()).containsOnly(entry("count", "3"));
-    assertThat(AmqpMessage.read(body.amqp().bytes()).applicationProperties()).hasSize(3);
+    assertThat(body.allHeaders())
+        .isEqualTo(Map.of("count", "3", "a name", "x", "long", "x".repeat(1_025)));
   }
 
   @Test

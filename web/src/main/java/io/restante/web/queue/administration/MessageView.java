@@ -90,7 +90,7 @@ public record MessageView(
       ProtectedParts redacted) {
     static Payload of(MessageAdministration.Content content) {
       return new Payload(
-          content.body().headers(),
+          content.body().allHeaders(),
           new RawJson(content.body().payload()),
           content.body().contentType(),
           ProtectedParts.of(content.redacted()));
