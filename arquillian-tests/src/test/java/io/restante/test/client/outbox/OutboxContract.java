@@ -343,6 +343,17 @@ abstract class OutboxContract extends UpgradeContract {
   }
 
   @Test
+  void applicationWithoutANameIsKnownByItsPackage() throws SQLException {
+    outbox().start().close();
+    try (RestanteClient other =
+        RestanteClient.builder().endpoint(proxy.uri().toString()).token(() -> "other").build()) {
+      database.outbox(other).start().close();
+      assertThatThrownBy(() -> outbox().application("billing").start())
+          .hasMessageContainingAll("billing", OutboxContract.class.getPackageName());
+    }
+  }
+
+  @Test
   void outboxesThatStartTogetherMigrateOnce() throws SQLException {
     Callable<Outbox> start = () -> outbox().start();
     Together.call(Collections.nCopies(4, start));

@@ -21,7 +21,7 @@ public final class OutboxBuilder {
   private final Transport transport;
   private final Listeners listeners;
   private final Started started;
-  private String application;
+  private String application = packageOfCaller();
   private boolean migrate = true;
   private OnRejected onRejected = OnRejected.CONTINUE;
   private Duration leaseDuration = Duration.ofSeconds(30);
@@ -39,7 +39,8 @@ public final class OutboxBuilder {
 
   /**
    * Names the application, in 1 to 300 characters. The start then fails if the tables belong to an
-   * application with another name and another token. Default: no name, and no check.
+   * application with another name and another token. Default: the package of the class that has
+   * called {@code client.outbox(…)}.
    */
   public OutboxBuilder application(String name) {
     if (name.isEmpty() || name.length() > ApplicationTable.LONGEST_NAME) {
@@ -101,9 +102,7 @@ public final class OutboxBuilder {
         SCHEMA.migrate(database);
       }
       SCHEMA.check(database);
-      if (application != null) {
-        new ApplicationTable(database).register(application, transport.tokenHash().orElse(null));
-      }
+      new ApplicationTable(database).register(application, transport.tokenHash().orElse(null));
       PendingRows rows = new PendingRows(database, dialect, onRejected);
       Sender sender =
           new Sender(
@@ -125,6 +124,21 @@ public final class OutboxBuilder {
       database.close();
       throw failure;
     }
+  }
+
+  /** All processes of an application run this code, whatever their tokens are. */
+  private static String packageOfCaller() {
+    String caller =
+        StackWalker.getInstance()
+            .walk(
+                frames ->
+                    frames
+                        .map(StackWalker.StackFrame::getClassName)
+                        .filter(name -> !name.startsWith("io.restante.client."))
+                        .findFirst())
+            .orElse("application");
+    int end = caller.contains(".") ? caller.lastIndexOf('.') : caller.length();
+    return caller.substring(0, Math.min(end, ApplicationTable.LONGEST_NAME));
   }
 
   private static Duration requireWait(String name, Duration wait) {
