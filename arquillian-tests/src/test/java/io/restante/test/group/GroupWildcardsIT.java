@@ -54,14 +54,28 @@ record GroupWildcardsIT(RestTopic topic) {
         topic, Map.of("filter", Map.of("types", List.of("a.*", "c#"), "selector", "2 * 3 > 1")));
     RestGroup group = stored("types", NO_PATTERNS.replaceFirst("\\[]", "[\"*.created\"]"));
     RestGroup byHeader = stored("headers", NO_PATTERNS.replace("{}", "{\"r\":[\"eu/+/x\"]}"));
-    assertThat(findings()).containsExactly(byHeader.resource(), group.resource());
+    assertThat(findings("UNSUPPORTED_WILDCARD"))
+        .containsExactly(byHeader.resource(), group.resource());
 
     group.put(Map.of("maxAttempts", 3)).expect(200);
     group.pause().expect(200);
     Refusals.require(change(group, "*.paid"), 400, "VALIDATION_FAILED");
     change(group, "order.*").expect(200);
 
-    assertThat(findings()).containsExactly(byHeader.resource());
+    assertThat(findings("UNSUPPORTED_WILDCARD")).containsExactly(byHeader.resource());
+  }
+
+  @Test
+  void storedSelectorWithWrongQuotesIsAFinding() {
+    RestGroup text = withSelector("a", "region = \\\"eu\\\"");
+    RestGroup name = withSelector("b", "content-language = 'de'");
+    withSelector("c", "note = 'x=\\\"y\\\"' AND \\\"content-language\\\" = 'de'");
+
+    assertThat(findings("WRONG_QUOTES")).containsExactly(text.resource(), name.resource());
+  }
+
+  private RestGroup withSelector(String name, String asJson) {
+    return stored(name, NO_PATTERNS.replace("{}", "{},\"selector\":\"" + asJson + "\""));
   }
 
   private RestGroup stored(String name, String filter) {
@@ -80,11 +94,11 @@ record GroupWildcardsIT(RestTopic topic) {
     return group.put(Map.of("filter", Map.of("types", List.of(type)), "expectedGeneration", 1));
   }
 
-  private List<String> findings() {
+  private List<String> findings(String reason) {
     JsonNode overview =
         topic.caller().get("/domains/" + topic.domain() + "/overview").expect(200).json();
     return overview.path("findings").findParents("reason").stream()
-        .filter(finding -> finding.path("reason").asText().equals("UNSUPPORTED_WILDCARD"))
+        .filter(finding -> finding.path("reason").asText().equals(reason))
         .map(finding -> finding.path("resource").asText())
         .filter(resource -> resource.startsWith("topics/" + topic.name() + "/"))
         .toList();

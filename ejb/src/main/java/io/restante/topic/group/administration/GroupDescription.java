@@ -32,6 +32,8 @@ import java.util.Map;
 public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart {
   private static final int SAMPLE_CODE = 5;
   private static final String DEAD = "p.dead_letters";
+  private static final String BY_NAME =
+      "topic r FORCE INDEX (topic_name) JOIN topic_group g ON g.topic_id = r.id";
 
   /** The samples have the lag as the stored number. */
   private static final String COUNTERS =
@@ -123,10 +125,14 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
         AttentionCondition.since(AttentionReason.INCONSISTENT, "p.inconsistent_since"),
         IDLE,
         PIN_EXPIRING);
-    visible(overview, "topic r FORCE INDEX (topic_name) JOIN topic_group g ON g.topic_id = r.id")
+    visible(overview, BY_NAME)
         .where(UnsupportedWildcards.IN_STORED_FILTER)
         .first("g.id", row -> UnsupportedWildcards.finding(row.text()))
         .forEach(overview::add);
+    visible(overview, BY_NAME)
+        .where(WrongQuotes.IS_SUSPECT)
+        .first(WrongQuotes.SELECTOR, row -> WrongQuotes.finding(row.text(), row.text()))
+        .forEach(finding -> finding.ifPresent(overview::add));
   }
 
   private OverviewBuilder.Rows visible(OverviewBuilder overview, String tables) {
