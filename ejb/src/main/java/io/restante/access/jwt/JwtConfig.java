@@ -73,7 +73,7 @@ record JwtConfig(
   }
 
   /** RFC 7515 ignores the case of a type, and lets a token omit the prefix. */
-  private static String normalType(String text) {
+  static String normalType(String text) {
     return text.strip().toLowerCase(Locale.ROOT).replaceFirst("^application/", "");
   }
 

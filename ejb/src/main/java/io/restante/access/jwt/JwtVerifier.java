@@ -90,7 +90,7 @@ public class JwtVerifier {
     }
     try {
       JwtContext signed = process(provider, token);
-      return hasType(provider, signed)
+      return isAccessToken(provider, signed)
           ? verified(provider, signed.getJwtClaims())
           : Optional.empty();
     } catch (InvalidJwtException | MalformedClaimException e) {
@@ -157,9 +157,11 @@ public class JwtVerifier {
   }
 
   /** RFC 9068 puts the type of an access token into the header, and Keycloak into the claims. */
-  private static boolean hasType(JwtConfig provider, JwtContext token) {
-    return provider.acceptsType(token.getJoseObjects().get(0).getObjectHeader("typ"))
-        || provider.acceptsType(token.getJwtClaims().getClaimValue("typ"));
+  private static boolean isAccessToken(JwtConfig provider, JwtContext token) {
+    Object header = token.getJoseObjects().get(0).getObjectHeader("typ");
+    JwtClaims claims = token.getJwtClaims();
+    return (provider.acceptsType(header) || provider.acceptsType(claims.getClaimValue("typ")))
+        && new TokenPurpose(header, claims).isAccess();
   }
 
   private static Key key(SigningKeys known, JsonWebSignature jws, List<JsonWebStructure> outer)

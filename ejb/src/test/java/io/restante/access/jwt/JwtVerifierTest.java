@@ -125,7 +125,7 @@ class JwtVerifierTest {
   @ParameterizedTest
   @CsvSource({
     // setting, header, claim, accepted
-    ",                   JWT,                ID,     true",
+    ",                   JWT,                Bearer, true",
     "at+jwt,             at+jwt,             ,       true",
     "at+jwt,             application/AT+JWT, ,       true",
     "application/at+jwt, at+jwt,             ,       true",
@@ -156,6 +156,73 @@ class JwtVerifierTest {
             });
 
     assertThat(verifier().verify(token).isPresent()).isEqualTo(accepted);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Keycloak               | JWT        | "typ":"ID","azp":"restante","sid":"s"
+          Keycloak, logout       | JWT        | "typ":"Logout","sid":"s"
+          Entra ID v2            | JWT        | "tid":"t","uti":"u","ver":"2.0","roles":["r"]
+          Entra ID v1            | JWT        | "tid":"t","uti":"u","ver":"1.0","amr":["pwd"]
+          Okta                   |            | "jti":"ID.radC","ver":1,"idp":"i","amr":["pwd"]
+          Auth0                  | JWT        | "nonce":"n","sid":"s","name":"Anna"
+          Cognito                |            | "token_use":"id"
+          hash of access token   | JWT        | "at_hash":"h","azp":"restante"
+          hash of code           |            | "c_hash":"h"
+          logout, by its header  | logout+jwt | "sid":"s"
+          logout, by its event   | JWT        | "events":{"http://schemas.openid.net/event/backchannel-logout":{}}
+          """)
+  void idTokensAndLogoutTokensAreRefused(String provider, String header, String claims) {
+    assertThat(verifier().verify(tokenWith(header, "anna", claims))).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Keycloak               | JWT    | "typ":"Bearer","azp":"shop","scope":"openid","sid":"s"
+          Keycloak up to 24      | JWT    | "typ":"Bearer","nonce":"n"
+          Keycloak, DPoP         | JWT    | "typ":"DPoP","nonce":"n"
+          Entra ID v2, user      | JWT    | "tid":"t","uti":"u","azp":"c","azpacr":"1","scp":"access"
+          Entra ID v2, service   | JWT    | "tid":"t","uti":"u","azp":"c","azpacr":"1"
+          Entra ID v1, service   | JWT    | "tid":"t","uti":"u","appid":"c","roles":["r"]
+          Okta                   |        | "jti":"AT.MNAo","cid":"c","uid":"u","scp":["openid"],"auth_time":1
+          Auth0                  | JWT    | "azp":"c","scope":"openid"
+          Auth0, no scope        | JWT    | "azp":"c"
+          RFC 9068               | at+jwt | "client_id":"c","at_hash":"h"
+          scope beside a hash    | JWT    | "scope":"openid","at_hash":"h","nonce":"n"
+          client beside a nonce  | JWT    | "azp":"c","nonce":"n"
+          null is no value       | JWT    | "nonce":null,"at_hash":null
+          values of other types  | JWT    | "typ":7,"events":"e","token_use":[]
+          """)
+  void accessTokensAreAccepted(String provider, String header, String claims) {
+    assertThat(verifier().verify(tokenWith(header, "anna", claims))).isPresent();
+  }
+
+  @Test
+  void accessTokenOfDexIsAcceptedAlthoughItHasTheClaimsOfAnIdToken() {
+    String claims = "\"at_hash\":\"h\",\"nonce\":\"n\"";
+
+    assertThat(verifier().verify(tokenWith(null, "CgRhbm5hEgRsZGFw", claims))).isPresent();
+    assertThat(verifier().verify(tokenWith(null, "CgRhbm5h", claims))).isEmpty();
+    assertThat(verifier().verify(tokenWith(null, "auth0|7", claims))).isEmpty();
+  }
+
+  private String tokenWith(String type, String subject, String claims) {
+    return Provider.sign(
+        ec.getPrivateKey(),
+        "ec-1",
+        "ES256",
+        "{" + claims + "," + provider.claims(subject).toJson().substring(1),
+        jws -> {
+          if (type != null) {
+            jws.setHeader("typ", type);
+          }
+        });
   }
 
   @Test
