@@ -37,6 +37,7 @@ public class PrincipalService {
   @Inject private PrincipalStore store;
   @Inject private FirstTokenStore firstTokens;
   @Inject private DeviceStore devices;
+  @Inject private LastAdministratorGuard lastAdministrator;
   @Inject private AccessControl access;
   @Inject private MixedVersions versions;
   @Inject private DeviceSubjectCheck deviceSubjects;
@@ -78,8 +79,7 @@ public class PrincipalService {
   public void disable(Caller caller, String principalId) {
     access.requireAdministrator(caller, "principal.disable");
     Principal principal = store.lock(principalId);
-    requireAnotherAdministrator(principal);
-    principal.disable(clock.instant());
+    lastAdministrator.run(principal, () -> principal.disable(clock.instant()));
     record(caller, "principal.disable", principal);
     changed(principalId);
   }
@@ -92,7 +92,7 @@ public class PrincipalService {
    */
   public boolean beginErasure(String principalId) {
     Principal principal = store.lock(principalId);
-    requireAnotherAdministrator(principal);
+    lastAdministrator.run(principal, () -> principal.disable(clock.instant()));
     changed(principalId);
     return principal.beginErasure(clock.instant());
   }
@@ -118,11 +118,17 @@ public class PrincipalService {
    * Sets the subject in the principal's tokens of the identity provider. Tokens with its earlier
    * subject stop working.
    *
-   * @throws RestanteException CONFLICT if another principal has the subject
+   * @throws RestanteException CONFLICT if another principal has the subject, or if the earlier
+   *     subject is the access of the last administrator
    */
   public PrincipalState setSubject(Caller caller, String principalId, String subject) {
     access.requireAdministrator(caller, "principal.subject");
     Principal principal = store.lock(principalId);
+    Principal.requireSubject(subject);
+    if (!subject.equals(principal.state().subject())) {
+      // The new subject may be mistyped, so it is no successor.
+      lastAdministrator.run(principal, () -> principal.setSubject(null));
+    }
     assign(subject, principal);
     record(caller, "principal.subject", principal);
     changed(principalId);
@@ -133,7 +139,7 @@ public class PrincipalService {
   public void removeSubject(Caller caller, String principalId) {
     access.requireAdministrator(caller, "principal.subject.remove");
     Principal principal = store.lock(principalId);
-    principal.setSubject(null);
+    lastAdministrator.run(principal, () -> principal.setSubject(null));
     record(caller, "principal.subject.remove", principal);
     changed(principalId);
   }
@@ -208,11 +214,8 @@ public class PrincipalService {
         .forEach(this::checkMetricsGrant);
     Principal principal = store.lock(principalId);
     principal.changePolicy(expectedEpoch);
-    if (grants.stream().noneMatch(Grant::coversInstance)) {
-      requireAnotherAdministrator(principal);
-    }
     List<Grant> before = store.grantsOf(principal);
-    store.replaceGrants(principal, grants);
+    lastAdministrator.run(principal, () -> store.replaceGrants(principal, grants));
     GrantChanges.entries(
             entry(caller, "principal.grants", principal)
                 .withDetail(
@@ -269,10 +272,16 @@ public class PrincipalService {
         .toList();
   }
 
+  /**
+   * Revokes a token.
+   *
+   * @throws RestanteException CONFLICT if the token is the access of the last administrator
+   */
   public void revokeToken(Caller caller, String principalId, String tokenId) {
     access.requireAdministrator(caller, "token.revoke");
-    Principal principal = store.require(principalId);
-    store.requireToken(principal, tokenId).revoke(clock.instant());
+    Principal principal = store.lock(principalId);
+    AccessToken token = store.requireToken(principal, tokenId);
+    lastAdministrator.run(principal, () -> token.revoke(clock.instant()));
     record(caller, "token.revoke", principal);
     changed(principalId);
   }
@@ -324,21 +333,6 @@ public class PrincipalService {
                       .on("principals/" + principal.principalId()));
               return new Caller(principal.principalId());
             });
-  }
-
-  /**
-   * Refuses to remove the last administrator. Without one, only a new {@code restante.admin.token}
-   * and a restart would give access to administration again.
-   */
-  private void requireAnotherAdministrator(Principal principal) {
-    boolean administers =
-        !principal.isDisabled()
-            && store.grantsOf(principal).stream().anyMatch(Grant::coversInstance);
-    if (administers && !store.lockAnotherAdministrator(principal)) {
-      throw new RestanteException(
-          ErrorCode.CONFLICT,
-          "This is the last administrator. Make another principal an administrator first.");
-    }
   }
 
   /**

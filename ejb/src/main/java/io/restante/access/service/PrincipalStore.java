@@ -2,7 +2,6 @@ package io.restante.access.service;
 
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
-import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.pool.IdleTransactionLimit;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,20 +15,10 @@ import java.util.Optional;
 
 /**
  * Tables {@code principal}, {@code access_token} and {@code access_grant}. A change of a principal
- * or its grants locks the row of the principal first. Tokens are added and revoked without this
- * lock.
+ * or its grants locks the row of the principal first. So does the revocation of a token.
  */
 @ApplicationScoped
 class PrincipalStore {
-  private static final SqlStatement LOCK_ANOTHER_ADMINISTRATOR =
-      new SqlStatement(
-          """
-          SELECT p.id FROM access_grant g FORCE INDEX (access_grant_capability)
-          STRAIGHT_JOIN principal p FORCE INDEX (PRIMARY) ON p.id = g.principal
-            WHERE g.domain = '*' AND g.capability = 'admin' AND g.resource = '*'
-              AND p.id <> ? AND p.disabled_at IS NULL LIMIT 1 FOR UPDATE
-          """);
-
   private static final SqlStatement DELETE_TOKENS =
       new SqlStatement("DELETE FROM access_token WHERE principal = ? LIMIT ?");
 
@@ -163,19 +152,6 @@ class PrincipalStore {
     grants.stream()
         .distinct()
         .forEach(grant -> entities.persist(new GrantRecord(principal, grant)));
-  }
-
-  /**
-   * Returns true if the instance has another administrator besides this principal. The row of the
-   * other one stays locked until the end of the transaction, so that it remains an administrator.
-   *
-   * <p>If the last two administrators are removed at the same time, each transaction waits for the
-   * row of the other. The database ends one of them as a deadlock, and its retry finds no other
-   * administrator.
-   */
-  boolean lockAnotherAdministrator(Principal principal) {
-    entities.flush();
-    return !LOCK_ANOTHER_ADMINISTRATOR.list(entities, ResultRow::text, principal.id()).isEmpty();
   }
 
   /** Returns tokens, oldest first: after the one with an id, or from the first if it is null. */
