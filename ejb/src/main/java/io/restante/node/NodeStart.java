@@ -5,7 +5,6 @@ import io.restante.engine.encryption.EncryptionKeys;
 import io.restante.engine.notification.NotificationThreads;
 import io.restante.installation.RestoreDetector;
 import io.restante.installation.upgrade.UpgradeService;
-import io.restante.mailbox.device.DeviceMailboxGuard;
 import io.restante.platform.change.ChangePoller;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.StartupGate;
@@ -83,7 +82,6 @@ public class NodeStart {
   @Inject private DueTimer due;
   @Inject private NotificationThreads notifications;
   @Inject private ChangePoller changes;
-  @Inject private DeviceMailboxGuard deviceMailboxes;
   @Inject private FlushBarrier barrier;
   @Resource private ManagedThreadFactory threads;
 
@@ -99,7 +97,6 @@ public class NodeStart {
       schema.configure();
       administrator.configure();
       restores.configure();
-      deviceMailboxes.prepare();
       attempt(timeForDeployment());
       return;
     } catch (TimeoutException e) {

@@ -60,7 +60,7 @@ class EnrolmentIT {
         enrolAll(
             List.of(
                 Map.of("name", "first", "subject", subject, "issueToken", true),
-                Map.of("name", "ann", "mailbox", Map.of("maxPendingCountPerSender", 5)),
+                Map.of("name", "ann", "submitTo", List.of("bob")),
                 Map.of("name", "plain"),
                 Map.of("name", "twin", "subject", subject),
                 Map.of("name", "short", "mailbox", Map.of("defaultTtlSeconds", 0)),
@@ -72,7 +72,7 @@ class EnrolmentIT {
         .map(item -> item.path("status").asInt())
         .containsExactly(201, 200, 409, 409, 400, 400, 400, 201);
     assertThat(rows()).containsExactly(3L, 4L);
-    assertThat(domain.mailboxNamed("ann").counter("maxPendingCountPerSender")).isEqualTo(5);
+    assertThat(ann.get().json().path("submitTo")).hasToString("[\"bob\"]");
     JsonNode found = domain.admin().get("/principals?subject=" + subject).expect(200).json();
     assertThat(found.path("principals"))
         .map(p -> p.at("/device/name").asText())
@@ -141,9 +141,14 @@ class EnrolmentIT {
     domain.mailboxNamed("ann").submit("m").expect(201);
     JsonNode before = ann.get().json();
     Map<String, ?> forever = Map.of("retention", "UNTIL_FINALIZED", "maxPendingCount", 5);
+    Map<String, ?> item = Map.of("name", "ann", "submitTo", List.of("b"), "mailbox", forever);
 
     JsonNode items =
-        enrolAll(List.of(Map.of("name", "ann", "submitTo", List.of("b"), "mailbox", forever)));
+        domain
+            .admin()
+            .post("/domains/" + domain.domain() + "/devices", Map.of("items", List.of(item)))
+            .json()
+            .required("items");
 
     assertThat(items.at("/0/status").asInt()).isEqualTo(409);
     assertThat(ann.get().json()).isEqualTo(before);

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
-import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
-import io.restante.test.harness.TestServer;
 import io.restante.test.idempotency.Replays;
 import io.restante.test.mailbox.RestDevice;
 import io.restante.test.mailbox.RestMailbox;
@@ -53,14 +51,14 @@ class SignUpServiceIT {
     Map<String, ?> plain = Map.of("mailbox", Map.of("encrypted", false));
 
     assertThat(ann.put(plain).expect(403).text("detail")).contains("mailbox:manage");
-    ann.put(Map.of("mailbox", Map.of("defaultTtlSeconds", 60, "maxPendingCount", 1))).expect(200);
+    ann.put(Map.of("mailbox", Map.of("defaultTtlSeconds", 60))).expect(403);
 
     assertThat(mailbox.pullAll(10)).hasSize(2).isEqualTo(pending);
     ann.as(domain.principalWith("device:enrol", "mailbox:manage")).put(plain).expect(200);
   }
 
   @Test
-  void settingKeepsTheServiceFromChangingTheMailboxOfAnEnrolledDevice() {
+  void serviceCannotChangeTheMailboxOfAnEnrolledDevice() {
     Map<String, ?> first = Map.of("mailbox", Map.of("maxPendingCount", 5));
     Map<String, ?> receipts = Map.of("mailbox", Map.of("acknowledgements", "FINALIZED"));
     Map<String, ?> batch =
@@ -75,22 +73,19 @@ class SignUpServiceIT {
                     "mailbox",
                     Map.of("retention", "UNTIL_FINALIZED")),
                 Map.of("name", "bob", "mailbox", Map.of("acknowledgements", "FINALIZED"))));
-    try (LiveSettings settings = TestServer.settings()) {
-      settings.set("restante.mailbox.protect-enrolled", "true").apply();
-      JsonNode enrolled = ann.put(first).expect(201).json();
+    JsonNode enrolled = ann.put(first).expect(201).json();
 
-      assertThat(ann.put(receipts).expect(403).text("detail")).contains("mailbox:manage");
-      Reply both = signUp.client().post("/domains/" + domain.domain() + "/devices", batch);
+    assertThat(ann.put(receipts).expect(403).text("detail")).contains("mailbox:manage");
+    Reply both = signUp.client().post("/domains/" + domain.domain() + "/devices", batch);
 
-      assertThat(both.json().path("items"))
-          .map(item -> item.path("status").asInt())
-          .containsExactly(403, 201);
-      assertThat(ann.get().json()).isEqualTo(enrolled);
-      ann.put(first).expect(200);
-      ann.put(Map.of("submitTo", List.of("bob"))).expect(200);
-      ann.as(domain.principalWith("device:enrol", "mailbox:manage")).put(receipts).expect(200);
-      assertThat(mailbox.get().text("acknowledgements")).isEqualTo("FINALIZED");
-    }
+    assertThat(both.json().path("items"))
+        .map(item -> item.path("status").asInt())
+        .containsExactly(403, 201);
+    assertThat(ann.get().json()).isEqualTo(enrolled);
+    ann.put(first).expect(200);
+    ann.put(Map.of("submitTo", List.of("bob"))).expect(200);
+    ann.as(domain.principalWith("device:enrol", "mailbox:manage")).put(receipts).expect(200);
+    assertThat(mailbox.get().text("acknowledgements")).isEqualTo("FINALIZED");
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.service.MailboxSetup;
 import io.restante.mailbox.service.ReceiverActivity;
 import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -47,7 +48,7 @@ public class DeviceService {
   @Inject private DevicePrincipals principals;
   @Inject private MailboxStore mailboxes;
   @Inject private MailboxSetup setup;
-  @Inject private DeviceMailboxGuard guard;
+  @Inject private MailboxConfig limits;
   @Inject private ReceiverActivity receivers;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
@@ -159,7 +160,14 @@ public class DeviceService {
       }
       MailboxSettings wanted = settings(enrolment, mailbox.settings());
       if (!mailbox.has(wanted)) {
-        guard.requireChange(caller, enrolment.access().address(), mailbox, wanted);
+        // A lower maximum of the instance shortens the time to live without the caller's request.
+        if (!wanted.equals(limits.within(mailbox.settings()))) {
+          access.requireAlso(
+              caller,
+              Capability.MAILBOX_MANAGE,
+              enrolment.access().address(),
+              "The device is enrolled already, and this would change its mailbox.");
+        }
         mailbox.requireConsistent();
         setup.change(caller, enrolment.access().address(), mailbox, wanted);
       }
