@@ -161,7 +161,7 @@ class ProtectedWritesIT {
   void forwardBacksOffUntilItsPrincipalMayReadTheParts() {
     TestPrincipal operator = vault.domain.principalWith("admin");
     RestQueue source = RestQueue.in(vault.domain, Map.of());
-    RestQueue target = RestQueue.in(vault.domain, Map.of());
+    RestQueue target = RestQueue.in(vault.domain, Vault.PROTECTED).as(vault.trusted);
     String forward = source.path() + "/forward";
     Map<String, ?> to = Map.of("domain", target.domain(), "queue", target.name());
     operator.client().put(forward, to).expect(201);

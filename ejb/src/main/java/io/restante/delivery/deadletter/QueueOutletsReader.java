@@ -49,7 +49,7 @@ public class QueueOutletsReader implements QueueOutlets.Reader {
               boolean isExternal = row.flag();
               String domain = row.text();
               QueueAddress forward = domain == null ? null : new QueueAddress(domain, row.text());
-              return new QueueOutlets(queue.protection(), targets, forward, isExternal);
+              return new QueueOutlets(targets, forward, isExternal);
             },
             queue.id())
         .stream()

@@ -43,7 +43,7 @@ public class ForwardAdministration {
     access.require(caller, Capability.QUEUE_CONSUME, address);
     protectedContent.requireReader(caller, address, source.protection());
     if (target.peer() == null) {
-      requireLocalTarget(caller, address, target.address());
+      requireLocalTarget(caller, source, target.address());
     } else if (!peers.config().peers().containsKey(target.peer())) {
       throw new ValidationFailedException(
           "peer",
@@ -97,14 +97,12 @@ public class ForwardAdministration {
     return queues.find(address).orElseThrow(NotFoundException::new);
   }
 
-  private void requireLocalTarget(Caller caller, QueueAddress source, QueueAddress target) {
-    if (target.equals(source)) {
+  private void requireLocalTarget(Caller caller, QueueEntry source, QueueAddress target) {
+    if (target.equals(source.address())) {
       throw new ValidationFailedException("queue", "must not be the source queue");
     }
     access.require(caller, Capability.QUEUE_ENQUEUE, target);
-    if (queues.find(target).isEmpty()) {
-      throw new NotFoundException();
-    }
+    queues.find(target).orElseThrow(NotFoundException::new).requireProtectionOf(source);
   }
 
   private boolean needsKeys(QueueAddress queue) {

@@ -78,8 +78,9 @@ class ForwardBatches {
     SendReport result = SendReport.UNDECIDED;
     ByteSemaphore.Share memory = null;
     try {
-      if (!hasGrants(source)) {
-        result = SendReport.failed(ErrorCode.FORBIDDEN.name(), null);
+      Optional<ErrorCode> refusal = refusal(source);
+      if (refusal.isPresent()) {
+        result = SendReport.failed(refusal.get().name(), null);
         return Optional.empty();
       }
       int limit = size.messages();
@@ -142,7 +143,7 @@ class ForwardBatches {
    */
   private Optional<SourceQueue> readAgain(SourceQueue before) {
     try {
-      return store.read(before.entry().id()).filter(this::hasGrants);
+      return store.read(before.entry().id()).filter(source -> refusal(source).isEmpty());
     } catch (RuntimeException failure) {
       FailureLog.failed("A batch of a forward", failure);
       return Optional.empty();
@@ -155,6 +156,14 @@ class ForwardBatches {
     return peer == null
         ? local.send(source.forward().runsAs(), messages, source.sendLimit())
         : peers.send(peer, messages, source.sendLimit());
+  }
+
+  /** Returns why the forward must not move messages now. */
+  private Optional<ErrorCode> refusal(SourceQueue source) {
+    if (!hasGrants(source)) {
+      return Optional.of(ErrorCode.FORBIDDEN);
+    }
+    return store.uncoversParts(source) ? Optional.of(ErrorCode.CONFLICT) : Optional.empty();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.restante.delivery.transfer;
 
+import io.restante.access.Protection;
 import io.restante.platform.backoff.BackOff;
 import io.restante.platform.backoff.SendReport;
 import io.restante.platform.database.entity.EntityLookup;
@@ -58,6 +59,22 @@ public class ForwardStore {
         .getResultList()
         .stream()
         .findFirst();
+  }
+
+  /**
+   * Returns true if the target is in this installation, and lacks a protected part of the source.
+   * Reads without a lock, and only if the source has such parts.
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public boolean uncoversParts(SourceQueue source) {
+    Protection parts = source.entry().protection();
+    ForwardTarget target = source.forward().target();
+    return !parts.isEmpty()
+        && target.peer() == null
+        && queues
+            .find(target.address())
+            .filter(found -> !found.protection().includes(parts))
+            .isPresent();
   }
 
   /** Returns true if a message of the queue is leased. Takes no lock. */

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
+import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
@@ -64,6 +65,21 @@ public class ProtectedContent {
   public void requireRedriver(Caller caller, Address resource, Protection protection) {
     requireReader(caller, resource, protection);
     requireWriter(caller, resource, protection);
+  }
+
+  /**
+   * Requires that messages keep their protection when Restante moves them to another queue.
+   *
+   * @throws RestanteException CONFLICT if the target lacks a protected part of the source
+   */
+  public static void requireKept(
+      Address source, Protection ofSource, Address target, Protection ofTarget) {
+    if (!ofTarget.includes(ofSource)) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "%s does not protect all fields and headers that %s protects. Protect them there first."
+              .formatted(target.resource(), source.resource()));
+    }
   }
 
   /** Requires that content can be redacted, and that the caller may send its protected parts. */

@@ -6,6 +6,7 @@ import io.restante.queue.QueueAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
@@ -22,14 +23,6 @@ record DeadLetterDisclosure(
     QueueOutlets.Reader outlets) {
   /** Limits the statements of a request. Messages that can go further count as readable. */
   static final int MAX_QUEUES = 100;
-
-  /**
-   * A queue that the messages can reach.
-   *
-   * @param wasProtected whether a route brings them from a queue that protects the source's parts.
-   *     A route moves nothing until its target protects the same parts, but a forward does
-   */
-  private record Arrival(QueueAddress queue, boolean wasProtected) {}
 
   /**
    * Returns true if the caller gains content when messages that wait in the source take a route.
@@ -55,19 +48,16 @@ record DeadLetterDisclosure(
             || grants.test(Capability.PROTECTED_READ, source.content()))) {
       return false;
     }
-    Set<Arrival> visited = new HashSet<>();
-    Deque<Arrival> open = new ArrayDeque<>();
-    open.add(new Arrival(target, true));
+    Set<QueueAddress> visited = new HashSet<>();
+    Deque<QueueAddress> open = new ArrayDeque<>(List.of(target));
     while (!open.isEmpty()) {
-      Arrival arrival = open.remove();
-      if (!visited.add(arrival)) {
+      QueueAddress queue = open.remove();
+      if (!visited.add(queue)) {
         continue;
       }
-      QueueAddress queue = arrival.queue();
       QueueOutlets next = outlets.of(queue);
-      boolean isProtected =
-          arrival.wasProtected() || next.protection().includes(source.protection());
-      boolean hidesParts = isProtected && !grants.test(Capability.PROTECTED_READ, queue);
+      // A route or a forward moves nothing until its target protects the same parts.
+      boolean hidesParts = !grants.test(Capability.PROTECTED_READ, queue);
       // The push and the forward of the source get its waiting messages without any route.
       boolean isNewToOutlets = areParked || !queue.equals(source.address());
       if (visited.size() > MAX_QUEUES
@@ -75,9 +65,9 @@ record DeadLetterDisclosure(
           || (reads(queue) && !(readsSource && hidesParts))) {
         return true;
       }
-      next.routes().forEach(route -> open.add(new Arrival(route, isProtected)));
+      open.addAll(next.routes());
       if (next.forward() != null && isNewToOutlets) {
-        open.add(new Arrival(next.forward(), false));
+        open.add(next.forward());
       }
     }
     return false;

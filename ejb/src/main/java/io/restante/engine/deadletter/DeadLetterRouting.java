@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.body.MixedVersionGuard;
+import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
@@ -175,12 +176,7 @@ public class DeadLetterRouting {
   }
 
   private static void requireProtection(Source source, QueueAddress target, Protection ofTarget) {
-    if (!ofTarget.includes(source.protection())) {
-      throw new RestanteException(
-          ErrorCode.CONFLICT,
-          "%s does not protect all fields and headers that %s protects. Protect them there first."
-              .formatted(target.resource(), source.content().resource()));
-    }
+    ProtectedContent.requireKept(source.content(), source.protection(), target, ofTarget);
   }
 
   private record RequiredGrant(Capability capability, Address on) {}

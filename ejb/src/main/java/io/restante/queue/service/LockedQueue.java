@@ -123,6 +123,11 @@ public final class LockedQueue {
     return new QueueEntry(read.id(), read.address(), queue.incarnation(), read.protection());
   }
 
+  /** Returns the entry that a command has read without a lock, with the present protection. */
+  QueueEntry withProtection(QueueEntry read) {
+    return new QueueEntry(read.id(), read.address(), read.incarnation(), queue.protection());
+  }
+
   /** Throws TOKEN_INVALID if a token was decrypted for an earlier incarnation of the queue. */
   void requireIncarnation(QueueEntry ofToken) {
     if (!current(ofToken).equals(ofToken)) {

@@ -375,6 +375,11 @@ public final class LockedQueues implements UnitOfWorkParticipant {
     return queue;
   }
 
+  /** Returns a locked queue in any state, or nothing if it was deleted. */
+  Optional<LockedQueue> find(QueueEntry entry) {
+    return Optional.ofNullable(queues.get(entry.id()));
+  }
+
   /**
    * Reads the earlier messages with the declared ids, unless this transaction has read them. The
    * first run of a batch reads them only if it must refuse a message. If it stores a message whose

@@ -78,8 +78,9 @@ public class MessageChangeCommands {
   }
 
   /**
-   * Requires the grants for a redrive, and that its queues exist. Returns the source. Looks the
-   * queues up without the cache, because jobs and moves read rows before they run a command.
+   * Requires the grants for a redrive, and that its queues exist and keep the protection. Returns
+   * the source. Looks the queues up without the cache, because jobs and moves read rows before they
+   * run a command.
    *
    * @param to null if the messages return to their own queue
    */
@@ -93,7 +94,7 @@ public class MessageChangeCommands {
       access.require(caller, Capability.QUEUE_CONSUME, queue);
       try {
         access.require(caller, Capability.QUEUE_ENQUEUE, to);
-        directory.requireCurrent(to);
+        directory.requireCurrent(to).requireProtectionOf(source);
       } catch (RestanteException refusal) {
         throw RedriveToQueue.refusedBy(to, refusal);
       }

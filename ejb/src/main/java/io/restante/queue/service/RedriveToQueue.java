@@ -40,10 +40,16 @@ public final class RedriveToQueue {
     this.source = queues.queue(command.source());
     this.target = command.target();
     this.sends = command.sends();
+    // A protection may have changed while the command has waited for its locks.
+    queues
+        .find(target)
+        .map(locked -> locked.withProtection(target))
+        .ifPresent(present -> present.requireProtectionOf(source.withProtection(command.source())));
   }
 
   /**
-   * A command that moves messages in the caller's transaction.
+   * A command that moves messages in the caller's transaction. It fails with CONFLICT if the target
+   * protects less than the source.
    *
    * @param sends returns the command for a copy, which checks the grants for the target
    */

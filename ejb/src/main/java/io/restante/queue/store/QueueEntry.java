@@ -1,6 +1,7 @@
 package io.restante.queue.store;
 
 import io.restante.access.Protection;
+import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.body.ProtectionColumn;
 import io.restante.engine.resource.ResourceDirectory;
 import io.restante.engine.resource.ResourceId;
@@ -19,6 +20,11 @@ public record QueueEntry(long id, QueueAddress address, String incarnation, Prot
   /** For queries, with the text of the column {@code protection}. */
   public QueueEntry(long id, QueueAddress address, String incarnation, String protection) {
     this(id, address, incarnation, ProtectionColumn.read(protection));
+  }
+
+  /** Requires that this queue protects all parts that the source of a move protects. */
+  public void requireProtectionOf(QueueEntry source) {
+    ProtectedContent.requireKept(source.address, source.protection, address, protection);
   }
 
   public ResourceId resource() {

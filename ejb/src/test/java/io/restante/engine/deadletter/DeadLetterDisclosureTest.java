@@ -48,9 +48,9 @@ class DeadLetterDisclosureTest {
 
   @Test
   void routesAndForwardsAreFollowedThroughACycle() {
-    routes(TARGET, Protection.NONE, SOURCE, NEXT);
-    routes(SOURCE, Protection.NONE, TARGET);
-    forward(NEXT, Protection.NONE, LAST);
+    routes(TARGET, SOURCE, NEXT);
+    routes(SOURCE, TARGET);
+    forward(NEXT, LAST);
     assertThat(discloses()).isFalse();
 
     grant(LAST, QUEUE_CONSUME);
@@ -59,7 +59,7 @@ class DeadLetterDisclosureTest {
 
   @Test
   void pushOrPeerCountsAsAReaderOfProtectedPartsToo() {
-    queues.put(TARGET, new QueueOutlets(CARD, List.of(), null, true));
+    queues.put(TARGET, new QueueOutlets(List.of(), null, true));
     assertThat(discloses()).isTrue();
 
     grant(SOURCE, QUEUE_CONSUME);
@@ -74,8 +74,8 @@ class DeadLetterDisclosureTest {
 
   @Test
   void pushOfTheSourceGainsOnlyDeadLettersFromARetryQueue() {
-    routes(TARGET, Protection.NONE, SOURCE);
-    queues.put(SOURCE, new QueueOutlets(Protection.NONE, List.of(TARGET), null, true));
+    routes(TARGET, SOURCE);
+    queues.put(SOURCE, new QueueOutlets(List.of(TARGET), null, true));
 
     assertThat(discloses()).isFalse();
     assertThat(disclosure().ofParked(TARGET)).isTrue();
@@ -84,7 +84,7 @@ class DeadLetterDisclosureTest {
   @Test
   void routesKeepPartsProtected() {
     ofSource = CARD;
-    routes(TARGET, CARD, NEXT);
+    routes(TARGET, NEXT);
     List.of(SOURCE, TARGET, NEXT).forEach(queue -> grant(queue, QUEUE_READ));
     assertThat(discloses()).isFalse();
 
@@ -93,14 +93,13 @@ class DeadLetterDisclosureTest {
   }
 
   @Test
-  void forwardUncoversPartsThatItsTargetDoesNotProtect() {
+  void forwardsKeepPartsProtected() {
     ofSource = CARD;
-    forward(TARGET, CARD, NEXT);
-    routes(NEXT, CARD, LAST);
-    List.of(SOURCE, LAST).forEach(queue -> grant(queue, QUEUE_READ));
+    forward(TARGET, NEXT);
+    List.of(SOURCE, NEXT).forEach(queue -> grant(queue, QUEUE_READ));
     assertThat(discloses()).isFalse();
 
-    routes(NEXT, Protection.ofFields("/other"), LAST);
+    grant(NEXT, PROTECTED_READ);
     assertThat(discloses()).isTrue();
   }
 
@@ -118,12 +117,12 @@ class DeadLetterDisclosureTest {
   void chainBeyondTheLimitCountsAsReadable() {
     QueueAddress end = TARGET;
     for (int i = 1; i < DeadLetterDisclosure.MAX_QUEUES; i++) {
-      routes(end, Protection.NONE, queue("q" + i));
+      routes(end, queue("q" + i));
       end = queue("q" + i);
     }
     assertThat(discloses()).isFalse();
 
-    routes(end, Protection.NONE, LAST);
+    routes(end, LAST);
     assertThat(discloses()).isTrue();
   }
 
@@ -142,12 +141,12 @@ class DeadLetterDisclosureTest {
     List.of(capabilities).forEach(capability -> grants.add(List.of(capability, queue)));
   }
 
-  private void routes(QueueAddress from, Protection protection, QueueAddress... targets) {
-    queues.put(from, new QueueOutlets(protection, List.of(targets), null, false));
+  private void routes(QueueAddress from, QueueAddress... targets) {
+    queues.put(from, new QueueOutlets(List.of(targets), null, false));
   }
 
-  private void forward(QueueAddress from, Protection protection, QueueAddress to) {
-    queues.put(from, new QueueOutlets(protection, List.of(), to, false));
+  private void forward(QueueAddress from, QueueAddress to) {
+    queues.put(from, new QueueOutlets(List.of(), to, false));
   }
 
   private static QueueAddress queue(String name) {
