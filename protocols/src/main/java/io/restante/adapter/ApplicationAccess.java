@@ -116,7 +116,9 @@ class ApplicationAccess {
     try {
       access.require(caller, wanted, resource);
     } catch (RestanteException audited) {
-      if (audited.code() == ErrorCode.UNAVAILABLE) {
+      if (audited.code() == ErrorCode.UNAVAILABLE
+          || (audited.code() == ErrorCode.FORBIDDEN
+              && AccessControl.isOnlyForCreator(caller, wanted, resource.resource()))) {
         throw audited;
       }
       throw new RestanteException(

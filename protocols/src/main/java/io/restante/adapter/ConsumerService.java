@@ -2,8 +2,8 @@ package io.restante.adapter;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.TemporaryNames;
 import io.restante.engine.prepared.CommitId;
-import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -176,9 +176,7 @@ class ConsumerService {
 
   Address createTemporary(Caller caller, boolean isTopic) {
     Address any =
-        isTopic
-            ? TopicAddress.of(TemporaryResource.PREFIX)
-            : QueueAddress.of(TemporaryResource.PREFIX);
+        isTopic ? TopicAddress.of(TemporaryNames.PREFIX) : QueueAddress.of(TemporaryNames.PREFIX);
     applications.require(caller, ResourceAutoCreator.manager(any), any);
     return temporary.create(caller, isTopic).address();
   }

@@ -1,6 +1,7 @@
 package io.restante.adapter;
 
 import io.restante.access.Caller;
+import io.restante.access.service.TemporaryNames;
 import io.restante.engine.body.ByteSemaphore;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.engine.resource.TemporaryResource;
@@ -269,7 +270,7 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
     sources.ensure(caller, topic, isTemporary);
     SourceRequest.Named named = request.subscription();
     if (named == null) {
-      GroupAddress own = new GroupAddress(topic, TemporaryResource.PREFIX + request.consumerId());
+      GroupAddress own = new GroupAddress(topic, TemporaryNames.PREFIX + request.consumerId());
       MessageFeed feed = sources.join(caller, wanted, own, request.consumerId());
       return new ConsumerSource.OpenedFeed(request.user(), caller, feed, true, () -> {});
     }

@@ -39,6 +39,9 @@ import java.util.function.Consumer;
  * the answer. Answer and audit record do not depend on whether the resource exists. A caller that
  * is refused too often gets {@code RATE_LIMITED} instead, without an audit record.
  *
+ * <p>On a temporary queue or topic of another principal, only {@code admin} and the grants to send
+ * count. So one pattern serves all requesters, and none of them gets the replies of another.
+ *
  * <p>Two other kinds of access are audited, but only once a minute: messages that a caller may
  * receive only because of an {@code admin} grant, and requests without a valid token.
  */
@@ -54,6 +57,14 @@ public class AccessControl {
           Capability.TOPIC_READ,
           Capability.RECORD_READ,
           Capability.GROUP_CONSUME);
+
+  /** The grants for protected parts open nothing by themselves, and {@code admin} lacks them. */
+  private static final Set<Capability> OPEN_ON_TEMPORARY =
+      EnumSet.of(
+          Capability.QUEUE_ENQUEUE,
+          Capability.TOPIC_PUBLISH,
+          Capability.PROTECTED_READ,
+          Capability.PROTECTED_WRITE);
 
   /** All requests without a valid token share one bucket, however many addresses they come from. */
   private static final String UNAUTHENTICATED = "";
@@ -163,7 +174,7 @@ public class AccessControl {
    *     RATE_LIMITED if the caller was refused too often
    */
   public void require(Caller caller, Capability wanted, String domain, String resource) {
-    List<Grant> held = policies.grants(caller);
+    List<Grant> held = grantsFor(caller, wanted, resource);
     if (held.stream().anyMatch(grant -> grant.allows(wanted, domain, resource))) {
       if (RECEIVING.contains(wanted)
           && held.stream().noneMatch(grant -> grant.hasExactly(wanted, domain, resource))) {
@@ -173,29 +184,35 @@ public class AccessControl {
       }
       return;
     }
-    boolean isVisible = held.stream().anyMatch(grant -> grant.concerns(domain, resource));
+    boolean isVisible =
+        policies.grants(caller).stream().anyMatch(grant -> grant.concerns(domain, resource));
     RestanteException refusal =
         isVisible
-            ? new RestanteException(
-                ErrorCode.FORBIDDEN,
-                Grant.isWithheld(wanted, resource)
-                    ? "Only Restante sends to this queue and reads its messages. They are the delayed events of topics."
-                    : "You need the capability %s on this resource. Ask an administrator for a grant."
-                        .formatted(wanted.text()))
+            ? new RestanteException(ErrorCode.FORBIDDEN, whyForbidden(caller, wanted, resource))
             : new NotFoundException();
     throw refused(entry(caller, wanted).in(domain).on(resource), caller, refusal);
   }
 
+  private static String whyForbidden(Caller caller, Capability wanted, String resource) {
+    if (Grant.isWithheld(wanted, resource)) {
+      return "Only Restante sends to this queue and reads its messages. They are the delayed events of topics.";
+    }
+    return isOnlyForCreator(caller, wanted, resource)
+        ? "A temporary queue or topic is only for its creator and for administrators. Others can only send to it."
+        : "You need the capability %s on this resource. Ask an administrator for a grant."
+            .formatted(wanted.text());
+  }
+
   /**
    * Returns the patterns of the resources in a domain on which the caller has one of the
-   * capabilities. The list is empty if the caller has only other capabilities in the domain.
+   * capabilities. There are none if the caller has only other capabilities in the domain.
    *
    * @param wanted the capabilities. The audit of a refusal names the first one
    * @param resources the resources that the caller asks for, for the audit of a refusal
    * @throws NotFoundException if the caller has no grant in the domain, so that it does not learn
    *     whether the domain exists
    */
-  public List<String> patterns(
+  public GrantedPatterns patterns(
       Caller caller, List<Capability> wanted, String domain, String resources) {
     List<Grant> held =
         policies.grants(caller).stream().filter(grant -> grant.isIn(domain)).toList();
@@ -203,10 +220,12 @@ public class AccessControl {
       AuditEntry entry = entry(caller, wanted.get(0)).in(domain).on(resources);
       throw refused(entry, caller, new NotFoundException());
     }
-    return held.stream()
-        .filter(grant -> wanted.stream().anyMatch(grant::includes))
-        .map(Grant::resource)
-        .toList();
+    List<Grant> useful =
+        held.stream().filter(grant -> wanted.stream().anyMatch(grant::includes)).toList();
+    return new GrantedPatterns(
+        caller,
+        useful.stream().map(Grant::resource).toList(),
+        useful.stream().filter(Grant::administers).map(Grant::resource).toList());
   }
 
   public boolean allows(Caller caller, Capability wanted, Address address) {
@@ -215,8 +234,21 @@ public class AccessControl {
 
   /** Returns true if the caller has the capability on the resource. Audits nothing. */
   public boolean allows(Caller caller, Capability wanted, String domain, String resource) {
-    return policies.grants(caller).stream()
+    return grantsFor(caller, wanted, resource).stream()
         .anyMatch(grant -> grant.allows(wanted, domain, resource));
+  }
+
+  /** Returns the grants of a caller that can give it a capability on a resource. */
+  private List<Grant> grantsFor(Caller caller, Capability wanted, String resource) {
+    List<Grant> held = policies.grants(caller);
+    return isOnlyForCreator(caller, wanted, resource)
+        ? held.stream().filter(Grant::administers).toList()
+        : held;
+  }
+
+  /** Returns true if a capability needs {@code admin}, because the resource has another creator. */
+  public static boolean isOnlyForCreator(Caller caller, Capability wanted, String resource) {
+    return !OPEN_ON_TEMPORARY.contains(wanted) && TemporaryNames.isOfAnother(caller, resource);
   }
 
   /**

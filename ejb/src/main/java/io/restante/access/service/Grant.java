@@ -32,8 +32,12 @@ public record Grant(String domain, Capability capability, String resource) {
     return new Grant(ANY, Capability.ADMIN, ANY);
   }
 
+  boolean administers() {
+    return capability == Capability.ADMIN;
+  }
+
   boolean coversInstance() {
-    return capability == Capability.ADMIN && isUnrestricted();
+    return administers() && isUnrestricted();
   }
 
   /** Returns true if the grant is for all resources of all domains. */

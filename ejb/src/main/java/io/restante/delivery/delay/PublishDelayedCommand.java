@@ -1,11 +1,11 @@
 package io.restante.delivery.delay;
 
+import io.restante.access.service.TemporaryNames;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.ResourceId;
-import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.queue.DeliverySettlement;
@@ -54,8 +54,7 @@ record PublishDelayedCommand(QueueEntry queue, List<Item> items) implements Comm
           == null) {
         RestanteException refusal = item.publish().execute(work).get(0).refusal();
         boolean isUnwanted =
-            refusal instanceof NotFoundException
-                && item.topic().startsWith(TemporaryResource.PREFIX);
+            refusal instanceof NotFoundException && item.topic().startsWith(TemporaryNames.PREFIX);
         settle(
             queues,
             item,

@@ -1,5 +1,6 @@
 package io.restante.engine.resource;
 
+import io.restante.access.service.GrantedPatterns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ public record ListFromClause(String sql, List<Object> parameters) {
    * @param granted the patterns of the resources that the caller may read
    */
   public static ListFromClause of(
-      ListedKind<?> kind, long domainId, List<String> granted, ResourceQuery query) {
+      ListedKind<?> kind, long domainId, GrantedPatterns granted, ResourceQuery query) {
     String collection = kind.collection();
     NameRanges names =
         NameRanges.of(

@@ -2,6 +2,7 @@ package io.restante.engine.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.GrantedPatterns;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
@@ -55,7 +56,7 @@ public class ResourceLists {
       Caller caller, ListedKind<T> kind, ResourceQuery query, String hidden) {
     String number = number(kind, query.sort());
     String collection = kind.collection();
-    List<String> granted = access.patterns(caller, kind.readers(), query.domain(), collection);
+    GrantedPatterns granted = access.patterns(caller, kind.readers(), query.domain(), collection);
     String list = query.list(collection);
     SortPosition after =
         query.cursor() == null

@@ -19,9 +19,6 @@ public enum TemporaryResource {
   TOPIC("topic"),
   GROUP("topic_group");
 
-  /** The beginning of their names. */
-  public static final String PREFIX = "tmp.";
-
   /** How long a temporary resource exists after its last renewal. */
   public static final Duration TIME_TO_LIVE = Duration.ofMinutes(10);
 

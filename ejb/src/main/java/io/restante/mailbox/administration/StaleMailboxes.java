@@ -2,6 +2,7 @@ package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.GrantedPatterns;
 import io.restante.engine.resource.CursorCodec;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.ListFromClause;
@@ -48,7 +49,7 @@ public class StaleMailboxes {
   /** Returns a page of the stale mailboxes that the caller may manage. */
   public Page page(Caller caller, ResourceQuery query, Instant seenBefore) {
     String domain = query.domain();
-    List<String> granted = access.patterns(caller, kind.readers(), domain, kind.collection());
+    GrantedPatterns granted = access.patterns(caller, kind.readers(), domain, kind.collection());
     String list =
         "%s/stale-mailboxes?prefix=%s&seenBefore=%s".formatted(domain, query.prefix(), seenBefore);
     String after = query.cursor() == null ? "" : cursors.decryptText(list, query.cursor());

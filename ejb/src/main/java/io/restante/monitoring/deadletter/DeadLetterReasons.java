@@ -2,6 +2,7 @@ package io.restante.monitoring.deadletter;
 
 import io.restante.access.Caller;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.GrantedPatterns;
 import io.restante.engine.resource.CursorCodec;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.NameRange;
@@ -86,7 +87,7 @@ public class DeadLetterReasons {
             .filter(each -> query.of().startsWith(each.collection() + "/"))
             .findFirst()
             .orElseThrow(DeadLetterReasonQuery::wrongPattern);
-    List<String> granted =
+    GrantedPatterns granted =
         access.patterns(caller, List.of(source.reader()), query.domain(), source.collection());
     Position start =
         query.cursor() == null

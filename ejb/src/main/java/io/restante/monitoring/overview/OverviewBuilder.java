@@ -2,6 +2,7 @@ package io.restante.monitoring.overview;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.service.GrantedPatterns;
 import io.restante.engine.resource.ListedKind;
 import io.restante.engine.resource.NameRange;
 import io.restante.engine.resource.NameRanges;
@@ -32,7 +33,7 @@ public final class OverviewBuilder {
   private final String domain;
   private final long domainId;
   private final Instant now;
-  private final Function<List<Capability>, List<String>> grants;
+  private final Function<List<Capability>, GrantedPatterns> grants;
   private final List<Attention> attention = new ArrayList<>();
   private final List<OverviewFinding> findings = new ArrayList<>();
   private final Map<DomainTotal, Long> totals = new EnumMap<>(DomainTotal.class);
@@ -49,7 +50,7 @@ public final class OverviewBuilder {
       String domain,
       long domainId,
       Instant now,
-      Function<List<Capability>, List<String>> grants) {
+      Function<List<Capability>, GrantedPatterns> grants) {
     this.entities = entities;
     this.caller = caller;
     this.domain = domain;

@@ -3,6 +3,7 @@ package io.restante.monitoring.overview;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.GrantedPatterns;
 import io.restante.engine.resource.DomainService;
 import io.restante.identifier.Identifiers;
 import jakarta.ejb.Stateless;
@@ -38,7 +39,7 @@ public class Overviews {
    */
   public DomainOverview read(Caller caller, String domain) {
     Identifiers.require("domain", domain);
-    Function<List<Capability>, List<String>> grants =
+    Function<List<Capability>, GrantedPatterns> grants =
         readers -> access.patterns(caller, readers, domain, "overview");
     // The refusal must not depend on whether the domain exists.
     access.patterns(caller, List.of(Capability.QUEUE_INSPECT), domain, "overview");

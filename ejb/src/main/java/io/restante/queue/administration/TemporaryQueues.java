@@ -3,6 +3,7 @@ package io.restante.queue.administration;
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
+import io.restante.access.service.TemporaryNames;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
 import io.restante.platform.time.ExpiryClock;
@@ -16,7 +17,6 @@ import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import java.util.UUID;
 
 /**
  * The queues that exist as long as a connection. Each has a deadline, which the node of the
@@ -41,7 +41,7 @@ public class TemporaryQueues {
   /** Creates a queue in the domain {@code main}. The caller needs the grant to create it. */
   public QueueEntry create(Caller caller) {
     wide.requireAmqp("Temporary queues");
-    QueueAddress address = QueueAddress.of(TemporaryResource.PREFIX + UUID.randomUUID());
+    QueueAddress address = QueueAddress.of(TemporaryNames.create(caller));
     administration.put(caller, address, new PolicyRequest(TemporaryQueues::policy, false), null);
     QueueEntry queue = store.find(address).orElseThrow();
     extend(queue);
@@ -53,7 +53,7 @@ public class TemporaryQueues {
   }
 
   public boolean isTemporary(QueueEntry queue) {
-    return queue.address().queue().startsWith(TemporaryResource.PREFIX)
+    return queue.address().queue().startsWith(TemporaryNames.PREFIX)
         && TemporaryResource.QUEUE.includes(entities, queue.id());
   }
 

@@ -1,8 +1,8 @@
 package io.restante.queue.commit;
 
+import io.restante.access.service.TemporaryNames;
 import io.restante.engine.command.Command;
 import io.restante.engine.resource.MessageVolume;
-import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -71,7 +71,7 @@ final class TransactedQueueWrites {
   /** A temporary queue has few messages, and may be deleted before the commit. */
   private boolean mayBypass() {
     return !parts.dispatch().isRestored()
-        && !entry.address().queue().startsWith(TemporaryResource.PREFIX)
+        && !entry.address().queue().startsWith(TemporaryNames.PREFIX)
         && sends.stream().noneMatch(DeferredQueueWrite.Send::hasChosenId);
   }
 

@@ -3,6 +3,7 @@ package io.restante.topic.administration;
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
+import io.restante.access.service.TemporaryNames;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
 import io.restante.platform.time.ExpiryClock;
@@ -21,7 +22,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The topics that exist as long as a connection. Each has a deadline, which the node of the
@@ -48,7 +48,7 @@ public class TemporaryTopics {
   /** Creates a topic in the domain {@code main}. The caller needs the grant to create it. */
   public TopicAddress create(Caller caller) {
     wide.requireSelectors("Temporary topics");
-    TopicAddress address = TopicAddress.of(TemporaryResource.PREFIX + UUID.randomUUID());
+    TopicAddress address = TopicAddress.of(TemporaryNames.create(caller));
     administration.put(caller, address, TemporaryTopics::settings, null);
     TemporaryResource.TOPIC.extend(
         entities, store.find(address).orElseThrow().id(), expiryClock.laterTime());
@@ -63,7 +63,7 @@ public class TemporaryTopics {
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public boolean isTemporary(TopicAddress address) {
-    return address.topic().startsWith(TemporaryResource.PREFIX) && find(address).isPresent();
+    return address.topic().startsWith(TemporaryNames.PREFIX) && find(address).isPresent();
   }
 
   /**

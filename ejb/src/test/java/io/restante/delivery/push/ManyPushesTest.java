@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.GrantedPatterns;
 import io.restante.engine.resource.DomainService;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,9 +36,9 @@ class ManyPushesTest extends PushWorkerCase {
     AccessControl access =
         new AccessControl() {
           @Override
-          public List<String> patterns(
+          public GrantedPatterns patterns(
               Caller caller, List<Capability> wanted, String domain, String resources) {
-            return List.of("*");
+            return new GrantedPatterns(caller, List.of("*"), List.of());
           }
         };
     DomainService domains =

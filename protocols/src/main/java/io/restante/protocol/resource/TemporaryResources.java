@@ -1,7 +1,7 @@
 package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
-import io.restante.engine.resource.TemporaryResource;
+import io.restante.access.service.TemporaryNames;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -44,7 +44,7 @@ public class TemporaryResources {
   public static boolean hasTemporaryName(Address resource) {
     String path = resource.resource();
     return !(resource instanceof MailboxAddress)
-        && path.startsWith(TemporaryResource.PREFIX, path.lastIndexOf('/') + 1);
+        && path.startsWith(TemporaryNames.PREFIX, path.lastIndexOf('/') + 1);
   }
 
   /** Returns the refusal of a consumer of a temporary queue or topic that is not its own. */

@@ -6,13 +6,13 @@ import io.restante.access.Protection;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.TemporaryNames;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.ResourceLists;
 import io.restante.engine.resource.ResourcePage;
 import io.restante.engine.resource.ResourceQuery;
-import io.restante.engine.resource.TemporaryResource;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -385,7 +385,7 @@ public class GroupAdministration {
   /** A temporary group is expected to end with its events. */
   private void warnOfUnfinishedEvents(GroupEntry entry) {
     GroupAddress address = entry.address();
-    if (address.group().startsWith(TemporaryResource.PREFIX)) {
+    if (address.group().startsWith(TemporaryNames.PREFIX)) {
       return;
     }
     StoredGroup group = store.read(entry.id());

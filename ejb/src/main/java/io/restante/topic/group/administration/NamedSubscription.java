@@ -1,6 +1,6 @@
 package io.restante.topic.group.administration;
 
-import io.restante.engine.resource.TemporaryResource;
+import io.restante.access.service.TemporaryNames;
 import io.restante.engine.selector.PublisherIdentity;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.JmsNames;
@@ -43,7 +43,7 @@ public record NamedSubscription(
 
   /** Returns the group of a subscription that is not durable. */
   public GroupAddress temporaryGroup() {
-    return uniqueGroup(TemporaryResource.PREFIX);
+    return uniqueGroup(TemporaryNames.PREFIX);
   }
 
   /** Returns the group with the usual name, if that is valid. Another subscription may have it. */
