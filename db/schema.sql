@@ -10,6 +10,7 @@ CREATE TABLE `access_grant` (
   PRIMARY KEY (`id`),
   UNIQUE KEY `access_grant_once` (`principal`,`domain`,`capability`,`resource`),
   KEY `access_grant_capability` (`capability`,`domain`),
+  KEY `access_grant_resource` (`domain`,`resource`),
   CONSTRAINT `access_grant_principal` FOREIGN KEY (`principal`) REFERENCES `principal` (`id`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
@@ -137,6 +138,7 @@ CREATE TABLE `device` (
   `name` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
   `principal` bigint(20) NOT NULL,
   `mailbox_id` bigint(20) NOT NULL,
+  `grants_ended` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`domain_id`,`name`),
   UNIQUE KEY `device_principal` (`principal`),
   UNIQUE KEY `device_mailbox` (`mailbox_id`),

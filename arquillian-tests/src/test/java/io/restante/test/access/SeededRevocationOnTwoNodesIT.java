@@ -11,6 +11,7 @@ import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TwoNodes;
+import io.restante.test.mailbox.RestDevice;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.webhook.EventStream;
 import java.net.URI;
@@ -31,6 +32,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +42,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Revokes access in each way, beside requests that load the caches of both nodes, and beside
  * faults. No request succeeds that begins two seconds after the answer to its revocation. No
  * stream, long poll or stalled read gets content after this time. This holds on a machine of any
- * speed. {@code -Drestante.test.seed} repeats an order.
+ * speed. A caller whose mailbox or domain is deleted and created again never gets the new mail.
+ * {@code -Drestante.test.seed} repeats an order.
  */
 @OnTwoNodes
 @Isolated
@@ -56,7 +59,13 @@ class SeededRevocationOnTwoNodesIT {
     PRINCIPAL,
     SUBJECT,
     MOVED_SUBJECT,
-    SIGNING_KEY
+    SIGNING_KEY,
+    MAILBOX,
+    DOMAIN;
+
+    boolean deletes() {
+      return this == MAILBOX || this == DOMAIN;
+    }
   }
 
   private enum Fault {
@@ -115,10 +124,12 @@ class SeededRevocationOnTwoNodesIT {
     List<CompletableFuture<Reply>> waiting =
         devices.stream().map(device -> device.send(other, "?after=1&waitSeconds=20")).toList();
     List<EventStream> streams = devices.stream().map(device -> device.stream(other)).toList();
+    // A deletion would wait for the table that stalls the reads.
+    revoke(writer, Revocation::deletes);
     if (fault == Fault.READS_STALL) {
       revokeWhileReadsStall(writer);
     } else {
-      devices.forEach(device -> device.revoke(own.admin(writer)));
+      revoke(writer, way -> !way.deletes());
     }
     switch (fault) {
       case NONE, READS_STALL -> awaitLateAnswers(other);
@@ -151,6 +162,12 @@ class SeededRevocationOnTwoNodesIT {
     }
   }
 
+  private void revoke(int writer, Predicate<Revocation> ways) {
+    devices.stream()
+        .filter(device -> ways.test(device.way))
+        .forEach(device -> device.revoke(own.admin(writer)));
+  }
+
   private static boolean hasLateEnvelope(EventStream stream) {
     return stream.lines().stream().anyMatch(line -> line.contains("too-late"));
   }
@@ -164,7 +181,7 @@ class SeededRevocationOnTwoNodesIT {
             device -> stalled.put(device.way + " on node " + node, device.send(node, "")));
       }
       envelopes.awaitStatement("envelope");
-      devices.forEach(device -> device.revoke(own.admin(writer)));
+      revoke(writer, way -> !way.deletes());
       await().atMost(LIMIT).until(() -> devices.stream().allMatch(Device::isLate));
     }
     stalled.forEach(
@@ -200,9 +217,9 @@ class SeededRevocationOnTwoNodesIT {
 
   /** A principal that pulls from its mailbox. */
   private final class Device {
-    private final RestMailbox mailbox = domain.mailbox();
-    private final TestPrincipal principal = domain.receiver();
-    private final String path = "/principals/" + principal.id();
+    private final RestMailbox mailbox;
+    private final TestPrincipal principal;
+    private final String path;
     private final AtomicIntegerArray lateAnswers = new AtomicIntegerArray(NODES.size());
     private final String subject = TestDomain.unique("device");
     private final Revocation way;
@@ -215,6 +232,15 @@ class SeededRevocationOnTwoNodesIT {
     Device(Revocation way, Fault fault) {
       this.way = way;
       this.key = way == Revocation.SIGNING_KEY ? fault.name() : "ec";
+      TestDomain home = way == Revocation.DOMAIN ? TestDomain.newDomain(domain.admin()) : domain;
+      if (way == Revocation.MAILBOX) {
+        this.mailbox = home.mailboxNamed(subject);
+        this.principal = RestDevice.named(home, subject).enrol();
+      } else {
+        this.mailbox = home.mailbox();
+        this.principal = home.receiver();
+      }
+      this.path = "/principals/" + principal.id();
       mailbox.submit("early").expect(201);
       domain.admin().put(path + "/subject", Map.of("subject", subject)).expect(200);
       Map<String, Object> claims = IdentityProvider.claims(subject);
@@ -223,7 +249,7 @@ class SeededRevocationOnTwoNodesIT {
           switch (way) {
             case TOKEN -> false;
             case SUBJECT, MOVED_SUBJECT, SIGNING_KEY -> true;
-            case GRANT, PRINCIPAL -> random.nextBoolean();
+            case GRANT, PRINCIPAL, MAILBOX, DOMAIN -> random.nextBoolean();
           };
       this.token = hasJwt ? provider.sign(key, claims) : principal.token();
     }
@@ -249,12 +275,23 @@ class SeededRevocationOnTwoNodesIT {
           provider.write();
           limit = limit.plus(KEY_FILE_INTERVAL);
         }
+        case MAILBOX, DOMAIN -> {
+          RestMailbox next = mailbox.as(admin);
+          next.delete(true).expect(204);
+          if (way == Revocation.DOMAIN) {
+            admin.delete("/domains/" + next.domain()).expect(204);
+            admin.put("/domains/" + next.domain(), Map.of()).expect(201);
+          }
+          next.put(Map.of()).expect(201);
+          next.submit("too-late-of-the-next-owner").expect(201);
+        }
       }
       deadline = System.nanoTime() + limit.toNanos();
     }
 
     boolean isRefused(int node) {
-      boolean hasValidToken = way == Revocation.GRANT || way == Revocation.MOVED_SUBJECT;
+      boolean hasValidToken =
+          way == Revocation.GRANT || way == Revocation.MOVED_SUBJECT || way.deletes();
       return pull(node) == (hasValidToken ? 404 : 401);
     }
 
@@ -273,8 +310,9 @@ class SeededRevocationOnTwoNodesIT {
     /** Returns the status, or 0 if the node does not answer. */
     int pull(int node) {
       boolean isLate = isLate();
-      int status = send(node, "").thenApply(Reply::status).exceptionally(killed -> 0).join();
-      if (isLate && status == 200) {
+      Reply reply = send(node, "").exceptionally(killed -> null).join();
+      int status = reply == null ? 0 : reply.status();
+      if (status == 200 && (isLate || reply.text().contains("next-owner"))) {
         violations.add(way + " on node " + node);
       }
       if (isLate && status != 0) {

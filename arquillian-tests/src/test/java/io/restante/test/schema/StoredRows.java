@@ -84,7 +84,7 @@ final class StoredRows {
     Rows.change(
         "INSERT INTO topic_consumer SELECT id, 'c1' FROM topic_group WHERE topic_id = ?", topicId);
     Rows.change(
-        "INSERT INTO device SELECT domain_id, name, ?, id FROM mailbox WHERE id = ?",
+        "INSERT INTO device SELECT domain_id, name, ?, id, FALSE FROM mailbox WHERE id = ?",
         principalId,
         mailboxId);
     Rows.change("INSERT INTO queue_correlation VALUES (?, 1, 'hash')", queueId);

@@ -24,6 +24,7 @@ class TimersIT {
       compare counters with rows, 45
       compare the counters of older resources, 1/10
       examine new grants, 12
+      end the grants of devices without a mailbox, 27
       count inconsistent resources, 7/10
       apply retention changes, 3/5
       confirm the encryption key, 5

@@ -37,6 +37,11 @@ record DeviceGrants(MailboxAddress device, List<Grant> ofCaller) {
         .toList();
   }
 
+  /** Returns true for the grants that an enrolment of a device can give. */
+  static boolean isOfEnrolment(MailboxAddress device, Grant grant) {
+    return grant.equals(toReceive(device)) || isOfSubmitTo(device.domain(), grant);
+  }
+
   boolean mayGive(Grant grant) {
     return isOfSubmitTo(device.domain(), grant) && has(Capability.DEVICE_ENROL, grant);
   }

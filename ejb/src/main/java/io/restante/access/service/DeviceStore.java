@@ -3,8 +3,8 @@ package io.restante.access.service;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
-import io.restante.platform.database.pool.IdleTransactionLimit;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Table {@code device}, and the rows of the principals of many devices at once. A row of {@code
- * device} never changes. The row of its principal is the lock of a device.
+ * Table {@code device}, and the rows of the principals of many devices at once. The row of its
+ * principal is the lock of a device.
  *
  * <p>Hibernate would insert entities with generated ids one by one, so the inserts are SQL.
  */
@@ -44,11 +44,11 @@ class DeviceStore {
           STRAIGHT_JOIN device d FORCE INDEX (device_principal) ON d.principal = k.id
           STRAIGHT_JOIN domain o FORCE INDEX (PRIMARY) ON o.id = d.domain_id
           """);
-  private static final String PRINCIPALS =
-      """
-      SELECT p.* FROM JSON_TABLE(:ids, '$[*]' COLUMNS (id BIGINT PATH '$')) k
-      STRAIGHT_JOIN principal p FORCE INDEX (PRIMARY) ON p.id = k.id
-      """;
+  private static final SqlStatement OF_MAILBOX =
+      new SqlStatement("SELECT d.principal FROM device d WHERE d.mailbox_id = ?");
+  private static final SqlStatement END_GRANTS =
+      new SqlStatement(
+          "UPDATE device SET grants_ended = TRUE WHERE mailbox_id = ? AND NOT grants_ended");
 
   private static final BulkInsert<List<?>> ADD_PRINCIPALS =
       BulkInsert.ofValues("principal", "principal_id name kind subject policy_epoch created_at");
@@ -61,7 +61,7 @@ class DeviceStore {
       BulkInsert.ofValues("device", "domain_id name principal mailbox_id");
 
   @PersistenceContext private EntityManager entities;
-  @Inject private IdleTransactionLimit idleLimit;
+  @Inject private PrincipalStore principalStore;
 
   private record Link(String name, long principal, long mailboxId) {}
 
@@ -72,6 +72,16 @@ class DeviceStore {
   /** Returns the devices that exist by their names, and locks their principals by ascending id. */
   Map<String, EnrolledDevice> lock(long domainId, List<String> names) {
     return read(domainId, names, true);
+  }
+
+  /** Returns the id of the principal whose enrolment has created a mailbox, or none. */
+  List<Long> principalsOf(long mailboxId) {
+    return OF_MAILBOX.list(entities, ResultRow::number, mailboxId);
+  }
+
+  /** Marks the locked device of a mailbox. Returns false if it was marked before. */
+  boolean markGrantsEnded(long mailboxId) {
+    return END_GRANTS.execute(entities, mailboxId) > 0;
   }
 
   /** Returns the states of principals. Those of enrolled devices name their device. */
@@ -155,7 +165,6 @@ class DeviceStore {
     ADD_TOKENS.run(entities, rows);
   }
 
-  @SuppressWarnings("unchecked")
   private Map<String, EnrolledDevice> read(long domainId, List<String> names, boolean locks) {
     Map<Long, Link> links = new TreeMap<>();
     LINKS
@@ -169,22 +178,13 @@ class DeviceStore {
     if (links.isEmpty()) {
       return found;
     }
-    if (locks) {
-      idleLimit.apply();
-    }
     List<Principal> principals =
-        entities
-            .createNativeQuery(locks ? PRINCIPALS + " FOR UPDATE" : PRINCIPALS, Principal.class)
-            .setParameter("ids", JsonList.ofIds(links.keySet()))
-            .getResultList();
-    String ofPrincipals = "select g from GrantRecord g where g.principal in :keys order by g.id";
-    Map<Long, List<Grant>> grants = new HashMap<>();
-    for (GrantRecord stored : select(ofPrincipals, GrantRecord.class, links.keySet())) {
-      grants.computeIfAbsent(stored.principal(), id -> new ArrayList<>()).add(stored.grant());
-    }
+        locks ? principalStore.lockAll(links.keySet()) : principalStore.readAll(links.keySet());
+    Map<Long, List<GrantRecord>> grants = principalStore.grantsOf(principals);
     for (Principal principal : principals) {
       Link link = links.get(principal.id());
-      List<Grant> held = grants.getOrDefault(principal.id(), List.of());
+      List<Grant> held =
+          grants.getOrDefault(principal.id(), List.of()).stream().map(GrantRecord::grant).toList();
       found.put(link.name(), new EnrolledDevice(principal, held, link.mailboxId()));
     }
     return found;

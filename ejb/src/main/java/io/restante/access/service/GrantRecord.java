@@ -34,6 +34,10 @@ class GrantRecord {
     this.resource = grant.resource();
   }
 
+  long id() {
+    return id;
+  }
+
   long principal() {
     return principal;
   }

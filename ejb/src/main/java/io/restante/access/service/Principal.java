@@ -92,6 +92,11 @@ class Principal {
     return ++policyEpoch;
   }
 
+  /** Raises the policy epoch, after Restante has removed grants. */
+  void loseGrants() {
+    policyEpoch++;
+  }
+
   /** Disables the principal for good. Its tokens stop working. */
   void disable(Instant now) {
     if (disabledAt == null) {

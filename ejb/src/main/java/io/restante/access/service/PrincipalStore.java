@@ -2,6 +2,7 @@ package io.restante.access.service;
 
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.database.JsonList;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.pool.IdleTransactionLimit;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -10,8 +11,11 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Tables {@code principal}, {@code access_token} and {@code access_grant}. A change of a principal
@@ -21,6 +25,19 @@ import java.util.Optional;
 class PrincipalStore {
   private static final SqlStatement DELETE_TOKENS =
       new SqlStatement("DELETE FROM access_token WHERE principal = ? LIMIT ?");
+
+  private static final String BY_IDS =
+      """
+      SELECT p.* FROM JSON_TABLE(:ids, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+      STRAIGHT_JOIN principal p FORCE INDEX (PRIMARY) ON p.id = k.id
+      """;
+
+  private static final SqlStatement DELETE_GRANTS =
+      new SqlStatement(
+          """
+          DELETE g FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+          STRAIGHT_JOIN access_grant g FORCE INDEX (PRIMARY) ON g.id = k.id
+          """);
 
   /** Names have only visible ASCII characters. */
   private static final char PREFIX_RANGE_END = '\u007f';
@@ -133,6 +150,43 @@ class PrincipalStore {
         .orElseThrow(NotFoundException::new);
   }
 
+  /** Returns those principals that exist, read without a lock. */
+  List<Principal> readAll(Collection<Long> ids) {
+    return byIds(BY_IDS, ids);
+  }
+
+  /** Locks those principals that exist, in the order of the ids. */
+  List<Principal> lockAll(Collection<Long> ids) {
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    idleLimit.apply();
+    return byIds(BY_IDS + " FOR UPDATE", ids);
+  }
+
+  @SuppressWarnings("unchecked")
+  private List<Principal> byIds(String sql, Collection<Long> ids) {
+    return entities
+        .createNativeQuery(sql, Principal.class)
+        .setParameter("ids", JsonList.ofIds(ids))
+        .getResultList();
+  }
+
+  /** Returns the grants of principals by the ids of their rows. */
+  Map<Long, List<GrantRecord>> grantsOf(List<Principal> principals) {
+    if (principals.isEmpty()) {
+      return Map.of();
+    }
+    return entities
+        .createQuery(
+            "select g from GrantRecord g where g.principal in :keys order by g.id",
+            GrantRecord.class)
+        .setParameter("keys", principals.stream().map(Principal::id).toList())
+        .getResultList()
+        .stream()
+        .collect(Collectors.groupingBy(GrantRecord::principal));
+  }
+
   List<Grant> grantsOf(Principal principal) {
     return entities
         .createQuery(
@@ -142,6 +196,11 @@ class PrincipalStore {
         .getResultStream()
         .map(GrantRecord::grant)
         .toList();
+  }
+
+  /** Deletes grants of locked principals. */
+  void deleteGrants(List<GrantRecord> grants) {
+    DELETE_GRANTS.execute(entities, JsonList.ofIds(grants.stream().map(GrantRecord::id).toList()));
   }
 
   void replaceGrants(Principal principal, List<Grant> grants) {

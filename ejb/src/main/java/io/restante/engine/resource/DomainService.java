@@ -4,12 +4,15 @@ import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.GrantRevocation;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.change.ChangeTracker;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.queue.QueueAddress;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -18,6 +21,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -32,13 +36,25 @@ public class DomainService {
       List.of("queue", "topic", "mailbox", "collection", "schedule", "saga", "device");
   private static final SqlStatement INBOX =
       new SqlStatement("SELECT 1 FROM inbox WHERE domain = ? LIMIT 1");
+  private static final SqlStatement FORWARDS =
+      new SqlStatement(
+          """
+          SELECT f.queue_id, d.name, q.name FROM queue_forward f
+          STRAIGHT_JOIN queue q ON q.id = f.queue_id STRAIGHT_JOIN domain d ON d.id = q.domain_id
+          WHERE f.domain = ? AND f.peer IS NULL ORDER BY f.queue_id
+          """);
+  private static final SqlStatement DELETE_FORWARD =
+      new SqlStatement(
+          "DELETE FROM queue_forward WHERE queue_id = ? AND domain = ? AND peer IS NULL");
 
   @PersistenceContext private EntityManager entities;
   @Inject private AccessControl access;
+  @Inject private GrantRevocation grants;
+  @Inject private RetiredSequenceStore retired;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
-  /** Creates a domain, unless it exists. */
+  /** Creates a domain, unless it exists. This takes two seconds if the name has had grants. */
   public UpsertResult<DomainState> ensure(Caller caller, String name) {
     Identifiers.require("domain", name);
     access.requireAdministrator(caller, "domain.create");
@@ -49,13 +65,20 @@ public class DomainService {
     Identifiers.requireNewName("domain", name);
     Domain made = new Domain(name, clock.instant());
     entities.persist(made);
+    entities.flush();
+    if (retired.forgetDomain(name)) {
+      // The insert has waited for the deletion. Other nodes may still know the domain's grants.
+      ChangeTracker.awaitAllNodes();
+    }
     audit.record(AuditEntry.of(caller.principalId(), "domain.create").in(name));
     return UpsertResult.created(made.state());
   }
 
   /**
-   * Deletes an empty domain, and locks only its row. The foreign key of a new resource waits for
-   * this lock, and its request then finds no domain.
+   * Deletes an empty domain, with the grants and the forwards that name it. Locks the principals of
+   * these grants, the row of the domain, and the forwards. A crash leaves all or none of them. The
+   * foreign key of a new resource waits for the lock of the domain, and its request then finds no
+   * domain.
    *
    * @throws RestanteException CONFLICT for {@code main}, and if the domain has a resource
    */
@@ -65,11 +88,38 @@ public class DomainService {
     if (name.equals(Identifiers.MAIN_DOMAIN)) {
       throw new RestanteException(ErrorCode.CONFLICT, "Each installation needs the domain main.");
     }
+    // The first check keeps a refused deletion from locking the principals of a large domain.
+    requireEmpty(requireId(name), name);
+    boolean hadGrants = grants.endWithDomain(caller.principalId(), name);
     long id =
         new SqlStatement("SELECT id FROM domain WHERE name = ? FOR UPDATE")
             .list(entities, ResultRow::number, name).stream()
                 .findAny()
                 .orElseThrow(NotFoundException::new);
+    requireEmpty(id, name);
+    deleteForwardsTo(caller, name);
+    if (hadGrants) {
+      retired.retireDomain(name);
+    }
+    new SqlStatement("DELETE FROM domain WHERE id = ?").execute(entities, id);
+    audit.record(AuditEntry.of(caller.principalId(), "domain.delete").in(name));
+  }
+
+  /** A forward whose principal has grants in all domains would send to the next owner. */
+  private void deleteForwardsTo(Caller caller, String name) {
+    SqlStatement.RowMapper<Map.Entry<Long, QueueAddress>> sources =
+        row -> Map.entry(row.number(), new QueueAddress(row.text(), row.text()));
+    for (Map.Entry<Long, QueueAddress> source : FORWARDS.list(entities, sources, name)) {
+      if (DELETE_FORWARD.execute(entities, source.getKey(), name) > 0) {
+        audit.record(
+            AuditEntry.of(caller.principalId(), "forward.delete")
+                .on(source.getValue())
+                .withDetail("the domain " + name + " was deleted"));
+      }
+    }
+  }
+
+  private void requireEmpty(long id, String name) {
     KINDS.forEach(
         kind ->
             requireNone(
@@ -77,8 +127,6 @@ public class DomainService {
                 new SqlStatement("SELECT 1 FROM " + kind + " WHERE domain_id = ? LIMIT 1"),
                 id));
     requireNone("record of the inbox", INBOX, name);
-    new SqlStatement("DELETE FROM domain WHERE id = ?").execute(entities, id);
-    audit.record(AuditEntry.of(caller.principalId(), "domain.delete").in(name));
   }
 
   private void requireNone(String kind, SqlStatement search, Object domain) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * Table {@code retired_sequence}: the last sequence of each deleted mailbox and topic. A new
  * resource with that name continues above it. Otherwise a reader that still has a position of the
- * deleted one would skip the first items.
+ * deleted one would skip the first items. A deleted domain has a row too, if it had grants.
  *
  * <p>A deletion writes the row while it has the lock of its resource. A creation locks the row
  * after it has inserted its resource, because only this insert waits for a deletion. A crash leaves
@@ -47,6 +47,16 @@ public class RetiredSequenceStore {
     if (lastSequence > 0) {
       RETIRE.execute(entities, hashOf(address), lastSequence);
     }
+  }
+
+  /** Records that this transaction deletes a locked domain with its grants. */
+  void retireDomain(String domain) {
+    RETIRE.execute(entities, Sha256.of(domain), 0);
+  }
+
+  /** Deletes the row of an inserted domain. Returns true if {@link #retireDomain} has left one. */
+  boolean forgetDomain(String domain) {
+    return FORGET.execute(entities, Sha256.of(domain)) > 0;
   }
 
   /** Deletes the row of a name, because a guess of the name would match its hash. */

@@ -5,6 +5,8 @@ import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.DevicePrincipals;
+import io.restante.access.service.GrantRevocation;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.prepared.SendReservations;
 import io.restante.engine.resource.DomainService;
@@ -22,6 +24,7 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxContentEraser;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
+import io.restante.platform.change.ChangeTracker;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -48,6 +51,8 @@ public class MailboxService {
   @Inject private ReceiverActivity receivers;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
+  @Inject private DevicePrincipals devices;
+  @Inject private GrantRevocation grants;
   @Inject private AuditTrail audit;
   @Inject private MailboxDirectory directory;
   @Inject private CommandTransaction transaction;
@@ -55,14 +60,14 @@ public class MailboxService {
 
   /**
    * Creates or changes a mailbox. If it gets its first share, it stays locked while its envelopes
-   * are counted.
+   * are counted. The creation takes two seconds if a device had a mailbox with this name.
    *
    * @param settings returns the new settings for the present ones, or for the defaults
    */
   public UpsertResult<MailboxState> put(
       Caller caller, MailboxAddress address, Function<MailboxSettings, MailboxSettings> settings) {
     access.require(caller, Capability.MAILBOX_MANAGE, address);
-    Optional<Mailbox> present = lock(address);
+    Optional<Mailbox> present = store.lockToChange(address);
     MailboxSettings base = present.map(Mailbox::settings).orElseGet(MailboxSettings::defaults);
     MailboxSettings wanted = setup.validate(base, settings);
     if (present.isPresent()) {
@@ -73,10 +78,13 @@ public class MailboxService {
       return UpsertResult.existing(mailbox.state(address, receivers.lastSeen(mailbox.id())));
     }
     Identifiers.requireNewName("mailbox", address.mailbox());
-    Mailbox mailbox =
-        new Mailbox(
-            domains.requireId(address.domain()), address.mailbox(), wanted, clock.instant());
+    long domainId = domains.requireId(address.domain());
+    Mailbox mailbox = new Mailbox(domainId, address.mailbox(), wanted, clock.instant());
     store.add(address, mailbox);
+    if (devices.find(domainId, address.mailbox()).isPresent()) {
+      // The insert has waited for the deletion. Other nodes may still know the device's grants.
+      ChangeTracker.awaitAllNodes();
+    }
     directory.forget(address);
     audit.record(entry(caller, "mailbox.create", address));
     return UpsertResult.created(mailbox.state(address, null));
@@ -94,14 +102,17 @@ public class MailboxService {
   }
 
   /**
-   * Deletes a mailbox with its tombstones.
+   * Deletes a mailbox with its tombstones, and the grants of its enrolment. Locks the principal of
+   * its device before the mailbox.
    *
    * @param force also deletes envelopes. Only for administrators of the domain
    * @throws RestanteException CONFLICT if the mailbox has envelopes and {@code force} is false
    */
   public void delete(Caller caller, MailboxAddress address, boolean force) {
     access.require(caller, force ? Capability.ADMIN : Capability.MAILBOX_MANAGE, address);
-    Mailbox mailbox = lock(address).orElseThrow(NotFoundException::new);
+    long id = store.requireId(address);
+    grants.endWithMailbox(caller.principalId(), address, id);
+    Mailbox mailbox = store.lockToChange(id).orElseThrow(NotFoundException::new);
     if (!force) {
       mailbox.requireConsistent();
       sweepExpired(mailbox);
@@ -116,7 +127,9 @@ public class MailboxService {
     }
     retired.retire(address, mailbox.nextSequence() - 1);
     deleteWithContent(mailbox);
-    audit.record(entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address));
+    audit.record(
+        entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address)
+            .withChanges(grants.describeKept(address)));
   }
 
   /**
@@ -149,10 +162,6 @@ public class MailboxService {
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public Map<MailboxAddress, MailboxEntry> entries(Collection<Long> ids) {
     return store.entriesByAddress(ids);
-  }
-
-  private Optional<Mailbox> lock(MailboxAddress address) {
-    return store.lockToChange(address);
   }
 
   private void sweepExpired(Mailbox mailbox) {

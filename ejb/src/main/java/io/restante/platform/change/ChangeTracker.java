@@ -1,5 +1,7 @@
 package io.restante.platform.change;
 
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import io.restante.platform.change.ChangePage.Position;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -77,6 +79,21 @@ public class ChangeTracker {
     TrackedCache<K, V> cache = new TrackedCache<>(this, source);
     caches.add(cache);
     return cache;
+  }
+
+  /**
+   * Waits until no cache of any node lacks the changes that are committed now.
+   *
+   * @throws RestanteException UNAVAILABLE if the thread is interrupted
+   */
+  public static void awaitAllNodes() {
+    try {
+      Thread.sleep(MAX_DELAY.toMillis());
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE, "Restante is stopping. Nothing was changed. Try again.");
+    }
   }
 
   /** Reads the log once, applies its new changes, and only then renews the trust in it. */

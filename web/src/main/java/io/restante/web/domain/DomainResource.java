@@ -80,7 +80,7 @@ public class DomainResource {
   @Operation(
       operationId = "deleteDomain",
       summary = "Delete an empty domain",
-      description = "Its grants and its audit records stay.")
+      description = "The grants and forwards that name it end. Its audit records stay.")
   @APIResponse(responseCode = "204", description = "Deleted")
   public Response delete(@BeanParam Call call) {
     return writes.run(
