@@ -113,7 +113,7 @@ class EnrolmentIT {
     assertThat(ann.put(Map.of()).expect(200).json()).isEqualTo(first);
     assertThat(domain.audit("device.change")).isEmpty();
     assertThat(domain.audit("mailbox.change")).isEmpty();
-    List<String> own = List.of("mailbox", "createdAt");
+    List<String> own = List.of("mailbox", "createdAt", "etag", "lastSequence");
     assertThat(((ObjectNode) first.path("mailbox")).remove(own))
         .isEqualTo(((ObjectNode) domain.mailbox(settings).get().json()).remove(own));
   }

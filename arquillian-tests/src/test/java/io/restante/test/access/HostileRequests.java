@@ -147,7 +147,7 @@ final class HostileRequests {
     return new Request(
         route.method(),
         path(route) + query(operation),
-        headers(token),
+        headers(route, token),
         schema.isMissingNode() && !isOneOf(20) ? null : body(schema));
   }
 
@@ -170,9 +170,11 @@ final class HostileRequests {
     return pairs.isEmpty() ? "" : "?" + String.join("&", pairs);
   }
 
-  private Map<String, String> headers(String token) {
+  private Map<String, String> headers(Route route, String token) {
     Map<String, String> headers = new LinkedHashMap<>();
-    headers.put("If-Match", "\"1\"");
+    if (route.template().matches(".*/(grants|records|sagas|schedules)\\b.*")) {
+      headers.put("If-Match", "\"1\"");
+    }
     if (!isOneOf(10)) {
       headers.put("Authorization", "Bearer " + token);
     }

@@ -267,6 +267,20 @@ class IntakeIT extends OnSharedServer {
   }
 
   @Test
+  void messageOfTheIntakeIsNewerThanEachSequence() {
+    RestQueue queue = queue(SMALL);
+    String id = steps.leaveInIntake(queue, Map.of("payload", 1));
+    long through = queue.counter("lastSequence");
+
+    Reply deletion = queue.caller().delete(queue.path() + "?force=true&through=" + through);
+    Reply purge = queue.caller().post(queue.path() + "/purge", Map.of("through", through));
+
+    assertThat(deletion.code()).isEqualTo("REVISION_CONFLICT");
+    assertThat(purge.expect(200).json().path("purged").asInt()).isEqualTo(10);
+    assertThat(queue.state(id)).isEqualTo("READY");
+  }
+
+  @Test
   void messageThatExpiresInTheIntakeIsNotDelivered() {
     RestQueue queue = queue(SMALL);
     String id =

@@ -136,10 +136,13 @@ public interface ListContract {
     for (JsonNode item : byName) {
       JsonNode single =
           expected.stream().filter(one -> name(one).equals(name(item))).findFirst().orElseThrow();
-      // Only the route of one queue looks up its oldest message.
+      // Only the route of one resource has these fields.
       assertThat(item.properties())
           .containsAll(
-              single.<ObjectNode>deepCopy().<ObjectNode>without("oldestSeconds").properties());
+              single
+                  .<ObjectNode>deepCopy()
+                  .<ObjectNode>without(List.of("oldestSeconds", "lastSequence"))
+                  .properties());
     }
     for (String number : numbers()) {
       Comparator<JsonNode> order =

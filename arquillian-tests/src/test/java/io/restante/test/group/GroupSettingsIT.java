@@ -51,7 +51,7 @@ record GroupSettingsIT(TestDomain domain, RestTopic topic) {
     assertThat(withoutLag(group.get().expect(200))).isEqualTo(made);
     assertThat(made.path("createdAt").asText()).endsWith("Z");
     assertThat(made.properties())
-        .filteredOn(field -> !field.getKey().equals("createdAt"))
+        .filteredOn(field -> !field.getKey().matches("createdAt|etag"))
         .extracting(Object::toString)
         .containsExactlyInAnyOrder(
             "domain=\"" + domain.domain() + "\"",

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** The erasure of devices and other principals. */
 class ErasureIT {
-  private static final String TASK = "erase principals";
 
   private final TestDomain fixture = TestDomain.newDomain();
   private final RestClient admin = fixture.admin();
@@ -39,7 +38,7 @@ class ErasureIT {
     assertThat(eraser.get(device.path).expect(200).json().has("erasingSince")).isTrue();
     eraser.delete(device.path).expect(202);
     device.enrol(admin).expect(409);
-    finish(device.path);
+    Erasures.awaitEnd(admin, device.path);
     eraser.delete(device.path).expect(404);
 
     RestClient keyed = admin.withKey(device.name);
@@ -85,7 +84,7 @@ class ErasureIT {
         "UPDATE mailbox SET pending_count = 1, inconsistent_since = created_at WHERE id = ?", id);
 
     admin.withKey(device.name).delete(device.path).expect(202);
-    finish(device.path);
+    Erasures.awaitEnd(admin, device.path);
 
     device.requireOnlyAudited(TestServer.openDatabase());
     assertThat(new ResourceRows("mailbox", "mailbox_id", id).all()).isEmpty();
@@ -115,7 +114,7 @@ class ErasureIT {
     long oldId = mailboxId();
 
     admin.delete("/principals/" + device.principalId + "?erase=true").expect(202);
-    finish(device.path);
+    Erasures.awaitEnd(admin, device.path);
     device.enrol(admin).expect(201);
 
     assertThat(namesake.as(admin.withKey("drain")).drain(1).text()).contains("kept");
@@ -139,7 +138,7 @@ class ErasureIT {
     device.used().mailbox.delete(true).expect(204);
 
     admin.delete(device.path).expect(202);
-    finish(device.path);
+    Erasures.awaitEnd(admin, device.path);
 
     device.requireOnlyAudited(TestServer.openDatabase());
     assertThat(admin.withKey("batch").post(devices, batch).expect(200).text())
@@ -155,14 +154,14 @@ class ErasureIT {
         mailboxId());
     try {
       admin.delete(device.path).expect(202);
-      finish(device.mailbox.path());
-      runTask();
-      runTask();
+      Erasures.awaitEnd(admin, device.mailbox.path());
+      Erasures.runTask();
+      Erasures.runTask();
       admin.get(device.path).expect(200);
     } finally {
       Rows.change("DELETE FROM prepared_part WHERE millis = 2");
     }
-    finish(device.path);
+    Erasures.awaitEnd(admin, device.path);
   }
 
   @Test
@@ -182,7 +181,7 @@ class ErasureIT {
     assertThat(admin.get(path).expect(200).json().has("erasingSince")).isTrue();
     admin.post(path + "/tokens", Map.of()).expect(409);
     admin.put(path + "/subject", Map.of("subject", name)).expect(409);
-    finish(path);
+    Erasures.awaitEnd(admin, path);
     try (Connection database = TestServer.openDatabase()) {
       assertThat(MarkedDevice.tablesWith(database, name)).isEmpty();
       assertThat(MarkedDevice.tablesWith(database, device.mail)).containsExactly("envelope");
@@ -238,20 +237,5 @@ class ErasureIT {
 
   private long mailboxId() {
     return ResourceRows.of("mailbox", fixture.domain(), device.name).key();
-  }
-
-  private void finish(String path) {
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              runTask();
-              return admin.get(path).status() == 404;
-            });
-  }
-
-  private static void runTask() {
-    TestServer.passTime(Duration.ofSeconds(3));
-    Timers.trigger(TASK);
   }
 }

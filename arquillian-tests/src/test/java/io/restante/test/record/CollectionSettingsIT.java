@@ -30,9 +30,10 @@ record CollectionSettingsIT(TestDomain domain, RestCollection stock) {
         """
         {"collection": "new", "createdAt": "%s", "domain": "%s", "inconsistent": false,
          "maxBytes": 268435456, "maxRecordBytes": 65536, "maxRecords": 100000,
-         "recordBytes": 0, "recordCount": 0, "fullPercent": 0}
+         "recordBytes": 0, "recordCount": 0, "fullPercent": 0, "lastRevision": 0,
+         "etag": "%s"}
         """
-            .formatted(created.text("createdAt"), domain.domain());
+            .formatted(created.text("createdAt"), domain.domain(), created.text("etag"));
     assertThat(created.json())
         .isEqualTo(new ObjectMapper().readTree(expected))
         .isEqualTo(RestCollection.named(domain, "new").get().json());

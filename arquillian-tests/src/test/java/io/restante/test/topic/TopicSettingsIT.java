@@ -32,7 +32,7 @@ record TopicSettingsIT(TestDomain domain) {
 
     assertThat(made.path("createdAt").asText()).endsWith("Z");
     assertThat(made.properties())
-        .filteredOn(field -> !field.getKey().equals("createdAt"))
+        .filteredOn(field -> !field.getKey().matches("createdAt|etag"))
         .extracting(Object::toString)
         .containsExactlyInAnyOrder(
             "domain=\"" + domain.domain() + "\"",

@@ -25,7 +25,7 @@ class ForwardSettingsIT extends ForwardCase {
 
     assertThat(replaced.json().fieldNames())
         .toIterable()
-        .containsExactlyInAnyOrder("createdAt", "domain", "queue", "runsAs");
+        .containsExactlyInAnyOrder("createdAt", "domain", "etag", "queue", "runsAs");
     assertThat(replaced.text("runsAs")).isEqualTo(operator.id());
     assertThat(replaced.text("createdAt")).isEqualTo(created.text("createdAt"));
     assertThat(readForward(source.as(operator)).json()).isEqualTo(replaced.json());

@@ -75,6 +75,11 @@ public class DevicePrincipals {
     return devices.find(domainId, name);
   }
 
+  /** Returns a device, and locks its principal. */
+  public Optional<EnrolledDevice> lock(long domainId, String name) {
+    return Optional.ofNullable(devices.lock(domainId, List.of(name)).get(name));
+  }
+
   /** Begins authorized enrolments in the current transaction. Locks the devices that exist. */
   public Batch lock(Caller caller, long domainId, List<DeviceAccess> wanted) {
     return new Batch(caller, domainId, wanted);
@@ -116,6 +121,10 @@ public class DevicePrincipals {
                   wanted.stream().map(DeviceAccess::subject).filter(Objects::nonNull).toList()));
       // This read is the last, so that a concurrent enrolment of the same device is no conflict.
       enrolled = devices.lock(domainId, wanted.stream().map(DeviceAccess::name).toList());
+    }
+
+    public Optional<EnrolledDevice> find(String name) {
+      return Optional.ofNullable(enrolled.get(name));
     }
 
     public List<Long> mailboxIds() {

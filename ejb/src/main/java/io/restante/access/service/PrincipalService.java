@@ -13,6 +13,7 @@ import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
 import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.database.MixedVersions;
+import io.restante.platform.precondition.Precondition;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -121,9 +122,11 @@ public class PrincipalService {
    * @throws RestanteException CONFLICT if another principal has the subject, or if the earlier
    *     subject is the access of the last administrator
    */
-  public PrincipalState setSubject(Caller caller, String principalId, String subject) {
+  public PrincipalState setSubject(
+      Caller caller, String principalId, String subject, Precondition precondition) {
     access.requireAdministrator(caller, "principal.subject");
     Principal principal = store.lock(principalId);
+    precondition.require("principal", () -> Optional.of(principal.state().etag()));
     Principal.requireSubject(subject);
     if (!subject.equals(principal.state().subject())) {
       // The new subject may be mistyped, so it is no successor.
@@ -136,9 +139,10 @@ public class PrincipalService {
   }
 
   /** Removes the subject, so that no token of the identity provider works for the principal. */
-  public void removeSubject(Caller caller, String principalId) {
+  public void removeSubject(Caller caller, String principalId, Precondition precondition) {
     access.requireAdministrator(caller, "principal.subject.remove");
     Principal principal = store.lock(principalId);
+    precondition.require("principal", () -> Optional.of(principal.state().etag()));
     lastAdministrator.run(principal, () -> principal.setSubject(null));
     record(caller, "principal.subject.remove", principal);
     changed(principalId);

@@ -1,6 +1,7 @@
 package io.restante.access.service;
 
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.precondition.SettingsTag;
 import java.time.Instant;
 
 /**
@@ -18,4 +19,10 @@ public record PrincipalState(
     Instant disabledAt,
     String subject,
     Instant erasingSince,
-    MailboxAddress device) {}
+    MailboxAddress device) {
+
+  /** Returns the tag of the subject. The grants have their epoch instead. */
+  public String etag() {
+    return SettingsTag.hash(principalId, subject);
+  }
+}

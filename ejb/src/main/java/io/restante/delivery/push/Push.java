@@ -8,6 +8,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
 import io.restante.platform.backoff.BackOff;
 import io.restante.platform.keys.KeyRing;
+import io.restante.platform.precondition.SettingsTag;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
@@ -214,7 +215,13 @@ public class Push {
         failedAt == null ? null : new PushState.FailedCall(failedWith, failedAt),
         hasLastCallFailed() ? true : null,
         backOff.failing(),
-        secret);
+        secret,
+        etag());
+  }
+
+  /** The ciphertexts stand for the secrets, so the tag lets nobody check a guess of them. */
+  String etag() {
+    return SettingsTag.hash(createdAt, target, headers, body, timeoutSeconds, concurrency, runsAs);
   }
 
   /** The settings without secrets. The path of the URL may be one. */

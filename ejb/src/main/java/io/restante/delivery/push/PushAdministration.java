@@ -15,6 +15,7 @@ import io.restante.identifier.Identifiers;
 import io.restante.platform.database.MixedVersions;
 import io.restante.platform.keys.KeyRing;
 import io.restante.platform.list.ListChunks;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.deadletter.QueueDeadLetterGuard;
 import jakarta.ejb.Stateless;
@@ -78,13 +79,14 @@ public class PushAdministration {
   /**
    * Creates or replaces a push. A message that is leased after the commit gets the new settings.
    */
-  public UpsertResult<PushState> put(Caller caller, Address address, PushRequest wanted) {
+  public UpsertResult<PushState> put(
+      Caller caller, Address address, PushRequest wanted, Precondition precondition) {
     requireSetter(caller, address);
     if (wanted.headers() != null && !wanted.headers().isEmpty()) {
       versions.require(WebhookIds.MIGRATION, "Headers of a push");
     }
     ResourceId source = sources.of(address).lock();
-    Optional<Push> present = store.lockOf(source);
+    Optional<Push> present = lock(source, precondition);
     Push push = present.orElseGet(() -> new Push(source, clock.instant()));
     Optional<Push.Audited> before = present.map(earlier -> earlier.audited(keys));
     Optional<PushSecret> secret = push.replace(wanted, caller, keys, clock.instant());
@@ -135,14 +137,20 @@ public class PushAdministration {
   }
 
   /** Deletes a push. Calls that run are completed. */
-  public void delete(Caller caller, Address address) {
+  public void delete(Caller caller, Address address, Precondition precondition) {
     requireManager(caller, address);
-    Push push = store.lockOf(sources.of(address).lock()).orElseThrow(() -> none(address));
+    Push push = lock(sources.of(address).lock(), precondition).orElseThrow(() -> none(address));
     if (address instanceof QueueAddress queue) {
       deadLetterGuard.requireForDelay(caller, queue, "The deletion of the push");
     }
     store.delete(push);
     audit.record(AuditEntry.of(caller.principalId(), "push.delete").on(address));
+  }
+
+  private Optional<Push> lock(ResourceId source, Precondition precondition) {
+    Optional<Push> present = store.lockOf(source);
+    precondition.require("push", () -> present.map(Push::etag));
+    return present;
   }
 
   private PushState state(StoredPush push) {

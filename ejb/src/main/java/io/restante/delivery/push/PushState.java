@@ -1,6 +1,7 @@
 package io.restante.delivery.push;
 
 import io.restante.platform.backoff.Failing;
+import io.restante.platform.precondition.Tagged;
 import java.time.Instant;
 import java.util.List;
 
@@ -29,7 +30,9 @@ public record PushState(
     FailedCall lastFailure,
     Boolean lastCallFailed,
     Failing failing,
-    String secret) {
+    String secret,
+    String etag)
+    implements Tagged {
   /** A call that the endpoint has not accepted. */
   public record FailedCall(String code, Instant at) {}
 

@@ -10,6 +10,7 @@ import io.restante.engine.resource.UpsertResult;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.deadletter.QueueDeadLetterGuard;
 import io.restante.queue.message.MessageTerms;
@@ -38,7 +39,8 @@ public class ForwardAdministration {
    * Creates or replaces a forward. Locks the counters of the source queue, and then the forward. So
    * each later lease has a higher fence, and its batch reads the new target.
    */
-  public UpsertResult<ForwardState> put(Caller caller, QueueAddress address, ForwardTarget target) {
+  public UpsertResult<ForwardState> put(
+      Caller caller, QueueAddress address, ForwardTarget target, Precondition precondition) {
     QueueEntry source = requireOperator(caller, address);
     access.require(caller, Capability.QUEUE_CONSUME, address);
     protectedContent.requireReader(caller, address, source.protection());
@@ -56,7 +58,7 @@ public class ForwardAdministration {
           "queue",
           "must not be STRICT_PER_KEY without messageGroups, because the messages of the source may have no ordering keys");
     }
-    Optional<Forward> present = store.lock(source.id());
+    Optional<Forward> present = lock(source, precondition);
     Forward forward = present.orElseGet(() -> new Forward(source.id(), clock.instant()));
     ForwardTarget before = present.map(Forward::target).orElse(target);
     forward.replace(target, caller, nextFence);
@@ -82,14 +84,19 @@ public class ForwardAdministration {
   /**
    * Deletes a forward. Locks only its row. A batch that is on its way to the target is completed.
    */
-  public void delete(Caller caller, QueueAddress address) {
+  public void delete(Caller caller, QueueAddress address, Precondition precondition) {
     Forward forward =
-        store
-            .lock(requireOperator(caller, address).id())
+        lock(requireOperator(caller, address), precondition)
             .orElseThrow(() -> NotFoundException.without("queue", "forward"));
     deadLetterGuard.requireForDelay(caller, address, "The deletion of the forward");
     store.delete(forward);
     audit.record(entry(caller, "forward.delete", address));
+  }
+
+  private Optional<Forward> lock(QueueEntry source, Precondition precondition) {
+    Optional<Forward> present = store.lock(source.id());
+    precondition.require("forward", () -> present.map(forward -> forward.state().etag()));
+    return present;
   }
 
   private QueueEntry requireOperator(Caller caller, QueueAddress address) {

@@ -1,6 +1,8 @@
 package io.restante.delivery.transfer;
 
 import io.restante.platform.backoff.Failing;
+import io.restante.platform.precondition.SettingsTag;
+import io.restante.platform.precondition.Tagged;
 import java.time.Instant;
 
 /**
@@ -17,4 +19,28 @@ public record ForwardState(
     String runsAs,
     Instant createdAt,
     Instant lastAcceptedAt,
-    Failing failing) {}
+    Failing failing,
+    String etag)
+    implements Tagged {
+
+  ForwardState(
+      String peer,
+      String domain,
+      String queue,
+      String prefix,
+      String runsAs,
+      Instant createdAt,
+      Instant lastAcceptedAt,
+      Failing failing) {
+    this(
+        peer,
+        domain,
+        queue,
+        prefix,
+        runsAs,
+        createdAt,
+        lastAcceptedAt,
+        failing,
+        SettingsTag.hash(createdAt, peer, domain, queue, prefix, runsAs));
+  }
+}

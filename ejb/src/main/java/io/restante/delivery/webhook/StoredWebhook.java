@@ -6,6 +6,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.WakeUpStore.MailboxSnapshot;
 import io.restante.platform.keys.KeyRing;
+import io.restante.platform.precondition.SettingsTag;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -121,7 +122,17 @@ record StoredWebhook(
         succeededAt,
         failedAt,
         failingSince,
-        lastError);
+        lastError,
+        etag());
+  }
+
+  String etag() {
+    return etag(createdAt, encryptedTarget);
+  }
+
+  /** Each registration has a new secret, so these two values stand for all its settings. */
+  static String etag(Instant createdAt, byte[] encryptedTarget) {
+    return SettingsTag.hash(createdAt, encryptedTarget);
   }
 
   private static boolean isOld(Instant recorded, Instant now) {

@@ -15,6 +15,7 @@ import io.restante.error.RestanteException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.MailboxWebhooks;
 import io.restante.platform.keys.KeyRing;
+import io.restante.platform.precondition.Precondition;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -47,7 +48,8 @@ public class WebhookService {
    *
    * @param secret the secret with which its calls are signed. It is not shown again
    */
-  public record RegisteredWebhook(WebhookDefinition definition, String secret, Instant createdAt) {
+  public record RegisteredWebhook(
+      WebhookDefinition definition, String secret, Instant createdAt, String etag) {
     @Override
     public String toString() {
       return "a webhook registered at " + createdAt;
@@ -69,13 +71,14 @@ public class WebhookService {
 
   /** Registers a webhook with a new secret. Replaces the previous one. */
   public UpsertResult<RegisteredWebhook> put(
-      Caller caller, MailboxAddress address, WebhookDefinition wanted) {
+      Caller caller, MailboxAddress address, WebhookDefinition wanted, Precondition precondition) {
     requireReceiver(caller, address);
     if (wanted.delaySeconds() > 0) {
       versions.requireWakeUps("Webhooks with delaySeconds");
     }
+    long mailboxId = mailboxes.set(address, true);
     UpsertResult<RegisteredWebhook> result =
-        register(caller, WebhookScope.MAILBOX, mailboxes.set(address, true), wanted);
+        register(caller, WebhookScope.MAILBOX, mailboxId, wanted, precondition);
     audit.record(entry(caller, "webhook.register", address));
     return result;
   }
@@ -97,10 +100,10 @@ public class WebhookService {
    *
    * @throws NotFoundException if there is no such mailbox, or if it has no webhook
    */
-  public void remove(Caller caller, MailboxAddress address) {
+  public void remove(Caller caller, MailboxAddress address, Precondition precondition) {
     requireReceiver(caller, address);
     long mailboxId = mailboxes.set(address, false);
-    delete(WebhookScope.MAILBOX, mailboxId);
+    delete(WebhookScope.MAILBOX, mailboxId, precondition);
     audit.record(entry(caller, "webhook.remove", address));
   }
 
@@ -113,11 +116,11 @@ public class WebhookService {
 
   /** Does {@link #put} for the webhook of a domain. It changes no mailbox. */
   public UpsertResult<RegisteredWebhook> putForDomain(
-      Caller caller, String domain, WebhookDefinition wanted) {
+      Caller caller, String domain, WebhookDefinition wanted, Precondition precondition) {
     long domainId = requireAdministrator(caller, domain);
     versions.requireWakeUps("The webhook of a domain");
     UpsertResult<RegisteredWebhook> result =
-        register(caller, WebhookScope.DOMAIN, domainId, wanted);
+        register(caller, WebhookScope.DOMAIN, domainId, wanted, precondition);
     audit.record(entry(caller, "webhook.register", domain));
     return result;
   }
@@ -130,23 +133,37 @@ public class WebhookService {
   }
 
   /** Does {@link #remove} for the webhook of a domain. */
-  public void removeForDomain(Caller caller, String domain) {
+  public void removeForDomain(Caller caller, String domain, Precondition precondition) {
     long domainId = requireAdministrator(caller, domain);
-    delete(WebhookScope.DOMAIN, domainId);
+    delete(WebhookScope.DOMAIN, domainId, precondition);
     audit.record(entry(caller, "webhook.remove", domain));
   }
 
   private UpsertResult<RegisteredWebhook> register(
-      Caller caller, WebhookScope scope, long id, WebhookDefinition wanted) {
+      Caller caller,
+      WebhookScope scope,
+      long id,
+      WebhookDefinition wanted,
+      Precondition precondition) {
+    require(precondition, scope, id);
     WebhookSecret secret = WebhookSecret.generate();
     byte[] target = new WebhookTarget(wanted.url(), secret).encrypt(keys, scope.purpose(id));
-    boolean replaced = store.remove(scope, id);
+    // A missing row has no lock. If a rival has inserted one since the check, the insert fails, and
+    // the repeated transaction finds that row.
+    boolean replaced = !precondition.equals(Precondition.ABSENT) && store.remove(scope, id);
     Instant now = clock.instant();
     store.add(scope, id, new WebhookStore.NewWebhook(caller.principalId(), target, wanted, now));
-    return new UpsertResult<>(new RegisteredWebhook(wanted, secret.text(), now), !replaced);
+    return new UpsertResult<>(
+        new RegisteredWebhook(wanted, secret.text(), now, StoredWebhook.etag(now, target)),
+        !replaced);
   }
 
-  private void delete(WebhookScope scope, long id) {
+  private void require(Precondition precondition, WebhookScope scope, long id) {
+    precondition.require("webhook", () -> store.lock(scope, id).map(StoredWebhook::etag));
+  }
+
+  private void delete(WebhookScope scope, long id, Precondition precondition) {
+    require(precondition, scope, id);
     if (!store.remove(scope, id)) {
       throw none(scope);
     }

@@ -19,4 +19,5 @@ public record WebhookState(
     Instant succeededAt,
     Instant failedAt,
     Instant failingSince,
-    String lastError) {}
+    String lastError,
+    String etag) {}

@@ -2,6 +2,7 @@ package io.restante.mailbox.device;
 
 import io.restante.access.service.DeviceAccess;
 import io.restante.mailbox.MailboxSettings;
+import io.restante.platform.precondition.Precondition;
 import java.util.function.UnaryOperator;
 
 /**
@@ -9,4 +10,5 @@ import java.util.function.UnaryOperator;
  *
  * @param settings returns the settings of the mailbox for the current ones, or for the defaults
  */
-public record DeviceEnrolment(DeviceAccess access, UnaryOperator<MailboxSettings> settings) {}
+public record DeviceEnrolment(
+    DeviceAccess access, UnaryOperator<MailboxSettings> settings, Precondition precondition) {}

@@ -21,6 +21,8 @@ import io.restante.mailbox.service.ReceiverActivity;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
+import io.restante.platform.precondition.Precondition;
+import io.restante.platform.precondition.SettingsTag;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -30,8 +32,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -103,6 +107,37 @@ public class DeviceService {
             .orElse(null));
   }
 
+  /** Locks a device if there is a precondition, and requires that it holds. Checks no grant. */
+  public void require(Precondition precondition, MailboxAddress address) {
+    if (!precondition.equals(Precondition.NONE)) {
+      require(
+          precondition,
+          address,
+          principals.lock(domains.requireId(address.domain()), address.mailbox()),
+          mailboxes::read);
+    }
+  }
+
+  private static void require(
+      Precondition precondition,
+      MailboxAddress address,
+      Optional<EnrolledDevice> present,
+      LongFunction<Optional<Mailbox>> mailboxes) {
+    precondition.require(
+        "device",
+        () ->
+            present
+                .map(
+                    device ->
+                        device.state(
+                            address,
+                            mailboxes
+                                .apply(device.mailboxId())
+                                .map(mailbox -> mailbox.state(address, null))
+                                .orElse(null)))
+                .map(SettingsTag::of));
+  }
+
   private final class Batch {
     private final Caller caller;
     private final long domainId;
@@ -127,6 +162,11 @@ public class DeviceService {
     /** Accepts an enrolment, or refuses it before its first change. */
     DeviceAccess accept(DeviceEnrolment enrolment) {
       DeviceAccess wanted = enrolment.access();
+      require(
+          enrolment.precondition(),
+          wanted.address(),
+          devices.find(wanted.name()),
+          id -> Optional.ofNullable(locked.get(wanted.name())));
       if (devices.check(wanted)) {
         changeMailbox(enrolment);
       } else if (takenNames.contains(wanted.name())) {

@@ -8,7 +8,9 @@ import io.restante.access.service.AccessControl;
 import io.restante.access.service.PrincipalService;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.device.DeviceService;
 import io.restante.platform.database.MixedVersions;
+import io.restante.platform.precondition.Precondition;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 
@@ -19,13 +21,15 @@ public class ErasureService {
 
   @Inject private ErasureStore store;
   @Inject private PrincipalService principals;
+  @Inject private DeviceService devices;
   @Inject private AccessControl access;
   @Inject private MixedVersions versions;
   @Inject private AuditTrail audit;
 
   /** Begins to erase an enrolled device with its mailbox. */
-  public void eraseDevice(Caller caller, MailboxAddress device) {
+  public void eraseDevice(Caller caller, MailboxAddress device, Precondition precondition) {
     access.require(caller, Capability.DEVICE_ERASE, device);
+    devices.require(precondition, device);
     String principalId = store.principalOf(device).orElseThrow(NotFoundException::new);
     begin(
         principalId,

@@ -9,9 +9,11 @@ import io.restante.access.service.DevicePrincipals;
 import io.restante.access.service.GrantRevocation;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.RetiredSequenceStore;
+import io.restante.engine.resource.Sequenced;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -25,6 +27,8 @@ import io.restante.mailbox.store.MailboxContentEraser;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.platform.change.ChangeTracker;
+import io.restante.platform.precondition.Precondition;
+import io.restante.platform.precondition.SettingsTag;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -65,9 +69,13 @@ public class MailboxService {
    * @param settings returns the new settings for the present ones, or for the defaults
    */
   public UpsertResult<MailboxState> put(
-      Caller caller, MailboxAddress address, Function<MailboxSettings, MailboxSettings> settings) {
+      Caller caller,
+      MailboxAddress address,
+      Function<MailboxSettings, MailboxSettings> settings,
+      Precondition precondition) {
     access.require(caller, Capability.MAILBOX_MANAGE, address);
     Optional<Mailbox> present = store.lockToChange(address);
+    require(precondition, address, present);
     MailboxSettings base = present.map(Mailbox::settings).orElseGet(MailboxSettings::defaults);
     MailboxSettings wanted = setup.validate(base, settings);
     if (present.isPresent()) {
@@ -92,12 +100,16 @@ public class MailboxService {
 
   /** Returns the committed state of a mailbox. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public MailboxState get(Caller caller, MailboxAddress address) {
+  public Sequenced<MailboxState> get(Caller caller, MailboxAddress address) {
     access.require(caller, Capability.MAILBOX_MANAGE, address);
     return store
         .findId(address)
         .flatMap(store::read)
-        .map(mailbox -> mailbox.state(address, receivers.lastSeen(mailbox.id())))
+        .map(
+            mailbox ->
+                new Sequenced<>(
+                    mailbox.state(address, receivers.lastSeen(mailbox.id())),
+                    mailbox.nextSequence() - 1))
         .orElseThrow(NotFoundException::new);
   }
 
@@ -105,14 +117,16 @@ public class MailboxService {
    * Deletes a mailbox with its tombstones, and the grants of its enrolment. Locks the principal of
    * its device before the mailbox.
    *
-   * @param force also deletes envelopes. Only for administrators of the domain
    * @throws RestanteException CONFLICT if the mailbox has envelopes and {@code force} is false
    */
-  public void delete(Caller caller, MailboxAddress address, boolean force) {
+  public void delete(Caller caller, MailboxAddress address, ContentDeletion deletion) {
+    boolean force = deletion.force();
     access.require(caller, force ? Capability.ADMIN : Capability.MAILBOX_MANAGE, address);
-    long id = store.requireId(address);
-    grants.endWithMailbox(caller.principalId(), address, id);
-    Mailbox mailbox = store.lockToChange(id).orElseThrow(NotFoundException::new);
+    Optional<Long> id = store.findId(address);
+    id.ifPresent(found -> grants.endWithMailbox(caller.principalId(), address, found));
+    Optional<Mailbox> present = id.flatMap(store::lockToChange);
+    require(deletion.precondition(), address, present);
+    Mailbox mailbox = present.orElseThrow(NotFoundException::new);
     if (!force) {
       mailbox.requireConsistent();
       sweepExpired(mailbox);
@@ -125,10 +139,18 @@ public class MailboxService {
             "The mailbox has envelopes. Finalize them, or delete the mailbox with force=true.");
       }
     }
+    deletion.requireNoNewer(
+        "envelopes",
+        through -> mailbox.nextSequence() - 1 > through || !mailbox.reservations().isEmpty());
+    MailboxState last = mailbox.state(address, null);
+    String removed =
+        "envelopes %d (%d bytes), quarantined %d"
+            .formatted(last.pendingCount(), last.pendingBytes(), last.quarantinedCount());
     retired.retire(address, mailbox.nextSequence() - 1);
     deleteWithContent(mailbox);
     audit.record(
         entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address)
+            .withDetail(force ? removed : null)
             .withChanges(grants.describeKept(address)));
   }
 
@@ -162,6 +184,12 @@ public class MailboxService {
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public Map<MailboxAddress, MailboxEntry> entries(Collection<Long> ids) {
     return store.entriesByAddress(ids);
+  }
+
+  private static void require(
+      Precondition precondition, MailboxAddress address, Optional<Mailbox> locked) {
+    precondition.require(
+        "mailbox", () -> locked.map(mailbox -> SettingsTag.of(mailbox.state(address, null))));
   }
 
   private void sweepExpired(Mailbox mailbox) {

@@ -20,6 +20,8 @@ import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Ids;
+import io.restante.platform.precondition.Precondition;
+import io.restante.platform.precondition.SettingsTag;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
@@ -218,25 +220,31 @@ public class MessageAdministration {
     return transaction.runWithCaller(returns.one(caller, redrive));
   }
 
-  /** Requires that the caller may purge the queue. */
+  /** Returns a queue that the caller may purge, and that meets the precondition. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public void requirePurger(Caller caller, QueueAddress queue) {
-    require(caller, Capability.QUEUE_MANAGE, queue);
+  public QueueEntry requirePurgeable(Caller caller, QueueAddress queue, Precondition precondition) {
+    access.require(caller, Capability.QUEUE_MANAGE, queue);
+    Optional<QueueEntry> entry = store.find(queue);
+    precondition.require("queue", () -> entry.flatMap(store::read).map(SettingsTag::of));
+    return entry.orElseThrow(NotFoundException::new);
   }
 
   /** Runs one batch of a purge in its own transaction. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public PurgeBatch purge(QueueAddress queue, Instant before, PurgeBatch last) {
-    QueueEntry entry = store.find(queue).orElseThrow(NotFoundException::new);
+  public PurgeBatch purge(QueueEntry entry, PurgeLimit limit, PurgeBatch last) {
+    Instant before = limit.before();
     return transaction.runWithCaller(
         new QueueChangeCommand<>(
             entry,
             locked -> {
               List<QueueMessage> found =
-                  lists.unfinished(entry.id(), last.after(), PURGE_BATCH_SIZE);
+                  lists.unfinished(entry.id(), last.after(), PURGE_BATCH_SIZE).stream()
+                      .filter(message -> limit.includes(message.sequence()))
+                      .toList();
               long purged =
                   found.stream().filter(message -> locked.actions().purge(message, before)).count();
-              return last.next(found, before, purged + locked.admission().purgeIntake(before));
+              long ofIntake = limit.through() == null ? locked.admission().purgeIntake(before) : 0;
+              return last.next(found, before, purged + ofIntake);
             }));
   }
 

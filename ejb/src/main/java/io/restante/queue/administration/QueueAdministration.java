@@ -11,13 +11,18 @@ import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.engine.resource.ResourceKind;
+import io.restante.engine.resource.Sequenced;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.precondition.Precondition;
+import io.restante.platform.precondition.SettingsTag;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueuePolicy;
@@ -83,10 +88,15 @@ public class QueueAdministration {
    *     never be leased
    */
   public UpsertResult<QueueState> put(
-      Caller caller, QueueAddress address, PolicyRequest request, Protection protection) {
+      Caller caller,
+      QueueAddress address,
+      PolicyRequest request,
+      Protection protection,
+      Precondition precondition) {
     requireManager(caller, address);
     Optional<QueueEntry> entry = store.find(address);
     Optional<Queue> present = entry.flatMap(this::lockWithGate);
+    precondition.require("queue", () -> present.map(queue -> tag(address, queue)));
     Protection before = present.map(Queue::protection).orElse(Protection.NONE);
     Protection after = protectedContent.change(caller, address, before, protection);
     if (present.isPresent()) {
@@ -161,18 +171,21 @@ public class QueueAdministration {
 
   /** Returns the committed state of a queue. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public QueueState get(Caller caller, QueueAddress address) {
+  public Sequenced<QueueState> get(Caller caller, QueueAddress address) {
     QueueEntry entry = requireReader(caller, address);
     // A batch moves messages from the intake to the counters, so the other order could miss some.
     Optional<QueueBacklog> withIntake = intake.backlog(entry.id(), clock.instant());
-    QueueState state = store.read(entry).orElseThrow(NotFoundException::new);
+    QueueStore.Locked read = store.readSnapshot(entry.id()).orElseThrow(NotFoundException::new);
+    QueueState state = read.queue().state(address, read.counters());
     Long oldest = backlogs.oldestSeconds(entry.id(), state);
-    return withIntake
-        .map(
-            all ->
-                withBacklog(state, all)
-                    .withOldestSeconds(oldest == null ? all.oldestSeconds() : oldest))
-        .orElseGet(() -> state.withOldestSeconds(oldest));
+    QueueState whole =
+        withIntake
+            .map(
+                all ->
+                    withBacklog(state, all)
+                        .withOldestSeconds(oldest == null ? all.oldestSeconds() : oldest))
+            .orElseGet(() -> state.withOldestSeconds(oldest));
+    return new Sequenced<>(whole, read.counters().nextSequence() - 1);
   }
 
   private static QueueState withBacklog(QueueState state, QueueBacklog backlog) {
@@ -214,14 +227,17 @@ public class QueueAdministration {
   /**
    * Deletes a queue with its finished messages.
    *
-   * @param force also deletes unfinished messages. Only for administrators of the domain
    * @throws RestanteException CONFLICT if the queue has unfinished messages and {@code force} is
    *     false
    */
-  public void delete(Caller caller, QueueAddress address, boolean force) {
+  public void delete(Caller caller, QueueAddress address, ContentDeletion deletion) {
+    boolean force = deletion.force();
     access.require(caller, force ? Capability.ADMIN : Capability.QUEUE_MANAGE, address);
-    QueueEntry entry = store.find(address).orElseThrow(NotFoundException::new);
-    Queue queue = lockWithGate(entry).orElseThrow(NotFoundException::new);
+    Optional<QueueEntry> found = store.find(address);
+    Optional<Queue> present = found.flatMap(this::lockWithGate);
+    deletion.precondition().require("queue", () -> present.map(queue -> tag(address, queue)));
+    Queue queue = present.orElseThrow(NotFoundException::new);
+    QueueEntry entry = found.orElseThrow();
     if (!force) {
       store.locked(entry.id()).requireConsistent();
       if (!store.locked(entry.id()).reservations().isEmpty()) {
@@ -233,12 +249,33 @@ public class QueueAdministration {
             "The queue has messages. Purge them, or delete the queue with force=true.");
       }
     }
-    if (store.counters(entry.id()).hasGate()) {
+    QueueCounterRow counters = store.locked(entry.id());
+    MessageVolume inIntake =
+        intake.gate(entry.id()).map(IntakeStore.Gate::waiting).orElse(new MessageVolume(0, 0));
+    // The messages of the intake and of prepared commits get their sequences later.
+    deletion.requireNoNewer(
+        "messages",
+        through ->
+            inIntake.messages() > 0
+                || !counters.reservations().isEmpty()
+                || !messages.unfinished(entry.id(), through, 1).isEmpty());
+    String removed =
+        "messages %d (%d bytes)"
+            .formatted(
+                counters.counters().storedMessages() + inIntake.messages(),
+                counters.storedBytes() + inIntake.bytes());
+    if (counters.hasGate()) {
       gates.delete(entry.id());
     }
     store.deleteWithContent(queue);
     directory.changed(entry.id());
-    audit.record(entry(caller, force ? "queue.delete.force" : "queue.delete", address));
+    audit.record(
+        entry(caller, force ? "queue.delete.force" : "queue.delete", address)
+            .withDetail(force ? removed : null));
+  }
+
+  private String tag(QueueAddress address, Queue locked) {
+    return SettingsTag.of(locked.state(address, store.counters(locked.id())));
   }
 
   private QueueState change(

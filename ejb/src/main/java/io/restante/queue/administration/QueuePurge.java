@@ -2,7 +2,9 @@ package io.restante.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -29,11 +31,19 @@ public class QueuePurge {
    */
   public record Result(Instant before, PurgeBatch last) {}
 
-  /** Cancels ready and scheduled messages that were sent up to a time. Safe to repeat. */
-  public Result run(Caller caller, QueueAddress queue, Instant before) {
-    messages.requirePurger(caller, queue);
+  /**
+   * Cancels ready and scheduled messages. Safe to repeat. All batches are for the queue that has
+   * met the precondition, also if its name is used again.
+   *
+   * @param wanted its time is null for now
+   */
+  public Result run(
+      Caller caller, QueueAddress address, PurgeLimit wanted, Precondition precondition) {
+    QueueEntry queue = messages.requirePurgeable(caller, address, precondition);
+    Instant before = wanted.before();
     Instant now = clock.instant();
-    Instant cut = before.isAfter(now) ? now : before;
+    PurgeLimit cut =
+        new PurgeLimit(before == null || before.isAfter(now) ? now : before, wanted.through());
     PurgeBatch batch = PurgeBatch.FIRST;
     int cancelling = 0;
     while (batch.hasMore() && cancelling < MAX_BATCHES) {
@@ -41,6 +51,6 @@ public class QueuePurge {
       batch = retry.call(() -> messages.purge(queue, cut, last));
       cancelling += batch.purged() > last.purged() ? 1 : 0;
     }
-    return new Result(cut, batch);
+    return new Result(cut.before(), batch);
   }
 }

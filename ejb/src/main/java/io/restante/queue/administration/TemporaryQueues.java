@@ -6,6 +6,7 @@ import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.TemporaryNames;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
+import io.restante.platform.precondition.Precondition;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueOrdering;
@@ -42,7 +43,12 @@ public class TemporaryQueues {
   public QueueEntry create(Caller caller) {
     wide.requireAmqp("Temporary queues");
     QueueAddress address = QueueAddress.of(TemporaryNames.create(caller));
-    administration.put(caller, address, new PolicyRequest(TemporaryQueues::policy, false), null);
+    administration.put(
+        caller,
+        address,
+        new PolicyRequest(TemporaryQueues::policy, false),
+        null,
+        Precondition.NONE);
     QueueEntry queue = store.find(address).orElseThrow();
     extend(queue);
     return queue;

@@ -124,7 +124,7 @@ public class QueuesBean implements Queues {
   @Override
   @FlushInterceptor.Reads
   public QueueState state(Caller caller, QueueAddress queue) {
-    return retry.call(() -> administration.get(caller, queue));
+    return retry.call(() -> administration.get(caller, queue)).state();
   }
 
   private String sendAtCommit(Caller caller, OutgoingMessage message, boolean hasChosenId) {

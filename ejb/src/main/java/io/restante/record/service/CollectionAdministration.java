@@ -7,6 +7,7 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.NameRange;
 import io.restante.engine.resource.UpsertResult;
@@ -15,10 +16,12 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.precondition.Precondition;
 import io.restante.record.CollectionAddress;
 import io.restante.record.store.CollectionRow;
 import io.restante.record.store.CollectionSettings;
 import io.restante.record.store.CollectionStore;
+import io.restante.record.store.CollectionTotals;
 import io.restante.record.store.RecordKey;
 import io.restante.record.store.RecordStore;
 import jakarta.ejb.Stateless;
@@ -55,9 +58,10 @@ public class CollectionAdministration {
       Caller caller,
       CollectionAddress address,
       UnaryOperator<CollectionSettings> settings,
-      Protection protection) {
+      Protection protection,
+      Precondition precondition) {
     require(caller, Capability.RECORD_MANAGE, address);
-    Optional<CollectionRow> present = lock(address);
+    Optional<CollectionRow> present = lock(address, precondition);
     Protection before = present.map(CollectionRow::protection).orElse(Protection.NONE);
     Protection after = protectedContent.change(caller, address, before, protection);
     if (!after.headers().isEmpty()) {
@@ -93,20 +97,23 @@ public class CollectionAdministration {
     return store.find(address).orElseThrow(NotFoundException::new);
   }
 
-  /**
-   * Deletes a collection.
-   *
-   * @param force also deletes a collection with records. Needs the grant {@code admin}
-   */
-  public void delete(Caller caller, CollectionAddress address, boolean force) {
+  /** Deletes a collection. */
+  public void delete(Caller caller, CollectionAddress address, ContentDeletion deletion) {
+    boolean force = deletion.force();
     require(caller, force ? Capability.ADMIN : Capability.RECORD_MANAGE, address);
-    CollectionRow collection = lock(address).orElseThrow(NotFoundException::new);
+    CollectionRow collection =
+        lock(address, deletion.precondition()).orElseThrow(NotFoundException::new);
     if (!force) {
       requireEmpty(collection);
     }
+    CollectionTotals last = collection.totals();
+    deletion.requireNoNewer("revisions", through -> last.nextRevision() - 1 > through);
+    String removed = "records %d (%d bytes)".formatted(last.recordCount(), last.recordBytes());
     store.delete(collection.id());
     directory.changed(collection.id());
-    audit.record(entry(caller, force ? "collection.delete.force" : "collection.delete", address));
+    audit.record(
+        entry(caller, force ? "collection.delete.force" : "collection.delete", address)
+            .withDetail(force ? removed : null));
   }
 
   /** Reads the rows, because the counters include expired records. */
@@ -119,8 +126,10 @@ public class CollectionAdministration {
     }
   }
 
-  private Optional<CollectionRow> lock(CollectionAddress address) {
-    return store.find(address).flatMap(found -> store.lock(found.id()));
+  private Optional<CollectionRow> lock(CollectionAddress address, Precondition precondition) {
+    Optional<CollectionRow> present = store.find(address).flatMap(found -> store.lock(found.id()));
+    precondition.require("collection", () -> present.map(CollectionRow::etag));
+    return present;
   }
 
   private void require(Caller caller, Capability wanted, CollectionAddress address) {

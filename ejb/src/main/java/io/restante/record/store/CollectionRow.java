@@ -6,6 +6,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.platform.database.ResultRow;
+import io.restante.platform.precondition.SettingsTag;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,10 @@ public record CollectionRow(
   public boolean hasRoom(long records, long bytes) {
     return (records <= 0 || totals.recordCount() + records <= settings.maxRecords())
         && (bytes <= 0 || totals.recordBytes() + bytes <= settings.maxBytes());
+  }
+
+  public String etag() {
+    return SettingsTag.hash(createdAt, settings, protection);
   }
 
   public boolean mayHaveExpired(Instant now) {

@@ -15,6 +15,8 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.precondition.Precondition;
+import io.restante.platform.precondition.SettingsTag;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.ScheduleChange;
 import io.restante.schedule.ScheduleDetails;
@@ -32,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The changes of schedules. Each locks only the schedule, and is one commit with its history and
@@ -58,12 +61,17 @@ public class ScheduleAdministration {
    * @param dryRun stores nothing, and returns the schedule as it would be
    */
   public UpsertResult<ScheduleDetails> put(
-      Caller caller, ScheduleAddress address, ScheduleChange change, boolean dryRun) {
+      Caller caller,
+      ScheduleAddress address,
+      ScheduleChange change,
+      boolean dryRun,
+      Precondition precondition) {
     requireManager(caller, address);
     Schedule schedule =
         (dryRun ? store.find(address) : store.lock(address))
             .orElseGet(() -> new Schedule(domains.requireId(address.domain()), address));
     long revision = schedule.revision();
+    require(precondition, Optional.of(schedule).filter(stored -> revision > 0));
     if (change.ifRevision() != null && change.ifRevision() != revision) {
       throw new RestanteException(
           ErrorCode.REVISION_CONFLICT,
@@ -176,11 +184,26 @@ public class ScheduleAdministration {
     return schedule.details(now);
   }
 
-  public void delete(Caller caller, ScheduleAddress address) {
-    long id = requireLocked(caller, address).id();
+  public void delete(Caller caller, ScheduleAddress address, Precondition precondition) {
+    requireManager(caller, address);
+    Optional<Schedule> present = store.lock(address);
+    require(precondition, present);
+    long id = present.orElseThrow(NotFoundException::new).id();
     store.delete(id);
     history.delete(id);
     record(caller, "schedule.delete", address);
+  }
+
+  /** The precondition may have the revision in place of the tag. */
+  private void require(Precondition precondition, Optional<Schedule> present) {
+    precondition.require(
+        "schedule",
+        () ->
+            present.map(
+                schedule ->
+                    Long.toString(schedule.revision()).equals(precondition.expected())
+                        ? precondition.expected()
+                        : SettingsTag.of(schedule.details(clock.instant()))));
   }
 
   private Schedule requireLocked(Caller caller, ScheduleAddress address) {

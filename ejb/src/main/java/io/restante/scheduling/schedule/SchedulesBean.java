@@ -11,6 +11,7 @@ import io.restante.platform.database.StartupGateInterceptor;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.database.pool.CallersConnectionInterceptor;
 import io.restante.platform.flush.FlushInterceptor;
+import io.restante.platform.precondition.Precondition;
 import io.restante.schedule.Occurrence;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.ScheduleChange;
@@ -47,7 +48,9 @@ public class SchedulesBean implements Schedules {
 
   @Override
   public ScheduleDetails put(Caller caller, ScheduleAddress schedule, ScheduleChange change) {
-    return retry.call(() -> administration.put(caller, schedule, change, false)).state();
+    return retry
+        .call(() -> administration.put(caller, schedule, change, false, Precondition.NONE))
+        .state();
   }
 
   @Override
@@ -67,7 +70,7 @@ public class SchedulesBean implements Schedules {
 
   @Override
   public void delete(Caller caller, ScheduleAddress schedule) {
-    retry.run(() -> administration.delete(caller, schedule));
+    retry.run(() -> administration.delete(caller, schedule, Precondition.NONE));
   }
 
   @Override

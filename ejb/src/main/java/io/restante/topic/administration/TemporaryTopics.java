@@ -6,6 +6,7 @@ import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.TemporaryNames;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
+import io.restante.platform.precondition.Precondition;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
@@ -49,7 +50,7 @@ public class TemporaryTopics {
   public TopicAddress create(Caller caller) {
     wide.requireSelectors("Temporary topics");
     TopicAddress address = TopicAddress.of(TemporaryNames.create(caller));
-    administration.put(caller, address, TemporaryTopics::settings, null);
+    administration.put(caller, address, TemporaryTopics::settings, null, Precondition.NONE);
     TemporaryResource.TOPIC.extend(
         entities, store.find(address).orElseThrow().id(), expiryClock.laterTime());
     return address;

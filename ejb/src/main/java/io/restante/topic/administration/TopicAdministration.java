@@ -9,6 +9,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.prepared.SendReservations;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.RetiredSequenceStore;
@@ -20,6 +21,8 @@ import io.restante.identifier.Identifiers;
 import io.restante.identifier.Ids;
 import io.restante.platform.database.AfterCommitAction;
 import io.restante.platform.job.RetrySignals;
+import io.restante.platform.precondition.Precondition;
+import io.restante.platform.precondition.SettingsTag;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
@@ -83,9 +86,10 @@ public class TopicAdministration {
       Caller caller,
       TopicAddress address,
       UnaryOperator<TopicSettings> settings,
-      Protection protection) {
+      Protection protection,
+      Precondition precondition) {
     requireManager(caller, address);
-    Optional<Topic> present = store.find(address).flatMap(entry -> store.lockToChange(entry.id()));
+    Optional<Topic> present = lock(address, precondition);
     Protection before = present.map(Topic::protection).orElse(Protection.NONE);
     Protection after = protectedContent.change(caller, address, before, protection);
     if (present.isPresent()) {
@@ -249,12 +253,12 @@ public class TopicAdministration {
   /**
    * Deletes a topic.
    *
-   * @param force also deletes a topic with events. Only for administrators of the domain
    * @throws RestanteException CONFLICT if the topic has events and {@code force} is false
    */
-  public void delete(Caller caller, TopicAddress address, boolean force) {
+  public void delete(Caller caller, TopicAddress address, ContentDeletion deletion) {
+    boolean force = deletion.force();
     access.require(caller, force ? Capability.ADMIN : Capability.TOPIC_MANAGE, address);
-    Topic topic = requireLocked(address);
+    Topic topic = lock(address, deletion.precondition()).orElseThrow(NotFoundException::new);
     if (!force) {
       requireEmpty(counters(topic));
       if (store.hasReservations(topic.id())) {
@@ -266,11 +270,24 @@ public class TopicAdministration {
             "The topic has groups. Delete them, or delete the topic with force=true.");
       }
     }
+    TopicCounters last = counters(topic);
+    deletion.requireNoNewer(
+        "events",
+        through -> last.nextPosition() - 1 > through || store.hasReservations(topic.id()));
+    String removed =
+        "events %d (%d bytes), latest events %d, groups %d"
+            .formatted(
+                last.storedEvents(),
+                last.storedBytes(),
+                last.latest().events(),
+                groups.count(topic.id()));
     groups.lockAll(topic.id()).forEach(groupDirectory::changed);
-    retired.retire(address, counters(topic).nextPosition() - 1);
+    retired.retire(address, last.nextPosition() - 1);
     store.delete(topic);
     directory.changed(topic.id());
-    record(caller, force ? "topic.delete.force" : "topic.delete", address);
+    audit.record(
+        entry(caller, force ? "topic.delete.force" : "topic.delete", address)
+            .withDetail(force ? removed : null));
   }
 
   private static void requireEmpty(TopicCounters counters) {
@@ -298,10 +315,14 @@ public class TopicAdministration {
   }
 
   private Topic requireLocked(TopicAddress address) {
-    return store
-        .find(address)
-        .flatMap(entry -> store.lockToChange(entry.id()))
-        .orElseThrow(NotFoundException::new);
+    return lock(address, Precondition.NONE).orElseThrow(NotFoundException::new);
+  }
+
+  private Optional<Topic> lock(TopicAddress address, Precondition precondition) {
+    Optional<Topic> present = store.find(address).flatMap(entry -> store.lockToChange(entry.id()));
+    precondition.require(
+        "topic", () -> present.map(topic -> SettingsTag.of(state(address, topic))));
+    return present;
   }
 
   private TopicCounters counters(Topic topic) {

@@ -11,6 +11,7 @@ import io.restante.access.service.TokenState;
 import io.restante.engine.resource.CursorCodec;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.erasure.ErasureService;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.ErasureRequest;
@@ -25,6 +26,7 @@ import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -205,9 +207,11 @@ public class PrincipalResource {
       content = @Content(schema = @Schema(implementation = PrincipalView.class)))
   public Response setSubject(
       @PathParam("principal") String principal,
+      @BeanParam Preconditions preconditions,
       SubjectRequest request,
       @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+    Precondition precondition = preconditions.onSettings();
+    RequestFacts facts = RequestFacts.of(http).with(precondition);
     return writes.run(
         facts,
         request,
@@ -216,7 +220,8 @@ public class PrincipalResource {
             Responses.json(
                 200,
                 PrincipalView.of(
-                    principals.setSubject(facts.caller(), principal, request.subject()))));
+                    principals.setSubject(
+                        facts.caller(), principal, request.subject(), precondition))));
   }
 
   @DELETE
@@ -227,12 +232,15 @@ public class PrincipalResource {
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The principal has no subject")
   public Response removeSubject(
-      @PathParam("principal") String principal, @Context HttpServletRequest http) {
-    RequestFacts facts = RequestFacts.of(http);
+      @PathParam("principal") String principal,
+      @BeanParam Preconditions preconditions,
+      @Context HttpServletRequest http) {
+    Precondition precondition = preconditions.onSettings();
+    RequestFacts facts = RequestFacts.of(http).with(precondition);
     return writes.run(
         facts,
         AuthorizationCheck.administrator("principal.subject.remove"),
-        () -> principals.removeSubject(facts.caller(), principal));
+        () -> principals.removeSubject(facts.caller(), principal, precondition));
   }
 
   @GET

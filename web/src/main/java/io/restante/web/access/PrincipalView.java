@@ -8,6 +8,7 @@ import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
 import io.restante.node.ThisNode;
 import io.restante.platform.dispatch.DispatchState;
+import io.restante.platform.precondition.Tagged;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,9 @@ public record PrincipalView(
     Instant disabledAt,
     String subject,
     Instant erasingSince,
-    Device device) {
+    Device device,
+    String etag)
+    implements Tagged {
   static PrincipalView of(PrincipalState state) {
     return new PrincipalView(
         state.principalId(),
@@ -37,7 +40,8 @@ public record PrincipalView(
         state.erasingSince(),
         state.device() == null
             ? null
-            : new Device(state.device().domain(), state.device().mailbox()));
+            : new Device(state.device().domain(), state.device().mailbox()),
+        state.etag());
   }
 
   /** The device for which a principal was enrolled. */

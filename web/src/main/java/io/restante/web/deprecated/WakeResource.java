@@ -4,6 +4,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.request.Preconditions;
 import io.restante.web.webhook.WebhookRequest;
 import io.restante.web.webhook.WebhookResource;
 import io.restante.web.webhook.WebhookView;
@@ -49,9 +50,10 @@ public class WakeResource {
       description = "Registered",
       content = @Content(schema = @Schema(implementation = WebhookView.Registered.class)))
   @SuppressWarnings("deprecation")
-  public Response put(@BeanParam MailboxCall call, WebhookRequest request) {
+  public Response put(
+      @BeanParam MailboxCall call, @BeanParam Preconditions preconditions, WebhookRequest request) {
     try {
-      return webhooks.put(call, request);
+      return webhooks.put(call, preconditions, request);
     } catch (RestanteException refusal) {
       if (refusal.code() == ErrorCode.WEBHOOK_REFUSED) {
         throw new RestanteException(
@@ -72,7 +74,7 @@ public class WakeResource {
   @Operation(operationId = "deleteWake", summary = "Use DELETE …/webhook", deprecated = true)
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Removed")
-  public Response remove(@BeanParam MailboxCall call) {
-    return webhooks.remove(call);
+  public Response remove(@BeanParam MailboxCall call, @BeanParam Preconditions preconditions) {
+    return webhooks.remove(call, preconditions);
   }
 }

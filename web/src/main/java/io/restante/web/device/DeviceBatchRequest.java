@@ -7,6 +7,7 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.device.DeviceEnrolment;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.idempotency.OwnedRequest;
 import io.restante.web.json.BatchItems;
 import io.restante.web.mailbox.MailboxRequest;
@@ -45,7 +46,9 @@ public record DeviceBatchRequest(
         items,
         item ->
             new DeviceRequest(item.subject(), item.submitTo(), item.issueToken(), item.mailbox())
-                .toEnrolment(new MailboxAddress(domain, Identifiers.require("name", item.name()))));
+                .toEnrolment(
+                    new MailboxAddress(domain, Identifiers.require("name", item.name())),
+                    Precondition.NONE));
   }
 
   @Override

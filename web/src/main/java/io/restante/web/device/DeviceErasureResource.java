@@ -4,11 +4,13 @@ import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.erasure.ErasureService;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.DeviceCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.ErasureRequest;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -39,14 +41,15 @@ public class DeviceErasureResource {
           "This cannot be undone. The erasure has finished when `GET` no longer finds the device.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "202", description = "Disabled, and being erased")
-  public Response erase(@BeanParam DeviceCall call) {
+  public Response erase(@BeanParam DeviceCall call, @BeanParam Preconditions preconditions) {
+    Precondition precondition = preconditions.onSettings();
     MailboxAddress device = call.address();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         new ErasureRequest(true),
         AuthorizationCheck.on(device, Capability.DEVICE_ERASE),
         () -> {
-          erasures.eraseDevice(call.caller(), device);
+          erasures.eraseDevice(call.caller(), device, precondition);
           return Responses.ACCEPTED;
         });
   }

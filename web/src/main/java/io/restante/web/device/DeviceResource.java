@@ -5,10 +5,12 @@ import io.restante.engine.pipeline.RequestDecision;
 import io.restante.mailbox.EnrolmentReceipt;
 import io.restante.mailbox.device.DeviceEnrolment;
 import io.restante.mailbox.device.DeviceService;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.DeviceCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -55,10 +57,12 @@ public class DeviceResource {
       responseCode = "201",
       description = "Enrolled",
       content = @Content(schema = @Schema(implementation = DeviceView.class)))
-  public Response enrol(@BeanParam DeviceCall call, DeviceRequest request) {
-    DeviceEnrolment enrolment = request.toEnrolment(call.address());
+  public Response enrol(
+      @BeanParam DeviceCall call, @BeanParam Preconditions preconditions, DeviceRequest request) {
+    Precondition precondition = preconditions.onSettings();
+    DeviceEnrolment enrolment = request.toEnrolment(call.address(), precondition);
     return writes.runShownOnce(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         (access, caller) -> principals.authorize(caller, enrolment.access()),
         () -> {

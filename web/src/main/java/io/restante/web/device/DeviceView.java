@@ -2,6 +2,8 @@ package io.restante.web.device;
 
 import io.restante.mailbox.DeviceState;
 import io.restante.mailbox.EnrolmentReceipt;
+import io.restante.platform.precondition.SettingsTag;
+import io.restante.platform.precondition.Tagged;
 import io.restante.web.error.Problem;
 import io.restante.web.mailbox.MailboxView;
 import java.time.Instant;
@@ -24,7 +26,9 @@ public record DeviceView(
     String tokenId,
     String token,
     Instant tokenExpiresAt,
-    List<String> warnings) {
+    List<String> warnings,
+    String etag)
+    implements Tagged {
 
   private static final String TOKEN_NOT_STORED =
       "Only the first response had the token. If it is lost, erase the device and enrol it again,"
@@ -54,7 +58,8 @@ public record DeviceView(
         receipt.tokenId(),
         isReplay ? null : receipt.token(),
         receipt.tokenExpiresAt(),
-        warnings.isEmpty() ? null : warnings);
+        warnings.isEmpty() ? null : warnings,
+        SettingsTag.of(device));
   }
 
   static int status(EnrolmentReceipt receipt) {

@@ -94,6 +94,9 @@ public final class OpenApiRefusals {
     if (parameters(operation).stream().anyMatch(p -> "cursor".equals(p.getName()))) {
       codes.addAll(List.of(ErrorCode.CURSOR_INVALID, ErrorCode.CURSOR_EXPIRED));
     }
+    if (parameters(operation).stream().anyMatch(p -> "If-Match".equals(p.getName()))) {
+      codes.add(ErrorCode.REVISION_CONFLICT);
+    }
     if (operation.getRequestBody() != null) {
       codes.addAll(List.of(ErrorCode.PAYLOAD_TOO_LARGE, ErrorCode.UNSUPPORTED_MEDIA_TYPE));
     }

@@ -3,14 +3,18 @@ package io.restante.web.mailbox;
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.service.MailboxService;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.DeletionParameters;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -56,13 +60,15 @@ public class MailboxResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = MailboxView.class)))
-  public Response put(@BeanParam MailboxCall call, MailboxRequest request) {
+  public Response put(
+      @BeanParam MailboxCall call, @BeanParam Preconditions preconditions, MailboxRequest request) {
     MailboxAddress address = call.address();
+    Precondition precondition = preconditions.onSettings();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.on(address, Capability.MAILBOX_MANAGE),
-        () -> answer(mailboxes.put(call.caller(), address, request::applyTo)));
+        () -> answer(mailboxes.put(call.caller(), address, request::applyTo, precondition)));
   }
 
   @GET
@@ -86,14 +92,16 @@ public class MailboxResource {
       @Parameter(description = "Also delete a mailbox with envelopes. Needs the grant `admin`")
           @QueryParam("force")
           @DefaultValue("false")
-          boolean force) {
+          boolean force,
+      @BeanParam DeletionParameters parameters) {
     MailboxAddress address = call.address();
+    ContentDeletion deletion = parameters.toDeletion(force);
     return writes.run(
-        call.facts(),
-        new Deletion(force),
+        call.facts().with(deletion.precondition()),
+        new Deletion(force, deletion.through()),
         AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.MAILBOX_MANAGE),
         () -> {
-          mailboxes.delete(call.caller(), address, force);
+          mailboxes.delete(call.caller(), address, deletion);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }
@@ -102,5 +110,5 @@ public class MailboxResource {
     return Responses.json(change.created() ? 201 : 200, MailboxView.of(change.state()));
   }
 
-  private record Deletion(boolean force) {}
+  private record Deletion(boolean force, Long through) {}
 }

@@ -1,11 +1,14 @@
 package io.restante.web.mailbox;
 
 import io.restante.engine.resource.ResourcePage;
+import io.restante.engine.resource.Sequenced;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.administration.ListedMailbox;
+import io.restante.platform.precondition.SettingsTag;
+import io.restante.platform.precondition.Tagged;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param nearLimit only in lists: the quota or share of which 90 % or more is used
  * @param enrolled only in lists: true for the mailbox of an enrolled device, and otherwise absent
  * @param erasingSince only in lists: when the erasure of that device began
+ * @param lastSequence only in the answer to a GET of one mailbox
  */
 @Schema(name = "Mailbox")
 public record MailboxView(
@@ -43,16 +47,23 @@ public record MailboxView(
     ListedMailbox.Webhook webhook,
     String nearLimit,
     Boolean enrolled,
-    Instant erasingSince) {
+    Instant erasingSince,
+    Long lastSequence,
+    String etag)
+    implements Tagged {
   public static MailboxView of(MailboxState state) {
-    return of(state, null);
+    return of(state, null, null);
+  }
+
+  static MailboxView of(Sequenced<MailboxState> read) {
+    return of(read.state(), null, read.lastSequence());
   }
 
   static MailboxView listed(ListedMailbox item) {
-    return of(item.state(), item);
+    return of(item.state(), item, null);
   }
 
-  private static MailboxView of(MailboxState state, ListedMailbox listed) {
+  private static MailboxView of(MailboxState state, ListedMailbox listed, Long lastSequence) {
     MailboxSettings settings = state.settings();
     return new MailboxView(
         state.address().domain(),
@@ -76,7 +87,9 @@ public record MailboxView(
         listed == null ? null : listed.webhook(),
         listed == null ? null : listed.nearLimit(),
         (listed != null && listed.enrolled()) ? true : null,
-        listed == null ? null : listed.erasingSince());
+        listed == null ? null : listed.erasingSince(),
+        lastSequence,
+        SettingsTag.of(state));
   }
 
   @Schema(deprecated = true, description = "The same as `encrypted`")

@@ -20,7 +20,7 @@ final class Operations {
   private static final Pattern RANGE = Pattern.compile("(\\d+) to (\\d+)\\. Default: \\d+");
 
   private static final Set<String> NUMBERS =
-      Set.of("position", "sequence", "event", "expectedGeneration");
+      Set.of("position", "sequence", "event", "expectedGeneration", "through");
   private static final Set<String> TIMES = Set.of("from", "to", "before", "since", "seenBefore");
 
   /** The routes whose request has a schema of its own. */
@@ -34,6 +34,10 @@ final class Operations {
 
   /** The parameter that a route got after its release. It must not move the released ones. */
   private static final Map<String, String> ADDED = Map.of("getDomainSamples", "of");
+
+  /** The routes that were released with preconditions. On others, they are added parameters. */
+  private static final Pattern RELEASED_WITH_PRECONDITIONS =
+      Pattern.compile(".*(Record|Saga)|putSchedule|replaceGrants");
 
   private Operations() {}
 
@@ -54,15 +58,23 @@ final class Operations {
 
   /** Generated methods take the parameters in this order: those of the path, then the others. */
   private static List<Parameter> inOrderOf(String path, Operation operation) {
-    String added = ADDED.get(operation.getOperationId());
     return operation.getParameters().stream()
         .sorted(
             Comparator.comparingInt(
                 parameter ->
                     parameter.getIn() == Parameter.In.PATH
                         ? path.indexOf('{' + parameter.getName() + '}')
-                        : path.length() + (parameter.getName().equals(added) ? 1 : 0)))
+                        : path.length()
+                            + (isAdded(parameter.getName(), operation.getOperationId()) ? 1 : 0)))
         .toList();
+  }
+
+  private static boolean isAdded(String parameter, String operation) {
+    return switch (parameter) {
+      case "If-Match", "If-None-Match" -> !RELEASED_WITH_PRECONDITIONS.matcher(operation).matches();
+      case "through" -> operation.startsWith("delete");
+      default -> parameter.equals(ADDED.get(operation));
+    };
   }
 
   private static void type(Parameter parameter, String operation) {

@@ -5,6 +5,7 @@ import io.restante.delivery.push.PushRequest;
 import io.restante.delivery.push.PushState;
 import io.restante.web.call.GroupCall;
 import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -47,8 +48,9 @@ public class GroupPushResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = PushState.class)))
-  public Response put(@BeanParam GroupCall call, PushRequest request) {
-    return writes.put(call, call.address(), request);
+  public Response put(
+      @BeanParam GroupCall call, @BeanParam Preconditions preconditions, PushRequest request) {
+    return writes.put(call, call.address(), request, preconditions.onSettings());
   }
 
   @GET
@@ -64,7 +66,7 @@ public class GroupPushResource {
       summary = "Delete the push of a group",
       description = "The events wait for other consumers.")
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(@BeanParam GroupCall call) {
-    return writes.delete(call, call.address());
+  public Response delete(@BeanParam GroupCall call, @BeanParam Preconditions preconditions) {
+    return writes.delete(call, call.address(), preconditions.onSettings());
   }
 }

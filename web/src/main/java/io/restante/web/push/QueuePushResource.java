@@ -5,6 +5,7 @@ import io.restante.delivery.push.PushRequest;
 import io.restante.delivery.push.PushState;
 import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -50,8 +51,9 @@ public class QueuePushResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = PushState.class)))
-  public Response put(@BeanParam QueueCall call, PushRequest request) {
-    return writes.put(call, call.address(), request);
+  public Response put(
+      @BeanParam QueueCall call, @BeanParam Preconditions preconditions, PushRequest request) {
+    return writes.put(call, call.address(), request, preconditions.onSettings());
   }
 
   @GET
@@ -67,7 +69,7 @@ public class QueuePushResource {
       summary = "Delete the push of a queue",
       description = "The messages wait for other consumers.")
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(@BeanParam QueueCall call) {
-    return writes.delete(call, call.address());
+  public Response delete(@BeanParam QueueCall call, @BeanParam Preconditions preconditions) {
+    return writes.delete(call, call.address(), preconditions.onSettings());
   }
 }

@@ -4,9 +4,11 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.node.consumer.ClusterConsumers;
 import io.restante.node.consumer.Consumption;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.administration.QueueAdministration;
@@ -17,6 +19,8 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.json.ProtectedParts;
+import io.restante.web.request.DeletionParameters;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -66,10 +70,12 @@ public class QueueResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = QueueView.class)))
-  public Response put(@BeanParam QueueCall call, QueueRequest request) {
+  public Response put(
+      @BeanParam QueueCall call, @BeanParam Preconditions preconditions, QueueRequest request) {
     QueueAddress address = call.address();
+    Precondition precondition = preconditions.onSettings();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.on(address, Capability.QUEUE_MANAGE),
         () -> {
@@ -78,7 +84,8 @@ public class QueueResource {
                   call.caller(),
                   address,
                   request.wanted(),
-                  ProtectedParts.wanted(request.protection()));
+                  ProtectedParts.wanted(request.protection()),
+                  precondition);
           return Responses.json(change.created() ? 201 : 200, QueueView.of(change.state()));
         });
   }
@@ -115,14 +122,16 @@ public class QueueResource {
       @Parameter(description = "Also delete a queue with messages. Needs the grant `admin`")
           @QueryParam("force")
           @DefaultValue("false")
-          boolean force) {
+          boolean force,
+      @BeanParam DeletionParameters parameters) {
     QueueAddress address = call.address();
+    ContentDeletion deletion = parameters.toDeletion(force);
     return writes.run(
-        call.facts(),
-        new Deletion(force),
+        call.facts().with(deletion.precondition()),
+        new Deletion(force, deletion.through()),
         AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.QUEUE_MANAGE),
         () -> {
-          queues.delete(call.caller(), address, force);
+          queues.delete(call.caller(), address, deletion);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }
@@ -170,7 +179,7 @@ public class QueueResource {
     QueueState on(Caller caller, QueueAddress address);
   }
 
-  private record Deletion(boolean force) {}
+  private record Deletion(boolean force, Long through) {}
 
   private record Nothing() {}
 }

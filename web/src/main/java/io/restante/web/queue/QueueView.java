@@ -3,6 +3,9 @@ package io.restante.web.queue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.engine.resource.ResourcePage;
+import io.restante.engine.resource.Sequenced;
+import io.restante.platform.precondition.SettingsTag;
+import io.restante.platform.precondition.Tagged;
 import io.restante.queue.OnExpiry;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
@@ -23,7 +26,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param inconsistent true if the counters do not match the messages. Then the queue accepts no
  *     writes until it is repaired
  * @param failingSenders only in the answer to a GET of one queue, and absent if there is none
- * @param sentPerMinute only in lists, as are the components after it
+ * @param sentPerMinute only in lists, as are {@code finishedPerMinute} and {@code forward}
+ * @param lastSequence only in the answer to a GET of one queue
  */
 @Schema(name = "Queue")
 public record QueueView(
@@ -40,17 +44,24 @@ public record QueueView(
     List<FailingSender> failingSenders,
     Long sentPerMinute,
     Long finishedPerMinute,
-    ListedQueue.ForwardHealth forward) {
+    ListedQueue.ForwardHealth forward,
+    Long lastSequence,
+    String etag)
+    implements Tagged {
   static QueueView of(QueueState state) {
-    return of(state, List.of());
+    return of(state, null, Optional.empty(), null);
   }
 
-  static QueueView of(QueueState state, List<FailingSender> failing) {
-    return of(state, failing.isEmpty() ? null : failing, Optional.empty());
+  static QueueView of(Sequenced<QueueState> read, List<FailingSender> failing) {
+    return of(
+        read.state(), failing.isEmpty() ? null : failing, Optional.empty(), read.lastSequence());
   }
 
   private static QueueView of(
-      QueueState state, List<FailingSender> failing, Optional<ListedQueue> listed) {
+      QueueState state,
+      List<FailingSender> failing,
+      Optional<ListedQueue> listed,
+      Long lastSequence) {
     return new QueueView(
         state.address().domain(),
         state.address().queue(),
@@ -65,7 +76,9 @@ public record QueueView(
         failing,
         listed.map(ListedQueue::sentPerMinute).orElse(null),
         listed.map(ListedQueue::finishedPerMinute).orElse(null),
-        listed.map(ListedQueue::forward).orElse(null));
+        listed.map(ListedQueue::forward).orElse(null),
+        lastSequence,
+        SettingsTag.of(state));
   }
 
   /** Shows a setting that the queue does not have as a request would remove it, such as 0. */
@@ -95,7 +108,7 @@ public record QueueView(
     static Page of(ResourcePage<ListedQueue> page) {
       return new Page(
           page.items().stream()
-              .map(listed -> QueueView.of(listed.state(), null, Optional.of(listed)))
+              .map(listed -> QueueView.of(listed.state(), null, Optional.of(listed), null))
               .toList(),
           page.total(),
           page.hasMore(),

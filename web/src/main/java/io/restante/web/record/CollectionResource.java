@@ -2,8 +2,10 @@ package io.restante.web.record;
 
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.ResourceLists;
 import io.restante.engine.resource.UpsertResult;
+import io.restante.platform.precondition.Precondition;
 import io.restante.record.CollectionAddress;
 import io.restante.record.service.CollectionAdministration;
 import io.restante.record.store.CollectionDescription;
@@ -14,7 +16,9 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.json.ProtectedParts;
+import io.restante.web.request.DeletionParameters;
 import io.restante.web.request.ListParameters;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -74,10 +78,14 @@ public class CollectionResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = CollectionView.class)))
-  public Response put(@BeanParam CollectionCall call, CollectionRequest request) {
+  public Response put(
+      @BeanParam CollectionCall call,
+      @BeanParam Preconditions preconditions,
+      CollectionRequest request) {
     CollectionAddress address = call.address();
+    Precondition precondition = preconditions.onSettings();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.on(address, Capability.RECORD_MANAGE),
         () -> {
@@ -86,7 +94,8 @@ public class CollectionResource {
                   call.caller(),
                   address,
                   request::applyTo,
-                  ProtectedParts.wanted(request.protection()));
+                  ProtectedParts.wanted(request.protection()),
+                  precondition);
           return Responses.json(
               change.created() ? 201 : 200, CollectionView.of(call.domain(), change.state()));
         });
@@ -113,17 +122,19 @@ public class CollectionResource {
       @Parameter(description = "Also delete a collection with records. Needs the grant `admin`")
           @QueryParam("force")
           @DefaultValue("false")
-          boolean force) {
+          boolean force,
+      @BeanParam DeletionParameters parameters) {
     CollectionAddress address = call.address();
+    ContentDeletion deletion = parameters.toDeletion(force);
     return writes.run(
-        call.facts(),
-        new Deletion(force),
+        call.facts().with(deletion.precondition()),
+        new Deletion(force, deletion.through()),
         AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.RECORD_MANAGE),
         () -> {
-          collections.delete(call.caller(), address, force);
+          collections.delete(call.caller(), address, deletion);
           return Responses.NO_CONTENT;
         });
   }
 
-  private record Deletion(boolean force) {}
+  private record Deletion(boolean force, Long through) {}
 }

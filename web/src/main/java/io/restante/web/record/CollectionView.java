@@ -2,6 +2,7 @@ package io.restante.web.record;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.restante.engine.resource.ResourcePage;
+import io.restante.platform.precondition.Tagged;
 import io.restante.record.store.CollectionRow;
 import io.restante.record.store.CollectionSettings;
 import io.restante.web.json.ProtectedParts;
@@ -26,7 +27,10 @@ public record CollectionView(
     boolean inconsistent,
     Instant createdAt,
     @JsonProperty("protected") ProtectedParts protection,
-    long fullPercent) {
+    long fullPercent,
+    long lastRevision,
+    String etag)
+    implements Tagged {
   static CollectionView of(String domain, CollectionRow row) {
     CollectionSettings settings = row.settings();
     return new CollectionView(
@@ -43,7 +47,9 @@ public record CollectionView(
         ProtectedParts.of(row.protection()),
         Math.max(
             100 * row.totals().recordCount() / settings.maxRecords(),
-            100 * row.totals().recordBytes() / settings.maxBytes()));
+            100 * row.totals().recordBytes() / settings.maxBytes()),
+        row.totals().nextRevision() - 1,
+        row.etag());
   }
 
   /** A page of the list of collections. */

@@ -1,9 +1,11 @@
 package io.restante.web.request;
 
 import io.restante.access.Caller;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.error.ProblemMapper;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,6 +27,16 @@ public record RequestFacts(
 
   public static RequestFacts of(HttpServletRequest request) {
     return (RequestFacts) request.getAttribute(ATTRIBUTE);
+  }
+
+  /** Returns the facts with a precondition, so that a retry must repeat it like the path. */
+  public RequestFacts with(Precondition precondition) {
+    if (precondition.equals(Precondition.NONE)) {
+      return this;
+    }
+    Map<String, String> all = new HashMap<>(parameters);
+    all.put("precondition", precondition.expected());
+    return new RequestFacts(requestId, caller, route, all, idempotencyKey);
   }
 
   /** Makes these the facts of a request. */

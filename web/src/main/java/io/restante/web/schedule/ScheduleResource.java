@@ -6,6 +6,7 @@ import io.restante.engine.resource.ResourceLists;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.NotFoundException;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.precondition.Precondition;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.ScheduleChange;
 import io.restante.schedule.ScheduleDetails;
@@ -103,14 +104,16 @@ public class ScheduleResource {
       @BeanParam Preconditions preconditions,
       ScheduleRequest request) {
     ScheduleAddress address = call.address();
-    Put put = new Put(request.toChange(preconditions.ifRevision()), dryRun);
+    boolean hasEtag = preconditions.hasEtag();
+    Precondition precondition = hasEtag ? preconditions.onSettings() : Precondition.NONE;
+    Put put = new Put(request.toChange(hasEtag ? null : preconditions.ifRevision()), dryRun);
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         put,
         manager(address),
         () -> {
           UpsertResult<ScheduleDetails> change =
-              administration.put(call.caller(), address, put.change(), put.dryRun());
+              administration.put(call.caller(), address, put.change(), put.dryRun(), precondition);
           return Responses.json(change.created() ? 201 : 200, ScheduleView.of(change.state()));
         });
   }
@@ -141,10 +144,17 @@ public class ScheduleResource {
   @Operation(operationId = "deleteSchedule", summary = "Delete a schedule and its history")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(@BeanParam ScheduleCall call) {
+  public Response delete(@BeanParam ScheduleCall call, @BeanParam Preconditions preconditions) {
     ScheduleAddress address = call.address();
+    Precondition precondition =
+        preconditions
+            .revision()
+            .map(revision -> new Precondition(revision.toString()))
+            .orElseGet(preconditions::onSettings);
     return writes.run(
-        call.facts(), manager(address), () -> administration.delete(call.caller(), address));
+        call.facts().with(precondition),
+        manager(address),
+        () -> administration.delete(call.caller(), address, precondition));
   }
 
   @POST

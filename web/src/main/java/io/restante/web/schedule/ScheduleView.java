@@ -2,6 +2,8 @@ package io.restante.web.schedule;
 
 import io.restante.due.SendRefusal;
 import io.restante.engine.resource.ResourcePage;
+import io.restante.platform.precondition.SettingsTag;
+import io.restante.platform.precondition.Tagged;
 import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.SchedulePlan;
 import io.restante.schedule.SchedulePolicy;
@@ -37,7 +39,9 @@ public record ScheduleView(
     String runsAs,
     ScheduleDetails.Pause pause,
     SendRefusal refusal,
-    List<OccurrenceView> next) {
+    List<OccurrenceView> next,
+    String etag)
+    implements Tagged {
   private static final Map<String, String> TARGET_FIELDS =
       Map.of("queues", "queue", "mailboxes", "mailbox", "topics", "topic");
 
@@ -64,7 +68,8 @@ public record ScheduleView(
         details.runsAs(),
         details.pause(),
         details.refusal(),
-        OccurrenceView.of(details.next()));
+        OccurrenceView.of(details.next()),
+        SettingsTag.of(details));
   }
 
   /** A page of the list of schedules. */

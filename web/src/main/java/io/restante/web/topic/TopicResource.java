@@ -4,7 +4,9 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.engine.idempotency.StoredAnswer;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.UpsertResult;
+import io.restante.platform.precondition.Precondition;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicState;
 import io.restante.topic.administration.TopicAdministration;
@@ -14,6 +16,8 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.json.ProtectedParts;
+import io.restante.web.request.DeletionParameters;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -61,10 +65,12 @@ public class TopicResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = TopicView.class)))
-  public Response put(@BeanParam TopicCall call, TopicRequest request) {
+  public Response put(
+      @BeanParam TopicCall call, @BeanParam Preconditions preconditions, TopicRequest request) {
     TopicAddress address = call.address();
+    Precondition precondition = preconditions.onSettings();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.on(address, Capability.TOPIC_MANAGE),
         () -> {
@@ -73,7 +79,8 @@ public class TopicResource {
                   call.caller(),
                   address,
                   request::applyTo,
-                  ProtectedParts.wanted(request.protection()));
+                  ProtectedParts.wanted(request.protection()),
+                  precondition);
           return Responses.json(change.created() ? 201 : 200, TopicView.of(change.state()));
         });
   }
@@ -98,14 +105,16 @@ public class TopicResource {
       @Parameter(description = "Also delete a topic with events. Needs the grant `admin`")
           @QueryParam("force")
           @DefaultValue("false")
-          boolean force) {
+          boolean force,
+      @BeanParam DeletionParameters parameters) {
     TopicAddress address = call.address();
+    ContentDeletion deletion = parameters.toDeletion(force);
     return writes.run(
-        call.facts(),
-        new Deletion(force),
+        call.facts().with(deletion.precondition()),
+        new Deletion(force, deletion.through()),
         AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.TOPIC_MANAGE),
         () -> {
-          topics.delete(call.caller(), address, force);
+          topics.delete(call.caller(), address, deletion);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }
@@ -152,7 +161,7 @@ public class TopicResource {
     TopicState on(Caller caller, TopicAddress address);
   }
 
-  private record Deletion(boolean force) {}
+  private record Deletion(boolean force, Long through) {}
 
   private record Nothing() {}
 }

@@ -3,6 +3,8 @@ package io.restante.web.topic;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.engine.resource.ResourcePage;
+import io.restante.platform.precondition.SettingsTag;
+import io.restante.platform.precondition.Tagged;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
@@ -37,7 +39,9 @@ public record TopicView(
     NeededBy neededBy,
     Instant createdAt,
     @JsonProperty("protected") ProtectedParts protection,
-    long fullPercent) {
+    long fullPercent,
+    String etag)
+    implements Tagged {
   static TopicView of(TopicState state) {
     return new TopicView(
         state.address().domain(),
@@ -56,7 +60,8 @@ public record TopicView(
         state.neededBy(),
         state.createdAt(),
         ProtectedParts.of(state.protection()),
-        fullPercent(state));
+        fullPercent(state),
+        SettingsTag.of(state));
   }
 
   /** The latest events have quotas of their own, as large as those of the retained events. */

@@ -3,9 +3,11 @@ package io.restante.web.webhook;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.delivery.webhook.WebhookDefinition;
 import io.restante.delivery.webhook.WebhookService;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.Call;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -51,15 +53,19 @@ public class DomainWebhookResource {
       responseCode = "201",
       description = "Registered",
       content = @Content(schema = @Schema(implementation = WebhookView.Registered.class)))
-  public Response put(@BeanParam Call call, WebhookRequest request) {
+  public Response put(
+      @BeanParam Call call, @BeanParam Preconditions preconditions, WebhookRequest request) {
+    Precondition precondition = preconditions.onSettings();
     String domain = call.domain();
     WebhookDefinition wanted = request.toDefinition();
     return writes.runSecretAfter(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.administratorOf(domain),
         () -> webhooks.requireAllowedForDomain(call.caller(), domain, wanted.url()),
-        () -> WebhookResource.answer(webhooks.putForDomain(call.caller(), domain, wanted)));
+        () ->
+            WebhookResource.answer(
+                webhooks.putForDomain(call.caller(), domain, wanted, precondition)));
   }
 
   @GET
@@ -75,11 +81,12 @@ public class DomainWebhookResource {
   @Operation(operationId = "deleteDomainWebhook", summary = "Remove the webhook of a domain")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Removed")
-  public Response remove(@BeanParam Call call) {
+  public Response remove(@BeanParam Call call, @BeanParam Preconditions preconditions) {
+    Precondition precondition = preconditions.onSettings();
     String domain = call.domain();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         AuthorizationCheck.administratorOf(domain),
-        () -> webhooks.removeForDomain(call.caller(), domain));
+        () -> webhooks.removeForDomain(call.caller(), domain, precondition));
   }
 }

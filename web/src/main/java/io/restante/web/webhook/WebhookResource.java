@@ -8,10 +8,12 @@ import io.restante.delivery.webhook.WebhookService.RegisteredWebhook;
 import io.restante.engine.idempotency.StoredAnswer;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -57,15 +59,17 @@ public class WebhookResource {
       responseCode = "201",
       description = "Registered",
       content = @Content(schema = @Schema(implementation = WebhookView.Registered.class)))
-  public Response put(@BeanParam MailboxCall call, WebhookRequest request) {
+  public Response put(
+      @BeanParam MailboxCall call, @BeanParam Preconditions preconditions, WebhookRequest request) {
+    Precondition precondition = preconditions.onSettings();
     MailboxAddress address = call.address();
     WebhookDefinition wanted = request.toDefinition();
     return writes.runSecretAfter(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.on(address, Capability.MAILBOX_RECEIVE),
         () -> webhooks.requireAllowed(call.caller(), address, wanted.url()),
-        () -> answer(webhooks.put(call.caller(), address, wanted)));
+        () -> answer(webhooks.put(call.caller(), address, wanted, precondition)));
   }
 
   @GET
@@ -81,12 +85,13 @@ public class WebhookResource {
   @Operation(operationId = "deleteWebhook", summary = "Remove the webhook of a mailbox")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Removed")
-  public Response remove(@BeanParam MailboxCall call) {
+  public Response remove(@BeanParam MailboxCall call, @BeanParam Preconditions preconditions) {
+    Precondition precondition = preconditions.onSettings();
     MailboxAddress address = call.address();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         AuthorizationCheck.on(address, Capability.MAILBOX_RECEIVE),
-        () -> webhooks.remove(call.caller(), address));
+        () -> webhooks.remove(call.caller(), address, precondition));
   }
 
   static StoredAnswer answer(UpsertResult<RegisteredWebhook> change) {

@@ -3,6 +3,7 @@ package io.restante.web.webhook;
 import io.restante.delivery.webhook.WebhookDefinition;
 import io.restante.delivery.webhook.WebhookService.RegisteredWebhook;
 import io.restante.delivery.webhook.WebhookState;
+import io.restante.platform.precondition.Tagged;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -16,7 +17,9 @@ public record WebhookView(
     Instant succeededAt,
     Instant failedAt,
     Instant failingSince,
-    String lastError) {
+    String lastError,
+    String etag)
+    implements Tagged {
   static WebhookView of(WebhookState state) {
     return new WebhookView(
         state.url(),
@@ -26,7 +29,8 @@ public record WebhookView(
         state.succeededAt(),
         state.failedAt(),
         state.failingSince(),
-        state.lastError());
+        state.lastError(),
+        state.etag());
   }
 
   private static Integer unlessZero(int seconds) {
@@ -48,7 +52,8 @@ public record WebhookView(
       Integer delaySeconds,
       Boolean wakeWhenNearlyFull,
       String secret,
-      Instant createdAt) {
+      Instant createdAt,
+      String etag) {
     static Registered of(RegisteredWebhook webhook) {
       WebhookDefinition definition = webhook.definition();
       return new Registered(
@@ -56,7 +61,8 @@ public record WebhookView(
           unlessZero(definition.delaySeconds()),
           unlessFalse(definition.wakeWhenNearlyFull()),
           webhook.secret(),
-          webhook.createdAt());
+          webhook.createdAt(),
+          webhook.etag());
     }
   }
 }

@@ -9,6 +9,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.access.service.TemporaryNames;
 import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.deadletter.DeadLetterRouting;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.ResourceLists;
 import io.restante.engine.resource.ResourcePage;
@@ -19,6 +20,8 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.precondition.Precondition;
+import io.restante.platform.precondition.SettingsTag;
 import io.restante.topic.EventFilter;
 import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
@@ -90,7 +93,8 @@ public class GroupAdministration {
       GroupAddress address,
       UnaryOperator<GroupSettings> settings,
       GroupStart start,
-      Long expectedGeneration) {
+      Long expectedGeneration,
+      Precondition precondition) {
     requireManager(caller, address);
     if (start != null && expectedGeneration != null) {
       throw new ValidationFailedException(
@@ -98,7 +102,7 @@ public class GroupAdministration {
     }
     requireVisible(caller, address, start);
     TopicCounters topic = lockTopic(address);
-    Optional<GroupEntry> present = store.find(address);
+    Optional<GroupEntry> present = lockIfPresent(address, precondition);
     if (present.isPresent()) {
       GroupSettings before = state(address).settings();
       change(
@@ -359,15 +363,44 @@ public class GroupAdministration {
     return diagnosis.status(group, position);
   }
 
-  /** Deletes a group with its dead letters. */
-  public void delete(Caller caller, GroupAddress address) {
+  /**
+   * Deletes a group with its dead letters. It needs no force, because the topic keeps the events.
+   */
+  public void delete(Caller caller, GroupAddress address, ContentDeletion deletion) {
     requireManager(caller, address);
-    remove(
-        store
-            .find(address)
-            .filter(found -> store.lock(found.id()).isPresent())
-            .orElseThrow(NotFoundException::new));
-    record(caller, "group.delete", address);
+    // The lock of the topic keeps new events out, and only this check needs it.
+    TopicCounters topic = deletion.through() == null ? null : lockTopic(address);
+    GroupEntry entry =
+        lockIfPresent(address, deletion.precondition()).orElseThrow(NotFoundException::new);
+    deletion.requireNoNewer("events", through -> hasEventAfter(topic, through));
+    StoredGroup last = store.read(entry.id());
+    remove(entry);
+    audit.record(
+        entry(caller, "group.delete", address)
+            .withDetail(
+                "unread events %d, unfinished %d, dead letters %d"
+                    .formatted(
+                        unread(last),
+                        last.progress().unfinished(),
+                        last.progress().deadLetters())));
+  }
+
+  private static long unread(StoredGroup group) {
+    return group.nextPosition() - 1 - group.progress().window().issued();
+  }
+
+  private boolean hasEventAfter(TopicCounters topic, long position) {
+    return position < topic.nextPosition() - 1
+        && events
+            .firstFrom(topic.topicId(), Math.max(position + 1, topic.firstPosition()))
+            .isPresent();
+  }
+
+  private Optional<GroupEntry> lockIfPresent(GroupAddress address, Precondition precondition) {
+    Optional<GroupEntry> present =
+        store.find(address).filter(found -> store.lock(found.id()).isPresent());
+    precondition.require("group", () -> present.map(found -> SettingsTag.of(state(address))));
+    return present;
   }
 
   /** Deletes a group whose progress is locked. The caller checks the grants, and audits. */
@@ -389,7 +422,7 @@ public class GroupAdministration {
       return;
     }
     StoredGroup group = store.read(entry.id());
-    long unread = group.nextPosition() - 1 - group.progress().window().issued();
+    long unread = unread(group);
     if (unread + group.progress().unfinished() > 0) {
       LOG.warnf(
           "The group %s of the topic %s in the domain %s is deleted with %d unfinished and %d unread events.",

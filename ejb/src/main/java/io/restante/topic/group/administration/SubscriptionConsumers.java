@@ -1,6 +1,7 @@
 package io.restante.topic.group.administration;
 
 import io.restante.access.Caller;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -100,7 +101,7 @@ public class SubscriptionConsumers {
             .orElseThrow(NotFoundException::new);
     LOCK.list(entities, ResultRow::number, entry.id());
     requireUnused(entry, instance);
-    administration.delete(caller, group);
+    administration.delete(caller, group, ContentDeletion.FORCED);
   }
 
   private void requireUnused(GroupEntry group, String instance) {

@@ -7,6 +7,7 @@ import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.precondition.Precondition;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -97,7 +98,8 @@ public class SubscriptionGroups {
                   .apply(topic.settings())
                   .withFilter(EventFilter.ALL.withSelector(subscription.selector())),
           GroupStart.END,
-          null);
+          null,
+          Precondition.NONE);
       MARK.execute(entities, subscription.mark(), store.find(address).orElseThrow().id());
     }
     return address;

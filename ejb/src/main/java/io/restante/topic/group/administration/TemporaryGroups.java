@@ -8,6 +8,7 @@ import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.NotFoundException;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.precondition.Precondition;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupSettings;
@@ -63,7 +64,8 @@ public class TemporaryGroups {
             .flatMap(topic -> topics.lockToChange(topic.id()))
             .orElseThrow(NotFoundException::new);
     if (lock(address).isEmpty()) {
-      administration.put(caller, address, usual -> settings, GroupStart.END, null);
+      administration.put(
+          caller, address, usual -> settings, GroupStart.END, null, Precondition.NONE);
     } else {
       administration.replaceSelector(caller, address, settings.filter().selector());
     }

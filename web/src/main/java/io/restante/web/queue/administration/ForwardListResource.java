@@ -43,7 +43,8 @@ public class ForwardListResource {
       String runsAs,
       Instant createdAt,
       Instant lastAcceptedAt,
-      Failing failing) {
+      Failing failing,
+      String etag) {
     private static ListedForward of(ForwardDescription.Item item) {
       ForwardState state = item.state();
       return new ListedForward(
@@ -56,7 +57,8 @@ public class ForwardListResource {
           state.runsAs(),
           state.createdAt(),
           state.lastAcceptedAt(),
-          state.failing());
+          state.failing(),
+          state.etag());
     }
   }
 

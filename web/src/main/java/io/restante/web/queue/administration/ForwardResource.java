@@ -6,10 +6,12 @@ import io.restante.delivery.transfer.ForwardAdministration;
 import io.restante.delivery.transfer.ForwardState;
 import io.restante.delivery.transfer.ForwardTarget;
 import io.restante.engine.resource.UpsertResult;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.QueueAddress;
 import io.restante.web.call.QueueCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -51,14 +53,17 @@ public class ForwardResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = ForwardState.class)))
-  public Response put(@BeanParam QueueCall call, ForwardTarget target) {
+  public Response put(
+      @BeanParam QueueCall call, @BeanParam Preconditions preconditions, ForwardTarget target) {
+    Precondition precondition = preconditions.onSettings();
     QueueAddress source = call.address();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         target,
         operator(source),
         () -> {
-          UpsertResult<ForwardState> change = forwards.put(call.caller(), source, target);
+          UpsertResult<ForwardState> change =
+              forwards.put(call.caller(), source, target, precondition);
           return Responses.json(change.created() ? 201 : 200, change.state());
         });
   }
@@ -76,9 +81,13 @@ public class ForwardResource {
       description = "The messages stay in the queue.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(@BeanParam QueueCall call) {
+  public Response delete(@BeanParam QueueCall call, @BeanParam Preconditions preconditions) {
+    Precondition precondition = preconditions.onSettings();
     QueueAddress source = call.address();
-    return writes.run(call.facts(), operator(source), () -> forwards.delete(call.caller(), source));
+    return writes.run(
+        call.facts().with(precondition),
+        operator(source),
+        () -> forwards.delete(call.caller(), source, precondition));
   }
 
   private static AuthorizationCheck operator(QueueAddress queue) {

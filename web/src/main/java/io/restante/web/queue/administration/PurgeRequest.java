@@ -1,6 +1,7 @@
 package io.restante.web.queue.administration;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.queue.administration.PurgeLimit;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -8,13 +9,17 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * The messages to purge.
  *
  * @param before messages that were sent at this time or earlier are cancelled
+ * @param through the highest sequence that is cancelled
  */
 @Schema(name = "QueuePurgeRequest")
-public record PurgeRequest(Instant before) {
-  Instant cut() {
-    if (before == null) {
-      throw new ValidationFailedException("before", "is required");
+public record PurgeRequest(Instant before, Long through) {
+  PurgeLimit toLimit() {
+    if (before == null && through == null) {
+      throw new ValidationFailedException("before", "is required if through is absent");
     }
-    return before;
+    if (through != null && through < 0) {
+      throw new ValidationFailedException("through", "must not be negative");
+    }
+    return new PurgeLimit(before, through);
   }
 }

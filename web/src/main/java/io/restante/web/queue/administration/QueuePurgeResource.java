@@ -2,12 +2,15 @@ package io.restante.web.queue.administration;
 
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
+import io.restante.queue.administration.PurgeLimit;
 import io.restante.queue.administration.QueuePurge;
 import io.restante.web.call.QueueCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -17,7 +20,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -40,21 +42,23 @@ public class QueuePurgeResource {
       operationId = "purgeQueue",
       summary = "Cancel the ready and scheduled messages of a queue",
       description =
-          "Cancels messages that were sent at the time `before` or earlier. Leased messages and"
+          "Cancels the messages up to the time `before` and the sequence `through`. Leased messages and"
               + " dead letters stay, and the response counts them. Repeat the request while"
               + " `hasMore` is true. Safe to repeat.")
   @APIResponse(
       responseCode = "200",
       description = "The numbers of cancelled and remaining messages",
       content = @Content(schema = @Schema(implementation = PurgeView.class)))
-  public Response purge(@BeanParam QueueCall call, PurgeRequest request) {
+  public Response purge(
+      @BeanParam QueueCall call, @BeanParam Preconditions preconditions, PurgeRequest request) {
+    Precondition precondition = preconditions.onSettings();
     QueueAddress address = call.address();
-    Instant before = request.cut();
+    PurgeLimit limit = request.toLimit();
     return writes.runInBatches(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.on(address, Capability.QUEUE_MANAGE),
-        () -> purge.run(call.caller(), address, before),
+        () -> purge.run(call.caller(), address, limit, precondition),
         done -> {
           messages.auditPurge(call.caller(), address, done.before(), done.last().purged());
           return Responses.json(200, PurgeView.of(done));

@@ -3,10 +3,12 @@ package io.restante.web.topic.group;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ValidationFailedException;
 import io.restante.node.consumer.ClusterConsumers;
 import io.restante.node.consumer.Consumption;
+import io.restante.platform.precondition.Precondition;
 import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupStart;
@@ -20,6 +22,8 @@ import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.json.RawJson;
+import io.restante.web.request.DeletionParameters;
+import io.restante.web.request.Preconditions;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -84,17 +88,24 @@ public class GroupResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
-  public Response put(@BeanParam GroupCall call, GroupRequest request) {
+  public Response put(
+      @BeanParam GroupCall call, @BeanParam Preconditions preconditions, GroupRequest request) {
+    Precondition precondition = preconditions.onSettings();
     GroupAddress address = call.address();
     GroupStart start = GroupRequest.start("start", request.start());
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         manager(address),
         () -> {
           UpsertResult<GroupState> change =
               groups.put(
-                  call.caller(), address, request::applyTo, start, request.expectedGeneration());
+                  call.caller(),
+                  address,
+                  request::applyTo,
+                  start,
+                  request.expectedGeneration(),
+                  precondition);
           return Responses.json(change.created() ? 201 : 200, GroupView.of(change.state()));
         });
   }
@@ -120,9 +131,17 @@ public class GroupResource {
   @Operation(operationId = "deleteGroup", summary = "Delete a consumer group with its dead letters")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(@BeanParam GroupCall call) {
+  public Response delete(@BeanParam GroupCall call, @BeanParam DeletionParameters parameters) {
     GroupAddress address = call.address();
-    return writes.run(call.facts(), manager(address), () -> groups.delete(call.caller(), address));
+    ContentDeletion deletion = parameters.toDeletion(true);
+    return writes.run(
+        call.facts().with(deletion.precondition()),
+        new Deletion(deletion.through()),
+        manager(address),
+        () -> {
+          groups.delete(call.caller(), address, deletion);
+          return Responses.NO_CONTENT;
+        });
   }
 
   @POST
@@ -239,6 +258,8 @@ public class GroupResource {
       access.require(caller, Capability.TOPIC_READ, address.topic());
     };
   }
+
+  private record Deletion(Long through) {}
 
   private record Nothing() {}
 }

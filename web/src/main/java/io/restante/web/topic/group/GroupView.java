@@ -1,6 +1,8 @@
 package io.restante.web.topic.group;
 
 import io.restante.engine.resource.ResourcePage;
+import io.restante.platform.precondition.SettingsTag;
+import io.restante.platform.precondition.Tagged;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
 import io.restante.topic.GroupSettings;
@@ -45,7 +47,9 @@ public record GroupView(
     GroupState.Lag lag,
     Idle idle,
     Integer neededBytes,
-    Instant createdAt) {
+    Instant createdAt,
+    String etag)
+    implements Tagged {
   static GroupView of(GroupState state) {
     GroupSettings settings = state.settings();
     return new GroupView(
@@ -74,7 +78,8 @@ public record GroupView(
         state.lag(),
         state.idle(),
         state.neededBytes(),
-        state.createdAt());
+        state.createdAt(),
+        SettingsTag.of(state));
   }
 
   /** A page of the groups of a topic. */
