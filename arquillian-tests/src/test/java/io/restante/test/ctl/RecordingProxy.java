@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Notes the method and the path of each write to a server, and the answer to each read. */
 final class RecordingProxy implements AutoCloseable {
@@ -26,6 +27,7 @@ final class RecordingProxy implements AutoCloseable {
   private final HttpServer server;
   private final URI target;
   private volatile boolean refusing;
+  private final AtomicReference<Runnable> beforeWrite = new AtomicReference<>(() -> {});
 
   RecordingProxy(URI target) throws IOException {
     this.target = target;
@@ -51,12 +53,20 @@ final class RecordingProxy implements AutoCloseable {
     refusing = true;
   }
 
+  /** Runs a step once, before the next write that is no dry run reaches the server. */
+  void beforeNextWrite(Runnable step) {
+    beforeWrite.set(step);
+  }
+
   private void pass(HttpExchange exchange) throws IOException {
     try (exchange) {
       String method = exchange.getRequestMethod();
       byte[] body = exchange.getRequestBody().readAllBytes();
       if (!method.equals("GET")) {
         writes.add(method + " " + exchange.getRequestURI().getRawPath());
+        if (!exchange.getRequestURI().toString().contains("dryRun")) {
+          beforeWrite.getAndSet(() -> {}).run();
+        }
         if (refusing) {
           String problem =
               "{\"code\":\"CONFLICT\",\"status\":409,\"retryable\":false,\"detail\":\"Not passed on.\"}";

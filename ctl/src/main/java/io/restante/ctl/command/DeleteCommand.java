@@ -1,14 +1,19 @@
 package io.restante.ctl.command;
 
+import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Seen;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
+import io.restante.error.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,8 +31,18 @@ import picocli.CommandLine.Parameters;
       "  restantectl delete connection CONNECTION_ID --yes"
     })
 final class DeleteCommand implements Action {
-  private static final List<Kind> WITH_CONTENT =
-      List.of(Kind.QUEUE, Kind.MAILBOX, Kind.TOPIC, Kind.COLLECTION);
+  /** The kinds with content, and the field with the number of their newest item. */
+  private static final Map<Kind, String> NEWEST =
+      Map.of(
+          Kind.QUEUE,
+          "lastSequence",
+          Kind.MAILBOX,
+          "lastSequence",
+          Kind.TOPIC,
+          "lastPosition",
+          Kind.COLLECTION,
+          "lastRevision");
+
   private static final List<Kind> KINDS =
       Stream.of(Kind.values()).filter(kind -> kind != Kind.SAGA).toList();
 
@@ -59,6 +74,9 @@ final class DeleteCommand implements Action {
       names = "--force",
       description = "Also delete the content of a queue, mailbox, topic or collection.")
   boolean force;
+
+  @Option(names = "--also-new", description = "With --force: also delete what arrives meanwhile.")
+  boolean alsoNew;
 
   @Option(
       names = "--erase",
@@ -124,18 +142,37 @@ final class DeleteCommand implements Action {
 
   private ExitCode thing(Session session, Address address) {
     Session.requireYes(yes, "The deletion of " + address + " cannot be undone.");
-    Request request = session.api().resolve(address).delete();
-    session
-        .api()
-        .call(
-            force && WITH_CONTENT.contains(address.kind())
-                ? request.query("force", true)
-                : request);
+    delete(session.api(), address);
     session.result(
         JsonObject.of("kind", address.kind().word())
             .with("name", address.path())
             .with("deleted", true),
         (address.kind() == Kind.PRINCIPAL ? "Disabled " : "Deleted ") + address + ".");
     return ExitCode.OK;
+  }
+
+  private void delete(Api api, Address address) {
+    Request request = api.resolve(address).delete();
+    if (address.kind() == Kind.PRINCIPAL || address.kind() == Kind.DOMAIN) {
+      api.call(request);
+      return;
+    }
+    Seen seen = Seen.read(api, address.get(""));
+    String newest = force ? NEWEST.get(address.kind()) : null;
+    if (newest == null || alsoNew) {
+      api.call(seen.guard(request.query("force", newest == null ? null : true)));
+      return;
+    }
+    try {
+      api.call(seen.guard(request.query("force", true), newest));
+    } catch (RestanteClientException refused) {
+      if (refused.code() != ErrorCode.REVISION_CONFLICT) {
+        throw refused;
+      }
+      throw new Failure(
+          ExitCode.REFUSED,
+          api.explain(refused).getMessage()
+              + " To delete it although producers send, add --also-new.");
+    }
   }
 }

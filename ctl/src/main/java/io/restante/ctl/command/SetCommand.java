@@ -4,6 +4,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Seen;
 import io.restante.ctl.definition.Applier;
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.definition.Definitions;
@@ -62,7 +63,9 @@ final class SetCommand implements Action {
     Address stored = api.resolve(address);
     JsonObject present = api.call(stored.get(""));
     if (address.kind() == Kind.PRINCIPAL && settings.equals(Map.of("subject", ""))) {
-      return session.done(stored.delete("/subject"), "Removed the subject of " + address + ".");
+      return session.done(
+          new Seen(present).guard(stored.delete("/subject")),
+          "Removed the subject of " + address + ".");
     }
     if (address.kind() == Kind.FORWARD) {
       // In a file, a forward loses the fields that it lacks.

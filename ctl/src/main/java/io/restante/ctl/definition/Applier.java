@@ -4,10 +4,12 @@ import io.restante.client.error.RestanteClientException;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
+import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Terminal;
 import io.restante.ctl.terminal.Texts;
+import io.restante.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,14 +18,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Makes the changes of a plan, one after another. A refused change does not stop the others. */
+/**
+ * Makes the changes of a plan, one after another. A refused change does not stop the others, unless
+ * its resource has changed since the plan.
+ */
 public final class Applier {
+  /** A read of these kinds shows all that a definition has. */
+  private static final Set<Kind> FULLY_SHOWN =
+      Set.of(Kind.QUEUE, Kind.MAILBOX, Kind.TOPIC, Kind.GROUP, Kind.COLLECTION, Kind.FORWARD);
+
   private final Plan plan;
   private final Api api;
   private final Terminal terminal;
   private final Map<Address, String> errors = new LinkedHashMap<>();
   private final Set<Address> done = new HashSet<>();
   private Failure outage;
+  private boolean isOutdated;
 
   public Applier(Plan plan, Api api, Terminal terminal) {
     this.plan = plan;
@@ -108,14 +118,19 @@ public final class Applier {
   }
 
   private void make(Change change, Consumer<String> report) {
-    if (outage != null) {
+    if (outage != null || isOutdated) {
       return;
     }
     try {
-      Requests.make(change, api);
+      makeUnlessMade(change);
     } catch (RestanteClientException refused) {
       Failure failure = api.explain(refused);
-      errors.put(change.address(), failure.getMessage());
+      isOutdated = refused.code() == ErrorCode.REVISION_CONFLICT;
+      errors.put(
+          change.address(),
+          isOutdated
+              ? "REVISION_CONFLICT: It has changed since the plan, so no further change was made."
+              : failure.getMessage());
       outage = failure.exitCode() == ExitCode.UNREACHABLE ? failure : null;
       return;
     }
@@ -123,5 +138,28 @@ public final class Applier {
     done.add(change.address());
     change.lines().forEach(report);
     terminal.progress("Made %s of %s changes.".formatted(done.size(), plan.changes().size()));
+  }
+
+  /** Two runs with the same file may race, and then both succeed. */
+  private void makeUnlessMade(Change change) {
+    try {
+      Requests.make(change, api);
+    } catch (RestanteClientException refused) {
+      if (refused.code() != ErrorCode.REVISION_CONFLICT || !isAsWanted(change)) {
+        throw refused;
+      }
+    }
+  }
+
+  private boolean isAsWanted(Change change) {
+    Address address = change.address();
+    return change.wanted() != null
+        && FULLY_SHOWN.contains(address.kind())
+        && api.find(address.get(""))
+            .filter(
+                state ->
+                    Comparison.of(change.wanted(), ExistingResource.of(address, state), false)
+                        .isEmpty())
+            .isPresent();
   }
 }

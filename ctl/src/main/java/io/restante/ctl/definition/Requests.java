@@ -5,6 +5,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Seen;
 import io.restante.ctl.terminal.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,23 +14,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes one change with the routes of the API. No request has {@code force}. */
+/**
+ * Makes one change with the routes of the API. No request has {@code force}, and each fails if its
+ * resource has changed since the plan.
+ */
 final class Requests {
   private Requests() {}
 
   static void make(Change change, Api api) {
     Address address = change.address();
+    Seen seen = new Seen(change.present() == null ? null : change.present().state());
     if (address.kind() == Kind.PRINCIPAL) {
       principal(change, api);
     } else if (change.wanted() == null) {
-      api.call(address.delete());
+      // The plan deletes only a group that has examined all events of its topic.
+      api.call(
+          address.kind() == Kind.GROUP
+              ? seen.guard(address.delete(), "issued")
+              : seen.guard(address.delete()));
     } else if (address.kind() == Kind.PUSH) {
-      api.call(address.put(Pushes.body(change)));
+      api.call(seen.guard(address.put(Pushes.body(change))));
     } else if (address.kind() == Kind.SCHEDULE) {
       long revision = change.present() == null ? 0 : change.present().count("revision");
-      api.call(address.put(body(change)).ifRevision(revision));
+      // The ETag replaces the revision, if the server has one.
+      api.call(seen.guard(address.put(body(change)).ifRevision(revision)));
     } else {
-      api.call(address.put(body(change)));
+      api.call(seen.guard(address.put(body(change))));
     }
   }
 
@@ -73,9 +83,12 @@ final class Requests {
     if (change.present() != null && change.touches("subject")) {
       Object subject = change.wanted().settings().get("subject");
       api.call(
-          subject == null
-              ? Request.delete("/principals/{}/subject", id)
-              : Request.put("/principals/{}/subject", id).body(JsonObject.of("subject", subject)));
+          new Seen(state)
+              .guard(
+                  subject == null
+                      ? Request.delete("/principals/{}/subject", id)
+                      : Request.put("/principals/{}/subject", id)
+                          .body(JsonObject.of("subject", subject))));
     }
   }
 

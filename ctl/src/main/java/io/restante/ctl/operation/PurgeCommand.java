@@ -5,6 +5,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Seen;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
@@ -118,15 +119,16 @@ public final class PurgeCommand implements Action {
     return count.get();
   }
 
-  /** Each request has the time of the first one, so that the purge ends although producers send. */
+  /** Each request has the time of the first one, so the purge spares all that is sent meanwhile. */
   private static ExitCode queue(Address queue, Instant until, Session session) {
     // The server takes a later time as its own now, whatever this machine's clock says.
     JsonObject body =
         JsonObject.of("before", until == null ? Instant.now().plus(Duration.ofDays(1)) : until);
+    Seen seen = Seen.read(session.api(), queue.get(""));
     JsonObject answer;
     long purged = 0;
     do {
-      answer = session.api().call(queue.post("/purge").body(body));
+      answer = session.api().call(seen.guard(queue.post("/purge").body(body)));
       purged += answer.number("purged");
       body = JsonObject.of("before", answer.text("before"));
       session.terminal().progress("Purged " + purged + ".");

@@ -3,6 +3,7 @@ package io.restante.ctl.operation;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.Seen;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
@@ -83,7 +84,8 @@ public final class WebhookCommand {
           JsonObject.of("url", arguments.get(arguments.size() - 1))
               .with("delaySeconds", delaySeconds)
               .with("wakeWhenNearlyFull", wakeWhenNearlyFull);
-      JsonObject webhook = session.api().call(owner.put("/webhook", body));
+      Seen seen = Seen.read(session.api(), owner.get("/webhook"));
+      JsonObject webhook = session.api().call(seen.guard(owner.put("/webhook", body)));
       session.terminal().note("Set the webhook of the " + owner + ".");
       session.result(webhook, webhook.text("secret"));
       return ExitCode.OK;
@@ -119,7 +121,9 @@ public final class WebhookCommand {
     public ExitCode run(Session session) {
       Address owner = owner(session, name);
       Session.requireYes(yes, "The secret of a deleted webhook cannot be used again.");
-      return session.done(owner.delete("/webhook"), "Deleted the webhook of the " + owner + ".");
+      Seen seen = Seen.read(session.api(), owner.get("/webhook"));
+      return session.done(
+          seen.guard(owner.delete("/webhook")), "Deleted the webhook of the " + owner + ".");
     }
   }
 }
