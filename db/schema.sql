@@ -296,6 +296,12 @@ CREATE TABLE `installation` (
   CONSTRAINT `installation_dispatch` CHECK (`dispatch` in ('RUNNING','RESTORED','PAUSED'))
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `jwt_issuer` (
+  `slot` int(11) NOT NULL,
+  `issuer` text NOT NULL,
+  PRIMARY KEY (`slot`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `lease_holder` (
   `id` uuid NOT NULL,
   `principal_id` uuid NOT NULL,

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 public final class IdentityProvider implements AutoCloseable {
 
-  static final String ISSUER = "https://id.example/realms/bank";
+  public static final String ISSUER = "https://id.example/realms/bank";
 
   private final LiveSettings settings;
   private final Map<String, KeyPair> keys = new TreeMap<>();

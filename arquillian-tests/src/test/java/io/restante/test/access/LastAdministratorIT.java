@@ -103,6 +103,10 @@ class LastAdministratorIT {
       Refusals.require(signedIn.delete(path(last) + "/subject"), 409, "CONFLICT");
       Refusals.require(
           signedIn.put(path(last) + "/subject", Map.of("subject", "mistyped")), 409, "CONFLICT");
+      Refusals.require(
+          signedIn.put("/admin/issuer", Map.of("issuer", "another", "subjects", "CLEAR")),
+          409,
+          "CONFLICT");
       signedIn.put(path(last) + "/subject", subject).expect(200);
     }
   }

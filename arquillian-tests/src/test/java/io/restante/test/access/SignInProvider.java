@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.restante.test.harness.LiveSettings;
+import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,6 +53,13 @@ public final class SignInProvider implements AutoCloseable {
         .set("restante.jwt.jwks", directory.resolve("jwks.json").toString())
         .set("restante.operator.client-id", "console")
         .apply();
+    accept(issuer());
+  }
+
+  private static void accept(String issuer) {
+    RestClient.admin()
+        .put("/admin/issuer", Map.of("issuer", issuer, "subjects", "KEEP"))
+        .expect(204);
   }
 
   public String issuer() {
@@ -108,6 +116,7 @@ public final class SignInProvider implements AutoCloseable {
   public void close() {
     stop();
     settings.close();
+    accept(IdentityProvider.ISSUER);
   }
 
   private void discover(HttpExchange exchange) throws IOException {

@@ -291,6 +291,7 @@ class WriteRoutesIT {
             "restored --yes",
             "feature enable queue-intake --yes",
             "upgrade complete --yes",
+            "issuer accept https://id.example --subjects keep --yes",
             "artemis move ExpiryQueue",
             "outbox retry 17",
             "commit finish 17 --yes",

@@ -1,5 +1,6 @@
 package io.restante.test.route;
 
+import io.restante.test.access.IdentityProvider;
 import io.restante.test.decision.StuckCommit;
 import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
@@ -60,6 +61,11 @@ public final class AdministrationCalls {
           new Sample("GET", "/restante/v1/admin/features", ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/features/{feature}/enable", ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/upgrade/complete", ADMINISTRATOR, null),
+          new Sample(
+              "PUT",
+              "/restante/v1/admin/issuer",
+              ADMINISTRATOR,
+              "{\"issuer\":\"" + IdentityProvider.ISSUER + "\",\"subjects\":\"KEEP\"}"),
           new Sample("GET", "/restante/v1/admin/nodes", ADMINISTRATOR, null),
           new Sample("GET", CONNECTIONS, ADMINISTRATOR, null),
           new Sample("DELETE", CLOSE.template(), ADMINISTRATOR, null),

@@ -25,6 +25,7 @@ class IdentifierColumnIT {
           "access_token.label",
           "collection.protection",
           "dead_letter_route.error_detail",
+          "jwt_issuer.issuer",
           "lease_holder.node_name",
           "node.checks",
           "node.consumers",

@@ -144,6 +144,9 @@ final class StoredRows {
         statement.execute(
             "INSERT INTO inbox_reservation VALUES (1, 1, 1, NULL, FALSE, 'd', 's', 'm')");
       }
+      if (table.equals("jwt_issuer")) {
+        statement.execute("INSERT IGNORE INTO jwt_issuer VALUES (1, 'test')");
+      }
       if (table.equals("retired_sequence")) {
         statement.execute("INSERT INTO retired_sequence VALUES (UNHEX(REPEAT('00', 32)), 1)");
       }
@@ -189,7 +192,7 @@ final class StoredRows {
       case "retired_sequence" -> "name_hash = UNHEX(REPEAT('00', 32))";
       case "flush_marker" -> "id = -1";
       case "xa_commit" -> "xid = 'test'";
-      case "installation" -> "slot = 1";
+      case "installation", "jwt_issuer" -> "slot = 1";
       case "lease_holder" -> "node_name = '" + domain + "'";
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;

@@ -10,6 +10,7 @@ import io.restante.ctl.operation.DeviceCommand;
 import io.restante.ctl.operation.FeatureCommand;
 import io.restante.ctl.operation.GrantCommand;
 import io.restante.ctl.operation.InboxCommand;
+import io.restante.ctl.operation.IssuerCommand;
 import io.restante.ctl.operation.MailboxCommand;
 import io.restante.ctl.operation.MessageCommand;
 import io.restante.ctl.operation.OutboxCommand;
@@ -71,6 +72,7 @@ public final class Commands {
           OutboxCommand.class,
           TokenCommand.class,
           GrantCommand.class,
+          IssuerCommand.class,
           AuditCommand.class,
           ExportCommand.class,
           DiffCommand.class,

@@ -188,7 +188,7 @@ public class JwtVerifier {
     Instant expiresAt = Instant.ofEpochSecond(Math.max(0, seconds)).plus(provider.clockSkew());
     return subject(provider, claims)
         .filter(subject -> subject.length() <= MAX_SUBJECT)
-        .map(subject -> new VerifiedSubject(subject, expiresAt));
+        .map(subject -> new VerifiedSubject(provider.issuer().orElseThrow(), subject, expiresAt));
   }
 
   /** Refuses a malformed device. With {@code sub} alone, it would get the access of its user. */

@@ -7,7 +7,7 @@ import java.time.Instant;
  *
  * @param expiresAt when the token expires, with the allowed difference of the clocks
  */
-public record VerifiedSubject(String subject, Instant expiresAt) {
+public record VerifiedSubject(String issuer, String subject, Instant expiresAt) {
   boolean isValidAt(Instant time) {
     return expiresAt.isAfter(time);
   }

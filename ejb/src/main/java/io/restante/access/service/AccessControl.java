@@ -74,6 +74,7 @@ public class AccessControl {
   @Inject private AuditTrail audit;
   @Inject private RequestRateLimiter limits;
   @Inject private JwtCache jwts;
+  @Inject private SubjectAuthenticator subjects;
   @Inject private RetrySignals retries;
   @Inject @ForExpiry private Clock clock;
 
@@ -95,7 +96,7 @@ public class AccessControl {
     Optional<Caller> caller =
         token.startsWith(SecretToken.PREFIX)
             ? use(hash)
-            : jwts.verify(token, hash).map(VerifiedSubject::subject).flatMap(policies::withSubject);
+            : jwts.verify(token, hash).flatMap(subjects::callerOf);
     if (caller.isEmpty()) {
       proven.invalidate(hash);
     } else if (proven.getIfPresent(hash) == null) {

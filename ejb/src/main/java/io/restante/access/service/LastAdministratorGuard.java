@@ -53,6 +53,7 @@ class LastAdministratorGuard {
 
   @PersistenceContext private EntityManager entities;
   @Inject private JwtVerifier verifier;
+  @Inject private IssuerStore issuers;
   @Inject private TokenConfig tokens;
   @Inject @ForExpiry private Clock clock;
 
@@ -62,18 +63,30 @@ class LastAdministratorGuard {
    * @throws RestanteException CONFLICT if no administrator remains. The caller must roll back
    */
   void run(Principal principal, Runnable change) {
-    boolean bySubject = verifier.issuer().isPresent();
+    boolean bySubject = verifier.issuer().filter(issuers::admits).isPresent();
     Instant now = clock.instant();
     boolean administers = hasAccess(principal, now, bySubject);
     boolean lasts =
         administers && tokens.maxLifetime().isEmpty() && hasAccess(principal, FOREVER, bySubject);
     change.run();
     if (administers && !lockAny(lasts ? FOREVER : now, bySubject)) {
-      throw new RestanteException(
-          ErrorCode.CONFLICT,
-          "This would lock out the last administrator. First give an administrator of the instance"
-              + (lasts ? " a token that does not expire." : " a valid token."));
+      throw lockOut(lasts ? "a token that does not expire" : "a valid token");
     }
+  }
+
+  /** Requires an administrator that needs no subject, before a change that may end all subjects. */
+  void requireToken() {
+    if (!lockAny(clock.instant(), false)) {
+      throw lockOut("a valid token");
+    }
+  }
+
+  private static RestanteException lockOut(String remedy) {
+    return new RestanteException(
+        ErrorCode.CONFLICT,
+        "This would lock out the last administrator. First give an administrator of the instance "
+            + remedy
+            + ".");
   }
 
   private boolean hasAccess(Principal principal, Instant at, boolean bySubject) {

@@ -26,13 +26,14 @@ class PolicyCache {
   @Inject private ChangeTracker tracker;
 
   private TrackedCache<TokenHash, TokenOwner> tokens;
-  private TrackedCache<String, Caller> subjects;
+  private TrackedCache<String, SubjectOwner> subjects;
   private TrackedCache<String, List<Grant>> grants;
 
   @PostConstruct
   void createCaches() {
     tokens = cache(reader::owners, (hash, owner) -> owner.caller().principalId(), owner -> 1);
-    subjects = cache(reader::callers, (subject, caller) -> caller.principalId(), caller -> 1);
+    subjects =
+        cache(reader::subjectOwners, (subject, owner) -> owner.caller().principalId(), owner -> 1);
     grants =
         cache(
             reader::grants,
@@ -45,7 +46,7 @@ class PolicyCache {
     return tokens.get(hash);
   }
 
-  Optional<Caller> withSubject(String subject) {
+  Optional<SubjectOwner> withSubject(String subject) {
     return subjects.get(subject);
   }
 

@@ -26,7 +26,7 @@ public class PolicyReader {
           + " from AccessToken t join t.principal p"
           + " where t.tokenHash in :keys and t.revokedAt is null and p.disabledAt is null";
   private static final String SUBJECTS =
-      "select p.subject, p.principalId from Principal p"
+      "select p.subject, p.principalId, (select i.issuer from StoredIssuer i) from Principal p"
           + " where p.subject in :keys and p.disabledAt is null";
   private static final String GRANTS =
       "select p.principalId, g from Principal p"
@@ -51,10 +51,12 @@ public class PolicyReader {
   }
 
   /** Returns the principals with these subjects, unless they are disabled. */
-  public Map<String, Caller> callers(Collection<String> subjects) {
-    Map<String, Caller> found = new HashMap<>();
+  public Map<String, SubjectOwner> subjectOwners(Collection<String> subjects) {
+    Map<String, SubjectOwner> found = new HashMap<>();
     for (Tuple row : select(SUBJECTS, subjects)) {
-      found.put(row.get(0, String.class), new Caller(row.get(1, String.class)));
+      found.put(
+          row.get(0, String.class),
+          new SubjectOwner(new Caller(row.get(1, String.class)), row.get(2, String.class)));
     }
     return found;
   }

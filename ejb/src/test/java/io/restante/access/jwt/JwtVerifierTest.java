@@ -63,9 +63,9 @@ class JwtVerifierTest {
     JwtVerifier verifier = verifier();
 
     assertThat(verifier.verify(Provider.sign(rsa, "RS256", provider.claims("anna"))))
-        .contains(new VerifiedSubject("anna", NOW.plusSeconds(330)));
+        .contains(new VerifiedSubject(Provider.ISSUER, "anna", NOW.plusSeconds(330)));
     assertThat(verifier.verify(Provider.sign(ec, "ES256", provider.claims("bert"))))
-        .contains(new VerifiedSubject("bert", NOW.plusSeconds(330)));
+        .contains(new VerifiedSubject(Provider.ISSUER, "bert", NOW.plusSeconds(330)));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.restante.client.request.Enrolment;
 import io.restante.client.request.InboxRequests;
 import io.restante.client.request.PrincipalRequests;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.test.access.IdentityProvider;
 import io.restante.test.decision.StuckCommit;
 import io.restante.test.fixture.AmqpClient;
 import io.restante.test.fixture.TestDomain;
@@ -87,6 +88,7 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(admin.commits().objects("commits")).isEmpty();
     admin.enableFeature("event-ranges");
     admin.completeUpgrade();
+    admin.acceptIssuer(IdentityProvider.ISSUER, true);
     assertThat(admin.features().objects("features").get(0).instant("enabledAt")).isNotNull();
     assertThat(admin.encryption().objects("keys")).isNotEmpty();
     assertThat(admin.outbox().names()).contains("counts");

@@ -173,6 +173,18 @@ public final class AdminRequests {
     return transport.send(Request.get("/admin/features")).body();
   }
 
+  /**
+   * Accepts the tokens of another identity provider.
+   *
+   * @param keepSubjects true if each {@code sub} still means the same caller. False removes the
+   *     subjects of all principals
+   */
+  public void acceptIssuer(String issuer, boolean keepSubjects) {
+    JsonObject body =
+        JsonObject.of("issuer", issuer).with("subjects", keepSubjects ? "KEEP" : "CLEAR");
+    transport.send(Request.put("/admin/issuer").body(body));
+  }
+
   /** Completes an upgrade now. No earlier build of the server can start afterwards. */
   public void completeUpgrade() {
     transport.send(Request.post("/admin/upgrade/complete"));
