@@ -271,6 +271,27 @@ CREATE TABLE `inbox` (
   CONSTRAINT `inbox_one_end` CHECK (`completed_at` is null or `dead_at` is null)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
+CREATE TABLE `inbox_conversion` (
+  `slot` int(11) NOT NULL,
+  `domain` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `scope` varchar(128) NOT NULL,
+  `message_id` varchar(200) NOT NULL,
+  PRIMARY KEY (`slot`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `inbox_failure` (
+  `id` bigint(20) NOT NULL AUTO_INCREMENT,
+  `domain` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `scope` varchar(128) NOT NULL,
+  `message_id` varchar(200) NOT NULL,
+  `source` varchar(512) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `encryption_key` int(10) unsigned NOT NULL,
+  `detail` varbinary(4096) NOT NULL,
+  PRIMARY KEY (`id`),
+  UNIQUE KEY `inbox_failure_message` (`domain`,`scope`,`message_id`),
+  CONSTRAINT `inbox_failure_message` FOREIGN KEY (`domain`, `scope`, `message_id`) REFERENCES `inbox` (`domain`, `scope`, `message_id`) ON DELETE CASCADE
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
 CREATE TABLE `inbox_reservation` (
   `millis` bigint(20) NOT NULL,
   `nonce` bigint(20) NOT NULL,

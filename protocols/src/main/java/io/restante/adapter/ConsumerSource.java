@@ -97,6 +97,10 @@ final class ConsumerSource implements Source, LeaseOwner {
     return AmqpAddresses.of(feed.address());
   }
 
+  Address feedAddress() {
+    return feed.address();
+  }
+
   @Override
   public boolean isOwnGroup() {
     return opening.isOwnGroup();

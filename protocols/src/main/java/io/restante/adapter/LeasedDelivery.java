@@ -75,6 +75,7 @@ final class LeasedDelivery implements Delivery {
     this.inBatch = inBatch;
     this.inbox =
         new MdbDelivery(
+            source.feedAddress(),
             message.redrive() == null ? null : source.address() + " " + message.redrive(),
             this::report);
     var unused = done.whenComplete((nothing, failure) -> inBatch.settled());

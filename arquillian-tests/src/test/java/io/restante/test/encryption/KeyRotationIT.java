@@ -82,6 +82,7 @@ class KeyRotationIT {
           "saga_part",
           "queue_failure",
           "topic_failure",
+          "inbox_failure",
           "idempotency_record",
           "mailbox_webhook",
           "domain_webhook",
@@ -105,6 +106,8 @@ class KeyRotationIT {
   private static RestTopic topic;
   private static RestCollection stock;
   private static List<RestLeases<?, ?>> withDeadLetter;
+  private static String inboxRecord;
+  private static String inboxReader;
   private static String pushed;
   private static String domainWebhook;
   private static long oldKey;
@@ -153,9 +156,29 @@ class KeyRotationIT {
     for (RestLeases<?, ?> source : withDeadLetter) {
       source.result("nack", source.take(), Map.of("final", true, "detail", "stored"));
     }
+    storeFailureInTheInbox(fixture);
     drained.submit("drained").expect(201);
     drain = keyed(0, "drain").drain(1).expect(200);
     oldCursor = mailbox.pull("limit=10").expect(200).text("nextCursor");
+  }
+
+  /** The task for the errors of release 7 encrypts the text, so that no application is needed. */
+  private static void storeFailureInTheInbox(TestDomain fixture) throws SQLException {
+    reencryption.execute(
+        "INSERT INTO inbox (domain, scope, message_id, message_type, message_version,"
+            + " conversation_id, received_at, updated_at, attempts, last_error)"
+            + " VALUES ('%s', 's', 'm', 't', 1, 'c', NOW(), NOW(), 1, 'Failure: stored')"
+                .formatted(fixture.domain()));
+    // A scheduled run may have the position, and then converts the row itself.
+    reencryption.execute("REPLACE INTO inbox_conversion VALUES (1, '', '', '')");
+    try (Management management = own.management(0)) {
+      Timers.trigger(management, "encrypt old errors of the inbox");
+    }
+    inboxRecord = "/domains/" + fixture.domain() + "/inbox/s/messages/m";
+    inboxReader =
+        fixture
+            .principal(fixture.grant("inbox:operate", "*"), fixture.grant("protected:read", "*"))
+            .token();
   }
 
   private static RestQueue withRowInIntake(TestDomain fixture, Steps application) {
@@ -352,6 +375,8 @@ class KeyRotationIT {
     own.admin(1).delete(pushed).expect(204);
     assertThat(own.admin(1).get(domainWebhook).text("url")).isEqualTo(PUSH_URL);
     own.admin(1).delete(domainWebhook).expect(204);
+    assertThat(own.admin(1).withToken(inboxReader).get(inboxRecord).text("lastError"))
+        .isEqualTo("Failure: stored");
     for (RestLeases<?, ?> source : withDeadLetter) {
       assertThat(
               own.admin(1).get(source.path() + "/dead-letters").json().findValuesAsText("detail"))

@@ -52,7 +52,7 @@ class DeadInboxMessageIT {
                 JsonNode::isObject);
     assertThat(dead.path("messageId").asText()).isEqualTo("poison");
     assertThat(dead.path("attempts").asInt()).isEqualTo(5);
-    assertThat(dead.path("lastError").asText()).contains("OrderRefusedException").endsWith("[cut]");
+    assertThat(dead.path("lastError").asText()).endsWith("OrderRefusedException");
     assertThat(shop.client().get("/orders?order=poison").expect(200).bytes())
         .isEqualTo("5".getBytes(US_ASCII));
 

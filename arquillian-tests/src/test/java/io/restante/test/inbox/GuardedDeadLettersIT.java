@@ -17,11 +17,13 @@ import io.restante.test.harness.ServerLog;
 import io.restante.test.harness.TestServer;
 import io.restante.test.jms.Application;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.request.Rows;
 import java.io.File;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.example.guarded.ClaimingConsumer;
 import org.example.guarded.GuardedConsumer;
@@ -47,6 +49,7 @@ class GuardedDeadLettersIT {
   private static final String ARTEMIS = "GuardedOrders";
   private static final String ARTEMIS_CLAIMING = "ClaimedOrders";
   private static final String INBOX = "/domains/main/inbox/guarded";
+  private static final String REFUSED = "java.lang.IllegalArgumentException";
   private static final String TOPIC = "/domains/main/topics/guarded";
   private static final String GROUP = TOPIC + "/groups/shop.billing";
 
@@ -102,6 +105,54 @@ class GuardedDeadLettersIT {
     assertThat(orders.payload(order).expect(200).text("payload")).isEqualTo("payload");
     assertThat(runs(order)).isEqualTo(3);
     assertThat(log.lines()).anyMatch(line -> line.matches("\\s+at .*OrderHandler.handle.*"));
+  }
+
+  @Test
+  void messageOfTheExceptionIsNotStoredInClear() {
+    awaitEnd(orders, send(orders, order));
+
+    assertThat(Rows.texts("SELECT last_error FROM inbox WHERE message_id = ?", order))
+        .containsExactly(REFUSED);
+    String quoted = "SELECT LOCATE('refused', detail) FROM inbox_failure WHERE message_id = ?";
+    assertThat(Rows.count(quoted, order)).isZero();
+  }
+
+  @Test
+  void onlyReadersOfTheQueueSeeTheMessageOfTheException() {
+    String text = REFUSED + ": refused " + order;
+    String resource = "queues/" + orders.name();
+    RestClient reader = operatorWith(resource, "queue:read");
+    awaitEnd(orders, send(orders, order));
+
+    assertThat(lastErrorFor(operatorWith("*", "protected:read"))).isEqualTo(REFUSED);
+    assertThat(lastErrorFor(reader)).isEqualTo(text);
+    assertThat(lastErrorFor(admin)).isEqualTo(text);
+
+    RestClient trusted = operatorWith(resource, "queue:read", "queue:manage", "protected:read");
+    orders.put(Map.of("protected", Map.of("headers", List.of("pin")))).expect(200);
+    try {
+      assertThat(lastErrorFor(reader)).isEqualTo(REFUSED);
+      assertThat(lastErrorFor(admin)).isEqualTo(REFUSED);
+      assertThat(admin.get(INBOX + "/dead?limit=1000").text()).contains(order).doesNotContain(text);
+      assertThat(lastErrorFor(trusted)).isEqualTo(text);
+    } finally {
+      orders.as(trusted).put(Map.of("protected", Map.of())).expect(200);
+    }
+  }
+
+  private String lastErrorFor(RestClient caller) {
+    return caller.get(INBOX + "/messages/" + order).expect(200).text("lastError");
+  }
+
+  private static RestClient operatorWith(String resource, String... capabilities) {
+    return TestDomain.newDomain()
+        .principal(
+            Stream.concat(
+                    Stream.of(new TestDomain.Grant("main", "inbox:operate", "inbox/guarded")),
+                    Stream.of(capabilities)
+                        .map(each -> new TestDomain.Grant("main", each, resource)))
+                .toArray(TestDomain.Grant[]::new))
+        .client();
   }
 
   @Test
@@ -199,6 +250,8 @@ class GuardedDeadLettersIT {
         admin.post(TOPIC + "/events", event).expect(201).json().path("position").asLong();
     patiently().until(() -> admin.get(GROUP).text("unfinished").equals("0") && runs(order) == 3);
     assertThat(admin.get(GROUP).text("deadLetters")).isEqualTo("1");
+    assertThat(lastErrorFor(operatorWith("topics/guarded", "topic:read"))).endsWith(order);
+    assertThat(lastErrorFor(operatorWith("topics/guarded", "topic:publish"))).isEqualTo(REFUSED);
     heal(order);
 
     admin.post(GROUP + "/dead-letters/redrive", Map.of("positions", List.of(position))).expect(200);
@@ -211,6 +264,8 @@ class GuardedDeadLettersIT {
   void onArtemisADeadMessageReachesTheDlqAndSurvivesAMoveBeforeTheRetry() {
     ServerLog log = ServerLog.fromNow();
     assertThat(reachesDlq(ARTEMIS, order)).isTrue();
+    assertThat(lastErrorFor(admin)).isEqualTo(REFUSED);
+    assertThat(lastErrorFor(operatorWith("inbox/guarded", "protected:read"))).endsWith(order);
     heal(order);
 
     moveBack();

@@ -144,6 +144,19 @@ final class StoredRows {
         statement.execute(
             "INSERT INTO inbox_reservation VALUES (1, 1, 1, NULL, FALSE, 'd', 's', 'm')");
       }
+      if (table.equals("inbox_conversion")) {
+        statement.execute("INSERT IGNORE INTO inbox_conversion VALUES (1, '', '', '')");
+      }
+      if (table.equals("inbox_failure")) {
+        // The second row of the inbox lets a test change the domain in spite of the foreign key.
+        statement.execute(
+            "INSERT INTO inbox (domain, scope, message_id, message_type, message_version,"
+                + " conversation_id, received_at, updated_at, attempts)"
+                + " VALUES ('alike-a', 'orders', 'm1', 't', 1, 'c1', NOW(), NOW(), 0)");
+        statement.execute(
+            "INSERT INTO inbox_failure VALUES (NULL, '%s', 'orders', 'm1', NULL, 1, 'x')"
+                .formatted(domain));
+      }
       if (table.equals("jwt_issuer")) {
         statement.execute("INSERT IGNORE INTO jwt_issuer VALUES (1, 'test')");
       }
@@ -182,7 +195,8 @@ final class StoredRows {
           "number = 0 AND saga_id = (SELECT id FROM saga WHERE domain_id = %d)".formatted(domainId);
       case "principal" -> "id = " + principalId;
       case "access_token", "access_grant" -> "principal = " + principalId;
-      case "audit_record", "inbox", "retention_change" -> "domain = '" + domain + "'";
+      case "audit_record", "inbox", "inbox_failure", "retention_change" ->
+          "domain = '" + domain + "'";
       case "idempotency_record" ->
           "resource = (SELECT CONCAT('mailboxes/', name) FROM mailbox WHERE id = %d)"
               .formatted(mailboxId);
@@ -192,7 +206,7 @@ final class StoredRows {
       case "retired_sequence" -> "name_hash = UNHEX(REPEAT('00', 32))";
       case "flush_marker" -> "id = -1";
       case "xa_commit" -> "xid = 'test'";
-      case "installation", "jwt_issuer" -> "slot = 1";
+      case "installation", "jwt_issuer", "inbox_conversion" -> "slot = 1";
       case "lease_holder" -> "node_name = '" + domain + "'";
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;

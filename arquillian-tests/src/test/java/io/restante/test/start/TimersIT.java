@@ -31,6 +31,7 @@ class TimersIT {
       encrypt bodies with the current key, 25
       delete finished outbox events, 3/10
       purge the inbox, 9/10
+      encrypt old errors of the inbox, 35
       publish outbox events, *
       reconcile outbox events, 9/10
       count outbox events, 8/10

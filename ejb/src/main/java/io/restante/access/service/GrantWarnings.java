@@ -69,7 +69,7 @@ public final class GrantWarnings {
       case "saga" -> List.of("sagas/NAME");
       case "inbox" -> List.of(INBOX);
       case "deadletter" -> List.of(QUEUE, GROUP);
-      case "protected" -> List.of(QUEUE, TOPIC, COLLECTION);
+      case "protected" -> List.of(QUEUE, TOPIC, COLLECTION, INBOX);
       default ->
           List.of(
               QUEUE,

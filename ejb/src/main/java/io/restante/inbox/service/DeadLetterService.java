@@ -21,11 +21,12 @@ import java.util.List;
 @Stateless
 public class DeadLetterService {
   @Inject private InboxOperatorStore store;
+  @Inject private InboxFailureStore failures;
   @Inject private Clock clock;
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public DeadLetterPage page(DeadLetterQuery query) {
-    List<InboxRecord> found = store.dead(query);
+    List<InboxRecord> found = failures.complete(store.dead(query));
     List<InboxRecord> taken = found.subList(0, Math.min(query.limit(), found.size()));
     return new DeadLetterPage(
         taken,

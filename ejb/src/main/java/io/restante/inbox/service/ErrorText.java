@@ -34,6 +34,12 @@ final class ErrorText {
             + (messages.isEmpty() ? "" : ": " + String.join("; ", messages)));
   }
 
+  /** Returns the part of a text before the messages, which can quote a payload. */
+  static String classesOf(String text) {
+    int messages = text.indexOf(": ");
+    return messages < 0 ? text : text.substring(0, messages);
+  }
+
   /** Cuts a text between characters, because the database refuses half a character. */
   private static String cut(String text) {
     String wellFormed = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);

@@ -54,6 +54,8 @@ public class InboxBean implements Inbox {
   private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
   @Inject private InboxStore store;
+  @Inject private InboxFailureStore failures;
+  @Inject private FailureSources sources;
   @Inject private InboxTransaction transactions;
   @Inject private InboxClaims claims;
   @Inject private DatasourceClaims datasourceClaims;
@@ -212,7 +214,10 @@ public class InboxBean implements Inbox {
         delivery.map(own -> own.costsAttempt(failure)).orElse(true)
             && !resources.isOutage(scope, failure);
     domains.require(scope.domain());
-    String error = ErrorText.of(failure);
+    String source =
+        retry.call(
+            () -> delivery.map(MdbDelivery::source).flatMap(sources::reference).orElse(null));
+    FailureText error = new FailureText(ErrorText.of(failure), source);
     Runnable flush = barrier.begin();
     InboxFailure result =
         retry.call(
@@ -248,7 +253,7 @@ public class InboxBean implements Inbox {
     Supplier<Optional<InboxRecord>> read =
         () -> {
           domains.require(scope.domain());
-          return store.find(scope, id);
+          return failures.complete(store.find(scope, id).stream().toList()).stream().findFirst();
         };
     if (datasourceClaims.current().isPresent()) {
       return barrier.read(() -> outside.call(read));

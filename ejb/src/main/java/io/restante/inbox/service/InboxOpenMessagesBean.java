@@ -15,7 +15,7 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptors;
 import java.util.List;
 
-/** Implements {@link InboxOpenMessages} by one statement, without locks. */
+/** Implements {@link InboxOpenMessages} without locks. */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({
@@ -25,6 +25,7 @@ import java.util.List;
 })
 public class InboxOpenMessagesBean implements InboxOpenMessages {
   @Inject private InboxOperatorStore store;
+  @Inject private InboxFailureStore failures;
   @Inject private InboxDomains domains;
   @Inject private TransactionRetry retry;
 
@@ -32,7 +33,7 @@ public class InboxOpenMessagesBean implements InboxOpenMessages {
   @FlushInterceptor.Reads
   public OpenMessagePage page(OpenMessageQuery query) {
     domains.require(query.scope().domain());
-    List<InboxRecord> found = retry.call(() -> store.open(query));
+    List<InboxRecord> found = retry.call(() -> failures.complete(store.open(query)));
     List<InboxRecord> page = found.subList(0, Math.min(query.limit(), found.size()));
     return new OpenMessagePage(
         page,

@@ -38,25 +38,31 @@ public class InboxOperation {
   @Inject private InboxPurge purge;
   @Inject private Inbox inbox;
   @Inject private InboxDomains domains;
+  @Inject private FailureRedactor redactor;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public DeadLetterPage page(Caller caller, DeadLetterQuery query) {
     require(caller, query.scope());
-    return dead.page(query);
+    DeadLetterPage page = dead.page(query);
+    return new DeadLetterPage(
+        redactor.redact(caller, page.records()), page.position(), page.hasMore());
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public OpenMessagePage page(Caller caller, OpenMessageQuery query) {
     require(caller, query.scope());
-    return open.page(query);
+    OpenMessagePage page = open.page(query);
+    return new OpenMessagePage(
+        redactor.redact(caller, page.records()), page.position(), page.hasMore());
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public InboxRecord get(Caller caller, InboxScope scope, MessageId id) {
     require(caller, scope);
-    return inbox.find(scope, id).orElseThrow(NotFoundException::new);
+    InboxRecord found = inbox.find(scope, id).orElseThrow(NotFoundException::new);
+    return redactor.redact(caller, List.of(found)).get(0);
   }
 
   /** Opens dead messages again. Returns the ids of those that were dead. */

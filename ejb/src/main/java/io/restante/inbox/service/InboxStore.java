@@ -75,12 +75,6 @@ class InboxStore extends InboxTable {
   private static final String FIND =
       "SELECT " + RECORD + " FROM inbox WHERE domain = ? AND scope = ? AND message_id = ?";
 
-  private static final String KEYS =
-      "JSON_TABLE(?, '$[*]' COLUMNS ("
-          + "domain VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[0]',"
-          + " scope VARCHAR(128) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin PATH '$[1]',"
-          + " id VARCHAR(200) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin PATH '$[2]')) k";
-
   /** The kinds of records to delete. Each condition has a first and a last time as parameters. */
   enum PurgeCategory {
     COMPLETED("i.completed_at BETWEEN ? AND ?"),
@@ -188,6 +182,8 @@ class InboxStore extends InboxTable {
   /**
    * Counts a failure of an open message that is not reserved, and returns its state. Waits for the
    * row's lock.
+   *
+   * @param error only the classes of the failure. {@link InboxFailureStore} has the whole text
    */
   State fail(InboxScope scope, InboxMessage message, Instant now, String error, int maxAttempts) {
     return run(

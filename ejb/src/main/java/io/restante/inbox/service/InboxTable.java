@@ -35,6 +35,16 @@ abstract class InboxTable {
       "domain, scope, message_id, message_type, message_version, conversation_id, correlation_id,"
           + " causation_id, received_at, updated_at, completed_at, dead_at, attempts, last_error";
 
+  static final String KEYS =
+      "JSON_TABLE(?, '$[*]' COLUMNS ("
+          + "domain VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[0]',"
+          + " scope VARCHAR(128) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin PATH '$[1]',"
+          + " id VARCHAR(200) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin PATH '$[2]')) k";
+
+  <T> List<T> rows(String sql, SqlStatement.RowMapper<T> mapper, Object... values) {
+    return run(connection -> new SqlStatement(sql).list(connection, mapper, values));
+  }
+
   List<InboxRecord> list(String sql, Object... values) {
     return run(
         connection -> {

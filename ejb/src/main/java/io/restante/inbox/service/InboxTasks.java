@@ -1,15 +1,28 @@
 package io.restante.inbox.service;
 
+import io.restante.installation.upgrade.UpgradeCompletion;
 import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import org.jboss.logging.Logger;
 
-/** The periodic task that purges the inbox. */
+/** The periodic tasks of the inbox. */
 @ApplicationScoped
 class InboxTasks {
   // The category is released, so it differs from the name of the class.
   private static final Logger LOG = Logger.getLogger("io.restante.inbox.InboxTasks");
+
+  @Produces
+  MaintenanceTask encryptOldErrors(InboxConversion conversion, UpgradeCompletion upgrade) {
+    return MaintenanceTask.inBatches(
+        "35",
+        "encrypt old errors of the inbox",
+        budget -> {
+          if (upgrade.isComplete()) {
+            budget.repeat(conversion::next);
+          }
+        });
+  }
 
   /** Deletes old records of completed, open and dead messages, and closes idle connections. */
   @Produces

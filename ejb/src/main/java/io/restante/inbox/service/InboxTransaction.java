@@ -27,6 +27,7 @@ public class InboxTransaction {
   static final TimeIndex COMPLETED = TimeIndex.of("inbox", "inbox_completed_at", "completed_at");
 
   @Inject private InboxStore store;
+  @Inject private InboxFailureStore failures;
   @Inject private InboxOperatorStore operators;
   @Inject private ReservationStore reservations;
   @Inject private ReservationProbe probe;
@@ -37,14 +38,17 @@ public class InboxTransaction {
   @Inject private ExpiryClock expiryClock;
 
   /**
-   * Counts a failure. If the message is dead after it, also stores a reference for administrators.
-   * After a crash, both are stored or neither.
+   * Counts a failure, and stores its text. If the message is dead after it, also stores a reference
+   * for administrators. After a crash, all are stored or none.
    */
-  public InboxFailure fail(InboxScope scope, InboxMessage message, String error, int maxAttempts) {
+  public InboxFailure fail(
+      InboxScope scope, InboxMessage message, FailureText failure, int maxAttempts) {
+    MessageKey key = new MessageKey(scope, message.id());
+    String error = failure.classes();
     Instant now = expiryClock.laterTime();
     InboxStore.State state = store.fail(scope, message, now, error, maxAttempts);
     if (state.reservedBy() != null) {
-      if (isCommittedOrReopen(state.reservedBy(), new MessageKey(scope, message.id()))) {
+      if (isCommittedOrReopen(state.reservedBy(), key)) {
         return new InboxFailure.Ignored();
       }
       state = store.fail(scope, message, now, error, maxAttempts);
@@ -53,9 +57,11 @@ public class InboxTransaction {
       return new InboxFailure.Ignored();
     }
     if (!state.isDead()) {
+      failures.store(key, failure);
       return new InboxFailure.Retry(state.attempts());
     }
     if (state.deadAt().equals(now)) {
+      failures.store(key, failure);
       outbox.insert(List.of(InboxReference.of(scope, message.id(), state).intent(clock.instant())));
     }
     return new InboxFailure.NowDead(state.attempts());

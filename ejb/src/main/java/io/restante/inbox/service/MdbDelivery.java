@@ -1,5 +1,6 @@
 package io.restante.inbox.service;
 
+import io.restante.identifier.Address;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -12,16 +13,19 @@ import java.util.function.Supplier;
 public final class MdbDelivery {
   private static final ThreadLocal<MdbDelivery> OF_THREAD = new ThreadLocal<>();
 
+  private final Address source;
   private final String redrive;
   private final Predicate<Throwable> costsAttempt;
   private Runnable rollback = () -> {};
   private boolean isDead;
 
   /**
+   * @param source where the MDB has received the message
    * @param redrive identifies the last redrive of the message among all others. Null if it had none
    * @param costsAttempt takes a failure of the MDB, and tells whether its queue or group counts it
    */
-  public MdbDelivery(String redrive, Predicate<Throwable> costsAttempt) {
+  public MdbDelivery(Address source, String redrive, Predicate<Throwable> costsAttempt) {
+    this.source = source;
     this.redrive = redrive;
     this.costsAttempt = costsAttempt;
   }
@@ -48,6 +52,10 @@ public final class MdbDelivery {
 
   static Optional<MdbDelivery> ofThread() {
     return Optional.ofNullable(OF_THREAD.get());
+  }
+
+  Address source() {
+    return source;
   }
 
   Optional<String> redrive() {

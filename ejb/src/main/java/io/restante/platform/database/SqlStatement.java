@@ -1,6 +1,7 @@
 package io.restante.platform.database;
 
 import jakarta.persistence.EntityManager;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -48,18 +49,20 @@ public record SqlStatement(String text, List<Integer> order) {
   public <T> List<T> list(EntityManager entities, RowMapper<T> reader, Object... parameters) {
     return entities
         .unwrap(Session.class)
-        .doReturningWork(
-            connection -> {
-              try (PreparedStatement select =
-                      connection.prepareStatement(text, Statement.NO_GENERATED_KEYS);
-                  ResultSet rows = bound(select, ordered(parameters)).executeQuery()) {
-                List<T> read = new ArrayList<>();
-                while (rows.next()) {
-                  read.add(reader.read(new ResultRow(rows)));
-                }
-                return read;
-              }
-            });
+        .doReturningWork(connection -> list(connection, reader, parameters));
+  }
+
+  /** Does the same on a connection. A failure does not mark its transaction for rollback. */
+  public <T> List<T> list(Connection connection, RowMapper<T> reader, Object... parameters)
+      throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(text, Statement.NO_GENERATED_KEYS);
+        ResultSet rows = bound(select, ordered(parameters)).executeQuery()) {
+      List<T> read = new ArrayList<>();
+      while (rows.next()) {
+        read.add(reader.read(new ResultRow(rows)));
+      }
+      return read;
+    }
   }
 
   /**

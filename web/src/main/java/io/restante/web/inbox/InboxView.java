@@ -15,7 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param state OPEN, COMPLETED or DEAD
  * @param attempts the number of recorded failures
- * @param lastError the classes and messages of the last failure, at most 2 KiB
+ * @param lastError the classes of the last failure, and its messages if the caller may read them
  */
 @Schema(name = "InboxMessage")
 public record InboxView(
