@@ -99,6 +99,18 @@ export function curl(call) {
 }
 
 /**
+ * Returns a request that is refused if its resource is no longer as it was seen.
+ *
+ * @param {Call} call
+ * @param {Item | null} [seen] null for a resource that must not exist
+ * @returns {Call}
+ */
+export function ifUnchanged(call, seen) {
+  const condition = seen === null ? { "If-None-Match": "*" } : seen?.etag && { "If-Match": `"${seen.etag}"` };
+  return condition ? { ...call, headers: { ...call.headers, ...condition } } : call;
+}
+
+/**
  * Returns a path with a query. Leaves out parameters without a value.
  *
  * @param {string} path

@@ -38,7 +38,8 @@ export const updatedAt = new Signal(0);
 
 let refreshTimer = setTimeout(refresh, PAUSE_MILLIS);
 let refreshing = false;
-let allWanted = false;
+/** @type {((value?: unknown) => void)[]} the callers that wait for all data */
+let wantingAll = [];
 
 document.addEventListener("visibilitychange", refresh);
 
@@ -81,10 +82,11 @@ export function useData(path, { every = 0, ofPage = true } = {}) {
   return state.path === path ? state : { data: state.data, at: state.at, outdated: true };
 }
 
-/** Loads all data of the page again, also the slow ones. */
+/** Loads all data of the page again, also the slow ones. The promise is fulfilled afterwards. */
 export function refreshAll() {
-  allWanted = true;
+  const refreshed = new Promise((resolve) => wantingAll.push(resolve));
   refresh();
+  return refreshed;
 }
 
 /** Returns the paths that the page reads. */
@@ -96,8 +98,9 @@ async function refresh() {
   if (refreshing || document.hidden) return;
   clearTimeout(refreshTimer);
   refreshing = true;
-  const all = allWanted;
-  allWanted = false;
+  const waiting = wantingAll;
+  const all = waiting.length > 0;
+  wantingAll = [];
   const begun = Date.now();
   for (const subscription of [...subscriptions]) {
     if (subscriptions.has(subscription) && (all || begun - subscription.begunAt >= subscription.every)) {
@@ -105,5 +108,6 @@ async function refresh() {
     }
   }
   refreshing = false;
-  refreshTimer = setTimeout(refresh, allWanted ? 0 : Math.max(PAUSE_MILLIS, 10 * (Date.now() - begun)));
+  waiting.forEach((resolve) => resolve());
+  refreshTimer = setTimeout(refresh, wantingAll.length > 0 ? 0 : Math.max(PAUSE_MILLIS, 10 * (Date.now() - begun)));
 }

@@ -145,7 +145,6 @@ export const T = {
   deviceNameHint: "Use an opaque name: the audit keeps it",
   deviceSubjectHint: "Only if it signs in there",
   enrolDevice: "Enrol device",
-  enrolMayChange: "If the device exists, this changes it.",
   enrolMeans: "Creates a mailbox, and a principal that receives from it.",
   eraseDeviceMeans: "Removes the mailbox with {envelopes}, and the tokens, grants, subject and name of the device.",
   isEnrolled: "The device {name} is enrolled.",
@@ -341,12 +340,13 @@ export const T = {
   pauseQueueMeans:
     "Consumers receive nothing until you resume the queue. They can still settle the messages that they have.",
   perSecond: "Per second",
-  purgeQueueMeans: "Cancels up to {most} for good. Leased messages and dead letters stay.",
+  purgeQueueMeans: "Cancels up to {most} for good. Leased messages and dead letters stay, unless they wait again.",
   redriveIt: "Redrive {id}",
   resumeQueueMeans: "Consumers receive the messages that wait.",
   sentBefore: "Sent before",
   sentFrom: "Sent from",
   sentUntil: "Sent until",
+  sentUntilHint: "Empty for all that this page has counted",
   stopRedriveMeans: "Messages that are redriven stay redriven. The others stay dead letters.",
   stopTheRedrive: "Stop the redrive",
   willMove: "{count} will move to {to}.",
@@ -359,6 +359,8 @@ export const T = {
   willRedrive: "{count} will return to the end of the queue. Attempts count from zero again.",
 
   // actions/resources.js
+  alsoNew: "Also what arrives meanwhile",
+  andNewer: "{content} and all that arrives meanwhile",
   changesSettings: "Changes {count}. An empty field keeps its value.",
   check: "Check",
   checkIt: "Check {resource}",

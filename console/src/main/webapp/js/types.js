@@ -51,6 +51,8 @@
  * @property {boolean} [previewOnClick] true if each preview is stored, so it must not run after each key
  * @property {(values: Item, preview: Item) => View} describe says what will happen
  * @property {(values: Item, preview: Item) => Call} call
+ * @property {Item | null} [seen] the settings that the page has shown, or null if the action creates them. The server
+ *     refuses the call if they have changed since then
  * @property {(values: Item, preview: Item) => string} [button]
  * @property {(values: Item, preview: Item) => boolean} [useless] true if the action would change nothing
  * @property {(call: Call, answers: Item[]) => Call | undefined} [again] returns the next call of a bulk action

@@ -18,8 +18,7 @@ export const SEE_DEVICE = ["device:enrol", "device:erase"];
 const DEFAULTS = { issueToken: true, encrypted: true };
 
 /**
- * Returns the action that enrols a device. A `PUT` would also change one, so the preview looks for the name if the
- * operator may list mailboxes.
+ * Returns the action that enrols a device. The preview looks for the name if the operator may list mailboxes.
  *
  * @returns {Action | false}
  */
@@ -41,14 +40,12 @@ export function enrolDevice() {
       fields: [...fields, ...MAILBOX_FIELDS],
       firstFields: fields.length,
       values: DEFAULTS,
+      seen: null,
       preview: maySome("mailbox:manage", "mailboxes/")
         ? ({ name }) => ({ method: "GET", path: inDomain("mailboxes", { prefix: name, limit: 1 }) })
         : undefined,
       useless: exists,
-      describe: (values, found) => {
-        if (exists(values, found)) return fill(T.nameTaken, { name: values.name });
-        return may("mailbox:manage", `mailboxes/${values.name}`) ? T.enrolMeans : `${T.enrolMeans} ${T.enrolMayChange}`;
-      },
+      describe: (values, found) => (exists(values, found) ? fill(T.nameTaken, { name: values.name }) : T.enrolMeans),
       call: (values) =>
         callOf("PUT", `devices/${encodeURIComponent(values.name)}`, {
           subject: values.subject,
@@ -68,7 +65,8 @@ export function enrolDevice() {
  * @param {Item} device
  * @returns {Action | false}
  */
-export function eraseDevice({ name, mailbox, erasingSince }) {
+export function eraseDevice(device) {
+  const { name, mailbox, erasingSince } = device;
   const envelopes = counted(mailbox ? mailbox.pendingCount + mailbox.quarantinedCount : 0, ENVELOPES);
   return (
     !erasingSince &&
@@ -77,6 +75,7 @@ export function eraseDevice({ name, mailbox, erasingSince }) {
       title: fill(T.eraseIt, { name }),
       danger: true,
       confirmName: name,
+      seen: device,
       describe: () => html`
         <p>${fill(T.eraseDeviceMeans, { envelopes })}</p>
         <p>${T.erasureLeaves}</p>

@@ -41,6 +41,7 @@ export function createForward() {
       firstFields: 3,
       ifProtected: ({ source }) => source && [`queues/${source}`, "protected:read"],
       values: { domain: address.value.domain },
+      seen: null,
       describe: () =>
         html`<p>${T.forwardMeans}</p>
           ${runsAsYou()}`,
@@ -66,6 +67,7 @@ export function forwardActions(forward) {
         describe: () =>
           html`<p>${fill(T.retryForwardMeans, { waiting })}</p>
             ${runsAsYou()}`,
+        seen: forward,
         call: () => putForward(forward),
       },
     mayPut && {
@@ -73,6 +75,7 @@ export function forwardActions(forward) {
       title: fill(T.editForward, { source }),
       fields: TARGET,
       values: forward,
+      seen: forward,
       ifProtected: () => [source, "protected:read"],
       describe: runsAsYou,
       button: () => T.save,
@@ -83,6 +86,7 @@ export function forwardActions(forward) {
       title: fill(T.deleteForward, { source }),
       danger: true,
       describe: () => fill(T.deleteForwardMeans, { waiting }),
+      seen: forward,
       call: () => callOf("DELETE", `${source}/forward`),
     },
   ];

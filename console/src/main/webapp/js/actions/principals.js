@@ -81,6 +81,7 @@ export function setSubject(principal) {
     title: fill(T.subjectOf, { name: principal.name }),
     fields: [{ name: "subject", label: T.subject, hint: T.subjectHint }],
     values: { subject: principal.subject },
+    seen: principal,
     useless: ({ subject }) => subject === principal.subject,
     describe: ({ subject }) => (subject ? T.subjectMeans : T.noSubjectMeans),
     button: () => T.save,

@@ -39,6 +39,7 @@ export function protect(resource, settings) {
       return count === 0 ? T.protectsNothing : fill(T.protectMeans, { count: counted(count, T.partNoun) });
     },
     button: () => T.save,
+    seen: settings,
     call: (values) => callOf("PUT", resource, { protected: partsOf(values) }),
   };
 }

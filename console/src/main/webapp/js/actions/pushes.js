@@ -42,6 +42,7 @@ export function setPush(resource, push) {
       fields: push ? [...SETTINGS, ...OF_AN_EDIT] : SETTINGS,
       firstFields: 3,
       values: settingsOf(push ?? {}),
+      seen: push ?? null,
       ifProtected: () => [topicOf(resource), "protected:read"],
       refusal: wrongHeaderIn,
       describe: (values) => html`
@@ -78,6 +79,7 @@ export function pushActions(push) {
         title: fill(T.retryPush, { resource }),
         ifProtected: () => [topicOf(resource), "protected:read"],
         describe: runsAsYou,
+        seen: push,
         call: () => callOf("PUT", `${resource}/push`, settingsOf(push)),
       },
     setPush(resource, push),
@@ -86,6 +88,7 @@ export function pushActions(push) {
       title: fill(T.deletePushOf, { resource }),
       danger: true,
       describe: () => T.deletePushMeans,
+      seen: push,
       call: () => callOf("DELETE", `${resource}/push`),
     },
   ];

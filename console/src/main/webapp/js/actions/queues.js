@@ -79,19 +79,18 @@ export function purgeQueue(queue) {
   const resource = `queues/${queue.queue}`;
   const waiting = queue.storedMessages - queue.inFlightMessages - queue.deadLetterMessages;
   const most = counted(waiting, MESSAGES);
-  const shown = new Date().toISOString();
   return (
     !queue.inconsistent &&
     may("queue:manage", resource) && {
       label: T.purge,
       title: fill(T.purgeIt, { resource }),
       danger: true,
-      fields: [{ name: "before", label: T.sentUntil, type: "time", required: true }],
-      values: { before: shown },
+      fields: [{ name: "before", label: T.sentUntil, type: "time", hint: T.sentUntilHint }],
+      seen: queue,
       useless: () => waiting === 0,
       describe: () => fill(T.purgeQueueMeans, { most }),
       button: () => fill(T.purgeUpTo, { most }),
-      call: ({ before }) => callOf("POST", `${resource}/purge`, { before }),
+      call: ({ before }) => callOf("POST", `${resource}/purge`, { before, through: queue.lastSequence }),
       again: (call, answers) => (answers.at(-1)?.hasMore ? call : undefined),
       result: (answers) => fill(T.purged, { count: counted(sumOf(answers, "purged"), MESSAGES) }),
     }

@@ -1,6 +1,7 @@
 /** The actions that all kinds of resources share. A resource is a path such as `queues/orders`. */
 
 import { address, inDomain, pageLink } from "../address.js";
+import { withQuery } from "../api.js";
 import { counted } from "../format.js";
 import { fill, html } from "../html.js";
 import { isAdministrator, may } from "../session.js";
@@ -44,7 +45,7 @@ export function changesOf(fields, values, present) {
 }
 
 /**
- * Returns the action that creates a resource. A `PUT` would also change one, so the preview looks for the name.
+ * Returns the action that creates a resource. The preview looks for the name, to say early that it is taken.
  *
  * @param {string} label
  * @param {string} list the path of the list, such as `queues`
@@ -64,6 +65,7 @@ export function createResource(label, list, fields, defaults = {}) {
     fields: [{ name: "name", label: T.name, required: true }, ...fields],
     firstFields: 3,
     values: defaults,
+    seen: null,
     preview: (values) => ({ method: "GET", path: inDomain(list, { prefix: values.name, limit: 1 }) }),
     useless: exists,
     describe: (values, found) =>
@@ -90,6 +92,7 @@ export function editResource(resource, present, fields, condition = {}) {
     title: fill(T.editIt, { resource }),
     fields: fields.map((field) => ({ ...field, choices: field.choices?.filter(([value]) => value) })),
     values: present,
+    seen: present,
     useless: (values) => count(values) === 0,
     describe: (values) => fill(T.changesSettings, { count: counted(count(values), T.settingNoun) }),
     button: () => T.save,
@@ -120,20 +123,27 @@ export function pauseOrResume(resource, paused, effects) {
  *
  * @param {string} resource
  * @param {string} capability the one that deletes an empty resource
+ * @param {Item} present
  * @param {string | false} content what the resource holds, in words
  * @returns {Action | false}
  */
-export function deleteResource(resource, capability, content) {
+export function deleteResource(resource, capability, present, content) {
   const [list, name] = resource.split("/");
+  const newest = present.lastSequence ?? present.lastPosition ?? present.lastRevision;
+  /** @param {Item} values */
+  const all = ({ alsoNew }) => (content && alsoNew ? fill(T.andNewer, { content }) : content || "");
   return (
     may(content ? "admin" : capability, resource) && {
       label: T.delete,
       title: fill(T.deleteIt, { resource }),
       danger: true,
       confirmName: content ? name : undefined,
-      describe: () => (content ? fill(T.deletesWith, { name, content }) : fill(T.deletesEmpty, { name })),
-      button: () => (content ? fill(T.deleteWith, { content }) : T.delete),
-      call: () => callOf("DELETE", content ? `${resource}?force=true` : resource),
+      fields: content ? [{ name: "alsoNew", label: T.alsoNew, type: "flag" }] : undefined,
+      seen: present,
+      describe: (values) => fill(content ? T.deletesWith : T.deletesEmpty, { name, content: all(values) }),
+      button: (values) => (content ? fill(T.deleteWith, { content: all(values) }) : T.delete),
+      call: ({ alsoNew }) =>
+        callOf("DELETE", content ? withQuery(resource, { force: true, through: alsoNew ? null : newest }) : resource),
       next: () => pageLink(list),
     }
   );

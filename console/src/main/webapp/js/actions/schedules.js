@@ -1,6 +1,7 @@
 /** The actions for schedules. */
 
 import { pageLink } from "../address.js";
+import { ifUnchanged } from "../api.js";
 import { Time } from "../components/time.js";
 import { counted, secondsAgo, sumOf } from "../format.js";
 import { fill, html } from "../html.js";
@@ -8,7 +9,7 @@ import { may, maySome } from "../session.js";
 import { T } from "../text.js";
 import { runsAsYou } from "./forwards.js";
 import { SCHEDULE_FIELDS } from "./kinds.js";
-import { callOf, changesOf, editResource, ifRevision, pauseOrResume } from "./resources.js";
+import { callOf, changesOf, editResource, pauseOrResume } from "./resources.js";
 /** @import { Action, Call, Field, Item } from "../types.js" */
 
 const OCCURRENCES = T.occurrenceNoun;
@@ -54,10 +55,7 @@ export function createSchedule() {
   const put = (values, query) => {
     const plan = JSON.stringify(changesOf(PLAN, values, {})).slice(1, -1);
     const body = `{${plan}${plan && ","}"send":${values.send}}`;
-    return {
-      ...callOf("PUT", `schedules/${encodeURIComponent(values.name)}${query}`, body),
-      headers: { "If-None-Match": "*" },
-    };
+    return ifUnchanged(callOf("PUT", `schedules/${encodeURIComponent(values.name)}${query}`, body), null);
   };
   return (
     maySome("schedule:manage", "schedules/") && {
@@ -154,7 +152,7 @@ export function changeSchedule(schedule) {
   const fields = [...PLAN, ...SCHEDULE_FIELDS];
   /** @type {(values: Item, query: string) => Call} */
   const put = (values, query) =>
-    ifRevision(callOf("PUT", resource + query, changesOf(fields, values, schedule)), schedule.revision);
+    ifUnchanged(callOf("PUT", resource + query, changesOf(fields, values, schedule)), schedule);
   return [
     may(target.capability, target.resource) && {
       ...editResource(resource, schedule, fields),
@@ -169,6 +167,7 @@ export function changeSchedule(schedule) {
       title: fill(T.deleteIt, { resource }),
       danger: true,
       confirmName: schedule.schedule,
+      seen: schedule,
       describe: () => T.deleteScheduleMeans,
       call: () => callOf("DELETE", resource),
       next: () => pageLink("schedules"),

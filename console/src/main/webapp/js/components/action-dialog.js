@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { go } from "../address.js";
-import { Problem, send } from "../api.js";
+import { ifUnchanged, Problem, send } from "../api.js";
 import { refreshAll } from "../data.js";
 import { fill, html } from "../html.js";
 import { Signal } from "../signal.js";
@@ -17,6 +17,7 @@ import { UserText } from "./user-text.js";
 
 const PREVIEW_DELAY_MILLIS = 150;
 const DONE_MILLIS = 6_000;
+const REFRESH_WAIT_MILLIS = 1_000;
 
 /** The last action that has succeeded and closed its dialog. */
 const lastDone = new Signal(/** @type {Action | undefined} */ (undefined));
@@ -60,6 +61,8 @@ function ActionDialog({ action }) {
   const asksFirst = !numbers && !refusal && action.previewOnClick;
   const ready = complete && numbers && typedName === action.confirmName && !action.useless?.(values, numbers);
   const problem = (submitted === values && run.problem) || preview.problem;
+  /** @param {Item} counts */
+  const callFor = (counts) => ifUnchanged(action.call(values, counts), action.seen);
 
   /** @param {Event} event */
   async function submit(event) {
@@ -67,13 +70,15 @@ function ActionDialog({ action }) {
     if (asksFirst) return preview.load();
     if (!ready || run.busy) return;
     setSubmitted(values);
-    const answers = await run.start(action.call(values, numbers));
+    const answers = await run.start(callFor(numbers));
+    const refreshed = answers && action.next ? undefined : refreshAll();
     if (answers && !action.result) {
+      // Otherwise the next dialog could have the settings from before this action, and would be refused.
+      await Promise.race([refreshed, new Promise((resolve) => setTimeout(resolve, REFRESH_WAIT_MILLIS))]);
       dialog.current?.close();
       lastDone.set(action);
     }
     if (answers && action.next) go(action.next(values, answers[0]));
-    else refreshAll();
   }
 
   /** @param {Field[]} shown */
@@ -141,7 +146,7 @@ function ActionDialog({ action }) {
           numbers &&
           html`<details>
             <summary>${T.showCurlCommand}</summary>
-            <${Curl} calls=${[action.call(values, numbers)]} />
+            <${Curl} calls=${[callFor(numbers)]} />
           </details>`
         }
         <div class="buttons">

@@ -31,7 +31,7 @@ export function CollectionPage({ name }) {
   const actions = state.data && [
     editResource(resource, state.data, COLLECTION_FIELDS),
     protect(resource, state.data),
-    deleteResource(resource, "record:manage", records > 0 && counted(records, T.recordNoun)),
+    deleteResource(resource, "record:manage", state.data, records > 0 && counted(records, T.recordNoun)),
   ];
   return html`
     <${Page} title=${name} above=${[[T.collections, "collections"]]} actions=${actions}>

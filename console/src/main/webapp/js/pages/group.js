@@ -139,6 +139,7 @@ function actionsOf(resource, group, push) {
       title: fill(T.deleteIt, { resource }),
       danger: true,
       confirmName: group.group,
+      seen: group,
       describe: () => fill(T.deletesWith, { name: group.group, content }),
       call: () => callOf("DELETE", resource),
       next: () => pageLink(`topics/${group.topic}`),

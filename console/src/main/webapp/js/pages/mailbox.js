@@ -111,7 +111,7 @@ function actionsOf(resource, mailbox) {
     submitEnvelope(resource),
     editResource(resource, mailbox, MAILBOX_FIELDS),
     shortenRetention(mailbox),
-    deleteResource(resource, "mailbox:manage", envelopes > 0 && counted(envelopes, ENVELOPES)),
+    deleteResource(resource, "mailbox:manage", mailbox, envelopes > 0 && counted(envelopes, ENVELOPES)),
   ];
 }
 

@@ -103,7 +103,12 @@ function actionsOf(queue, push) {
     push === null && setPush(resource),
     may("queue:manage", resource) && protect(resource, queue),
     purgeQueue(queue),
-    deleteResource(resource, "queue:manage", queue.storedMessages > 0 && counted(queue.storedMessages, MESSAGES)),
+    deleteResource(
+      resource,
+      "queue:manage",
+      queue,
+      queue.storedMessages > 0 && counted(queue.storedMessages, MESSAGES),
+    ),
   ];
 }
 

@@ -97,7 +97,7 @@ function actionsOf(resource, topic) {
     manages && editResource(resource, topic, TOPIC_FIELDS),
     manages && protect(resource, topic),
     purgeTopic(topic),
-    deleteResource(resource, "topic:manage", events + topic.groups > 0 && content),
+    deleteResource(resource, "topic:manage", topic, events + topic.groups > 0 && content),
   ];
 }
 

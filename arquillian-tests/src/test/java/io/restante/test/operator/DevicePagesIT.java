@@ -83,14 +83,12 @@ class DevicePagesIT extends BrowserCase {
     TestPrincipal operator = domain.principal(domain.grant("device:enrol", "mailboxes/d-*"));
 
     tab.signIn(operator.token(), at("devices"))
+        .expecting("409")
         .begin(tab.head(), "Enrol device")
         .fill("Name", "d-1")
-        .says("If the device exists")
         .press("Enrol device")
-        .says("is enrolled")
+        .says("The device exists already.")
         .inspect("device-repeat");
-
-    assertThat(tab.dialog().locator(".notice")).containsText("token");
     assertThat(tab.dialog().locator(".secret")).hasCount(0);
     tab.confirm("Close");
     Tab.field(tab.main(), "Name").fill("d-1");
