@@ -134,7 +134,7 @@ class IdleClientsIT {
       proxies.replace(host + ":8080", "127.0.0.1:" + node.httpPort);
       proxies.replace(host + ":5671", "127.0.0.1:" + node.amqpTlsPort);
     }
-    proxies.replace("port 8080", "port " + node.httpPort);
+    proxies.replace("port 8443", "port " + node.httpsPort);
     proxies.replace("bind :5671", "bind 127.0.0.1:" + balancedAmqpPort);
     List<Integer> ports = List.of(node.httpPort, node.httpPort);
     Balancer balancer =

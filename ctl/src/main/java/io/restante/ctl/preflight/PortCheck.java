@@ -21,7 +21,9 @@ public final class PortCheck {
   /** Holds all ports at once, so that two variables with the same port fail too. */
   public void run() {
     String address = variables.get("RESTANTE_BIND_ADDRESS", LOOPBACK);
-    String plainAddress = variables.get("RESTANTE_HTTP_ADDRESS", address);
+    String plainAddress =
+        variables.get(
+            "RESTANTE_HTTP_ADDRESS", variables.has("RESTANTE_TLS_KEYSTORE") ? LOOPBACK : address);
     try (ServerSocket http = new ServerSocket();
         ServerSocket https = new ServerSocket();
         ServerSocket management = new ServerSocket();

@@ -39,13 +39,7 @@ public class AmqpListener implements ServletContextListener {
     started = true;
     try {
       if (config.port() > 0) {
-        // Plain AMQP is as open to readers of the network as plain HTTP, so it has the same
-        // address.
-        listen(
-            PORT,
-            config.port(),
-            System.getProperty("jboss.bind.address.http", serverAddress()),
-            null);
+        listen(PORT, config.port(), plainAddress(), null);
       }
       if (config.tlsPort() > 0) {
         listen(TLS_PORT, config.tlsPort(), serverAddress(), certificate());
@@ -103,6 +97,13 @@ public class AmqpListener implements ServletContextListener {
               + " is set",
           failure);
     }
+  }
+
+  /** Plain AMQP is as open to readers of the network as plain HTTP, so it has the same address. */
+  private String plainAddress() {
+    return System.getProperty(
+        "jboss.bind.address.http",
+        settings.text(KEY_STORE).isPresent() ? "127.0.0.1" : serverAddress());
   }
 
   private static String serverAddress() {

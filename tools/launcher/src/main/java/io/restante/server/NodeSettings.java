@@ -60,7 +60,9 @@ final class NodeSettings {
           Path.of(variables.get(TlsKeyStore.FILE)), variables.get(TlsKeyStore.PASSWORD));
     }
     String address = value("RESTANTE_BIND_ADDRESS", LOOPBACK);
-    http = listener(value("RESTANTE_HTTP_ADDRESS", address), "RESTANTE_HTTP_PORT", "8080");
+    // Each request has a token, so a certificate closes the port without TLS to other machines.
+    String plainAddress = isSet(TlsKeyStore.FILE) ? LOOPBACK : address;
+    http = listener(value("RESTANTE_HTTP_ADDRESS", plainAddress), "RESTANTE_HTTP_PORT", "8080");
     https = listener(address, "RESTANTE_HTTPS_PORT", "8443");
     management =
         listener(

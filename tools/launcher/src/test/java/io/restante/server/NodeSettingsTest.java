@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +39,31 @@ class NodeSettingsTest {
     assertThat(settings().listeners())
         .map(Listener::authority)
         .containsExactly("[::1]:8081", "[::1]:8444", "127.0.0.1:9991");
+  }
+
+  @Test
+  void withACertificatePlainHttpIsOnLoopbackUnlessItHasAnAddress(@TempDir Path directory)
+      throws Exception {
+    variables.put("RESTANTE_BIND_ADDRESS", "0.0.0.0");
+    variables.put("RESTANTE_TLS_KEYSTORE", keyStore(directory, "secret").toString());
+    variables.put("RESTANTE_TLS_PASSWORD", "secret");
+
+    assertThat(settings().serverArguments())
+        .contains("-Djboss.bind.address=0.0.0.0", "-Djboss.bind.address.http=127.0.0.1");
+
+    variables.put("RESTANTE_HTTP_ADDRESS", "0.0.0.0");
+    assertThat(settings().serverArguments()).contains("-Djboss.bind.address.http=0.0.0.0");
+  }
+
+  private static Path keyStore(Path directory, String password) throws Exception {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setKeyEntry("key", new SecretKeySpec(new byte[16], "AES"), password.toCharArray(), null);
+    Path file = directory.resolve("server.p12");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      store.store(out, password.toCharArray());
+    }
+    return file;
   }
 
   @Test
