@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
@@ -90,7 +91,7 @@ class GaleraQuorumIT {
   }
 
   @Test
-  void writeThatIsStoredAfterALossOfTheQuorumIsNotReportedAsUndone() {
+  void writeThatIsStoredAfterALossOfTheQuorumIsNotReportedAsUndone() throws Exception {
     TestDomain domain = TestDomain.newDomain(own.admin(0));
     String base = "/domains/" + domain.domain();
     String principal = domain.principalWith("queue:enqueue").id();
@@ -106,8 +107,13 @@ class GaleraQuorumIT {
       assertThat(application.post(send + "before", null).text("code")).isEqualTo("STORED");
       writes.put(base + "/queues/" + way + "/messages/m", () -> application.post(send + "m", null));
     }
+    String ofXa = base + "/queues/xa/messages/m";
+    Callable<Reply> sendBesideXa = writes.remove(ofXa);
 
     other.freeze(true);
+    // The outcome of this commit decides the XA side, so it waits until the quorum is back.
+    FutureTask<Reply> besideXa = new FutureTask<>(sendBesideXa);
+    new Thread(besideXa, "send beside XA").start();
     List<Reply> answers;
     try {
       answers = Together.call(List.copyOf(writes.values()));
@@ -121,7 +127,7 @@ class GaleraQuorumIT {
     Iterator<Reply> answer = answers.iterator();
     for (String path : writes.keySet()) {
       String code = answer.next().text("code");
-      int status = patiently().until(() -> domain.admin().get(path).status(), each -> each != 503);
+      int status = statusOf(domain, path);
       System.out.printf("%s was answered with %s, and is read with %d%n", path, code, status);
       if (status == 200) {
         ofStored.put(path, code);
@@ -130,8 +136,14 @@ class GaleraQuorumIT {
     assertThat(ofStored).isNotEmpty();
     assertThat(ofStored.values())
         .as("%s", ofStored)
-        .isSubsetOf(
-            "UNKNOWN_OUTCOME", "HeuristicMixedException", "RollbackException with XAER_RMFAIL");
+        .isSubsetOf("UNKNOWN_OUTCOME", "HeuristicMixedException");
+    String outcome = besideXa.get().text("code");
+    assertThat(outcome).doesNotContain("Heuristic", "UNKNOWN", "XAER_RMFAIL");
+    assertThat(statusOf(domain, ofXa)).as(outcome).isEqualTo(outcome.equals("STORED") ? 200 : 404);
+  }
+
+  private static int statusOf(TestDomain domain, String path) {
+    return patiently().until(() -> domain.admin().get(path).status(), each -> each != 503);
   }
 
   @Test
