@@ -255,6 +255,6 @@ public final class Json {
 
   /** Returns the tree of an answer that this node has written. */
   public static JsonNode tree(byte[] json) throws IOException {
-    return MAPPER.readTree(json);
+    return MAPPER.readTree(new String(json, StandardCharsets.UTF_8));
   }
 }
