@@ -51,8 +51,8 @@ class Format1UpgradeIT {
   /** Several batches for each table of the fixture that is converted and has many rows. */
   private static final int BATCH_ROWS = 16;
 
-  /** The columns that get random values. */
-  private static final Set<String> VARYING = Set.of("stamp", "target");
+  /** The columns that get random values, or the time of the upgrade. */
+  private static final Set<String> VARYING = Set.of("stamp", "target", "enabled_at");
 
   /** Hundreds of attempts would fill the log of the build. */
   private static final List<Logger> QUIET =
