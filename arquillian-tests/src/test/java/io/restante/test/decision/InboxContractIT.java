@@ -272,12 +272,9 @@ class InboxContractIT {
   }
 
   @Test
-  void releasedWayBesideAnXaDatasourceWorksAndNamesTheNewWay() throws IOException {
+  void inboxBesideAnXaDatasourceNeedsNoChoice() {
     assertThat(run("begin;claim #;complete #;row MariaDbXa #;commit;find #"))
         .isEqualTo(CLAIMED + " completed");
-
-    assertThat(Files.readString(shop.own.node(0).serverLog()))
-        .containsPattern("inbox beside \\S+/MariaDbXa.*Inbox.commitWith");
   }
 
   /** Returns the steps up to the commit. The datasource may be followed by seconds to wait. */
