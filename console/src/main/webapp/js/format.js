@@ -54,6 +54,16 @@ export function durationText(seconds) {
 }
 
 /**
+ * Returns a duration in the largest unit that keeps its value, as a setting needs it.
+ *
+ * @param {number} millis
+ */
+export function exactDurationText(millis) {
+  const unit = UNITS.find(([from, length]) => millis >= from * 1_000 && millis % (length * 1_000) === 0);
+  return unit ? `${numberText(millis / 1_000 / unit[1])} ${unit[2]}` : `${numberText(millis)} ${T.millisUnit}`;
+}
+
+/**
  * Returns a local time without the parts that it has in common with now. Within an hour from now, it has seconds.
  *
  * @param {Date} time

@@ -661,6 +661,7 @@ export const T = {
   // format.js
   daysUnit: "days",
   hoursUnit: "h",
+  millisUnit: "ms",
   minutesUnit: "min",
   secondsUnit: "s",
 

@@ -1,5 +1,6 @@
-import { durationText, numberText, sizeText } from "../format.js";
+import { exactDurationText, numberText } from "../format.js";
 import { html } from "../html.js";
+import { exactSizeText } from "../numbers.js";
 import { T } from "../text.js";
 import { stateText } from "./badge.js";
 import { ProtectedParts } from "./content.js";
@@ -43,8 +44,8 @@ function settingText(name, value) {
   if (typeof value !== "number") return undefined;
   if (value === 0 && UNLIMITED_IF_0.includes(name)) return T.noLimit;
   if (value === 0 && name === "maxMoves") return numberText(1);
-  if (name.includes("Bytes")) return sizeText(value);
-  if (name.endsWith("Millis")) return value < 1_000 ? `${value} ms` : durationText(value / 1_000);
-  if (name.endsWith("Seconds")) return durationText(value);
+  if (name.includes("Bytes")) return exactSizeText(value);
+  if (name.endsWith("Millis")) return exactDurationText(value);
+  if (name.endsWith("Seconds")) return exactDurationText(value * 1_000);
   return Number.isInteger(value) ? numberText(value) : String(value);
 }

@@ -5,7 +5,7 @@ import { State, stateText } from "../components/badge.js";
 import { Link } from "../components/links.js";
 import { ResourceList } from "../components/resource-list.js";
 import { numberColumn } from "../components/table.js";
-import { durationText, NONE, sizeText } from "../format.js";
+import { exactDurationText, NONE, sizeText } from "../format.js";
 import { html } from "../html.js";
 import { isAdministrator, maySome } from "../session.js";
 import { T } from "../text.js";
@@ -19,7 +19,7 @@ const COLUMNS = [
   {
     label: T.retention,
     cell: (mailbox) =>
-      mailbox.defaultTtlSeconds ? durationText(mailbox.defaultTtlSeconds) : stateText(mailbox.retention),
+      mailbox.defaultTtlSeconds ? exactDurationText(mailbox.defaultTtlSeconds * 1_000) : stateText(mailbox.retention),
   },
   {
     label: T.webhook,

@@ -11,7 +11,7 @@ import { Panel } from "../components/panel.js";
 import { Refusal } from "../components/refusal.js";
 import { Time } from "../components/time.js";
 import { useData } from "../data.js";
-import { durationText } from "../format.js";
+import { exactDurationText } from "../format.js";
 import { html } from "../html.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
@@ -67,7 +67,7 @@ function Details({ webhook }) {
     <${Panel} title=${T.gateway} note=${html`<span class="id">${url.replace(/\?.*/, "?…")}</span>`}>
       <${Facts}
         of=${[
-          [T.webhookDelay, delaySeconds ? durationText(delaySeconds) : T.noWebhookDelay],
+          [T.webhookDelay, delaySeconds ? exactDurationText(delaySeconds * 1_000) : T.noWebhookDelay],
           [T.wakeWhenNearlyFull, wakeWhenNearlyFull ? T.yes : T.no],
           [T.registered, html`<${Time} of=${createdAt} />`],
           [T.lastAcceptedCall, succeededAt ? html`<${Time} of=${succeededAt} />` : T.noneYet],
