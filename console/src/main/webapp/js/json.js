@@ -25,6 +25,15 @@ export function fieldText(json, field) {
   return "";
 }
 
+/**
+ * Returns JSON with one line for each of its members.
+ *
+ * @param {string} json
+ */
+export function wholeText(json) {
+  return indented(json.match(TOKEN) ?? []);
+}
+
 /** @param {string[]} tokens */
 function indented(tokens) {
   let depth = 0;

@@ -1,36 +1,54 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { Problem, sendForText } from "../api.js";
 import { fill, html, rich } from "../html.js";
-import { fieldText } from "../json.js";
+import { fieldText, wholeText } from "../json.js";
 import { T } from "../text.js";
+import { Actions } from "./actions.js";
 import { ProblemNotice } from "./loaded.js";
 import { Notice } from "./notice.js";
 import { Table, textColumn } from "./table.js";
 import { UserText } from "./user-text.js";
-/** @import { Item } from "../types.js" */
+/** @import { Action, Item } from "../types.js" */
 
 /**
- * Content of a user, which is loaded only after a click.
+ * Content of a user, which is loaded only after a click. While it is shown, it follows its revision.
  *
- * @param {{path: string, field: string, hint?: string}} props the field of the answer has the content
+ * @param {{path: string, field?: string, revision?: number, hint?: string, actions?: (json?: string) => Action[]}} props
+ *     the field of the answer has the content. Without a field, the whole answer is the content
  */
-export function Content({ path, field, hint }) {
-  const [state, setState] = useState(/** @type {{text?: string, problem?: Problem}} */ ({}));
-  function toggle() {
-    if (state.text) return setState({});
+export function Content({ path, field, revision, hint, actions }) {
+  const [open, setOpen] = useState(false);
+  const [last, setLast] = useState(/** @type {{of?: string, text?: string, problem?: Problem}} */ ({}));
+  const of = `${revision} ${path}`;
+  useEffect(() => {
+    if (!open) return;
+    let wanted = true;
     sendForText({ method: "GET", path }).then(
-      (text) => setState({ text }),
-      (failure) => setState({ problem: Problem.of(failure) }),
+      (text) => wanted && setLast({ of, text }),
+      (failure) => {
+        if (!wanted) return;
+        setLast({ of, problem: Problem.of(failure) });
+        setOpen(false);
+      },
     );
+    return () => {
+      wanted = false;
+    };
+  }, [open, of]);
+  function toggle() {
+    setLast({});
+    setOpen(!open);
   }
+  const { text, problem } = last.of === of ? last : { text: undefined, problem: undefined };
   return html`
     <div class="content">
       <div class="buttons">
-        <button aria-expanded=${Boolean(state.text)} onClick=${toggle}>${state.text ? T.hide : T.show}</button>
+        <button aria-expanded=${open} onClick=${toggle}>${open ? T.hide : T.show}</button>
+        ${actions && html`<${Actions} of=${actions(text)} />`}
         <span class="muted">${hint}</span>
       </div>
-      ${state.problem && html`<${ProblemNotice} problem=${state.problem} />`}
-      ${state.text && html`<${ContentOf} json=${state.text} field=${field} />`}
+      ${problem && html`<${ProblemNotice} problem=${problem} />`}
+      ${text && (field ? html`<${ContentOf} json=${text} field=${field} />` : html`<${Code} text=${wholeText(text)} />`)}
     </div>
   `;
 }
@@ -61,13 +79,13 @@ function ContentOf({ json, field }) {
       />`
     }
     ${type && html`<p class="muted"><${UserText} text=${isText ? type : fill(T.inBase64, { type })} /></p>`}
-    <pre
-      class="code"
-      tabindex="0"
-      role="group"
-      aria-label=${T.content}
-    ><${UserText} text=${type ? String(JSON.parse(content)) : content} /></pre>
+    <${Code} text=${type ? String(JSON.parse(content)) : content} />
   `;
+}
+
+/** @param {{text: string}} props */
+function Code({ text }) {
+  return html`<pre class="code" tabindex="0" role="group" aria-label=${T.content}><${UserText} text=${text} /></pre>`;
 }
 
 /** @param {{of: Item}} props the protected fields and headers */

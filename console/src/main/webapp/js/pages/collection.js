@@ -69,7 +69,7 @@ function Records({ resource }) {
     {
       label: T.value,
       style: "wide",
-      cell: (record) => html`<${Content} path=${inDomain(pathOf(record))} field="value" />`,
+      cell: (record) => html`<${Content} path=${inDomain(pathOf(record))} field="value" revision=${record.revision} />`,
     },
     actionColumn((record) => [
       may("record:write", resource) && {

@@ -55,7 +55,7 @@ export function SagaPage({ name }) {
               empty=${T.noSteps}
             />
           <//>
-          <${Panel} title=${T.data}><${Content} path=${path} field="data" /><//>
+          <${Panel} title=${T.data}><${Content} path=${path} field="data" revision=${saga.revision} /><//>
         `}
       <//>
     <//>
