@@ -1,4 +1,4 @@
-/** Users' JSON is never parsed. So its numbers keep their digits, and no object of it can become an element. */
+/** Users' JSON never becomes objects of the page. So its numbers keep their digits, and it is no element. */
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 const OPENS = ["{", "["];
@@ -32,6 +32,21 @@ export function fieldText(json, field) {
  */
 export function wholeText(json) {
   return indented(json.match(TOKEN) ?? []);
+}
+
+/**
+ * Returns why a text is not JSON, or undefined.
+ *
+ * @param {string} text
+ * @returns {string | undefined}
+ */
+export function syntaxErrorIn(text) {
+  try {
+    JSON.parse(text);
+    return undefined;
+  } catch (failure) {
+    return Object(failure).message;
+  }
 }
 
 /** @param {string[]} tokens */

@@ -5,6 +5,7 @@ import { ifUnchanged } from "../api.js";
 import { Time } from "../components/time.js";
 import { counted, secondsAgo, sumOf } from "../format.js";
 import { fill, html } from "../html.js";
+import { syntaxErrorIn, wholeText } from "../json.js";
 import { may, maySome } from "../session.js";
 import { T } from "../text.js";
 import { runsAsYou } from "./forwards.js";
@@ -14,12 +15,15 @@ import { callOf, changesOf, editResource, pauseOrResume } from "./resources.js";
 
 const OCCURRENCES = T.occurrenceNoun;
 
-/** @type {Record<string, [string, string]>} the list of each kind of target, and the capability to send to it */
+/** @type {Record<string, [string, string, string]>} the list of each kind, and the capabilities to send and read */
 const TARGETS = {
-  queue: ["queues", "queue:enqueue"],
-  topic: ["topics", "topic:publish"],
-  mailbox: ["mailboxes", "mailbox:submit"],
+  queue: ["queues", "queue:enqueue", "queue:read"],
+  topic: ["topics", "topic:publish", "topic:read"],
+  mailbox: ["mailboxes", "mailbox:submit", "mailbox:receive"],
 };
+
+/** @type {Field} */
+const ITEM = { name: "send", label: T.itemToSend, type: "lines", required: true, hint: T.itemHint };
 
 /** @type {Field[]} */
 const PLAN = [
@@ -29,19 +33,20 @@ const PLAN = [
 ];
 
 /**
- * Returns the resource to which a schedule sends, and the capability that this needs.
+ * Returns the resource to which a schedule sends, the capability that this needs, and the one to read the item.
  *
  * @param {Item} schedule
  */
 export function targetOf({ send: item }) {
   const kind = Object.keys(TARGETS).find((each) => each in item) ?? "queue";
-  return { resource: `${TARGETS[kind][0]}/${item[kind]}`, capability: TARGETS[kind][1] };
+  const [list, capability, toRead] = TARGETS[kind];
+  return { resource: `${list}/${item[kind]}`, capability, toRead };
 }
 
 /** @param {Item} schedule the answer to a dry run */
 function describePlan(schedule) {
   return html`
-    <p>${T.nextOccurrences}</p>
+    <p>${schedule.state === "PAUSED" ? T.occurrencesIfResumed : T.nextOccurrences}</p>
     <ul>
       ${schedule.next.map((/** @type {Item} */ each) => html`<li><${Time} of=${each.dueAt} /></li>`)}
     </ul>
@@ -62,12 +67,7 @@ export function createSchedule() {
       label: T.createSchedule,
       title: T.createSchedule,
       primary: true,
-      fields: [
-        { name: "name", label: T.name, required: true },
-        PLAN[0],
-        { name: "send", label: T.itemToSend, type: "lines", required: true, hint: T.itemHint },
-        ...PLAN.slice(1),
-      ],
+      fields: [{ name: "name", label: T.name, required: true }, PLAN[0], ITEM, ...PLAN.slice(1)],
       firstFields: 3,
       values: { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone },
       previewOnClick: true,
@@ -77,6 +77,35 @@ export function createSchedule() {
       next: (values) => pageLink(`schedules/${values.name}`),
     }
   );
+}
+
+/**
+ * Returns the action that replaces the item of a schedule.
+ *
+ * @param {Item} schedule
+ * @param {string} [json] the present item, if the page shows it
+ * @returns {Action}
+ */
+export function replaceItem(schedule, json) {
+  const resource = `schedules/${schedule.schedule}`;
+  const present = json && wholeText(json);
+  return {
+    label: json ? T.editItem : T.replaceItem,
+    title: fill(T.replaceItemOf, { resource }),
+    fields: [ITEM],
+    values: { send: present },
+    seen: schedule,
+    refusal: ({ send }) => {
+      const cause = syntaxErrorIn(send);
+      return cause && fill(T.itemIsNotJson, { cause });
+    },
+    useless: ({ send }) => send === present,
+    describe: () =>
+      html`<p>${T.replaceItemMeans}</p>
+        ${runsAsYou()}`,
+    button: () => T.save,
+    call: ({ send }) => callOf("PUT", resource, `{"send":${send}}`),
+  };
 }
 
 /**

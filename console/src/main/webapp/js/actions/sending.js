@@ -4,6 +4,7 @@ import { pageLink } from "../address.js";
 import { messagePath } from "../components/links.js";
 import { randomText } from "../format.js";
 import { fill, html } from "../html.js";
+import { syntaxErrorIn } from "../json.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
 import { headersOf, wrongHeaderIn } from "./headers.js";
@@ -129,12 +130,8 @@ function sending(resource, settings, route, effect) {
 
 /** @param {string} text */
 function wrongJson(text) {
-  try {
-    JSON.parse(text);
-    return false;
-  } catch (failure) {
-    return fill(T.payloadIsNotJson, { cause: Object(failure).message });
-  }
+  const cause = syntaxErrorIn(text);
+  return cause && fill(T.payloadIsNotJson, { cause });
 }
 
 function newId() {

@@ -42,7 +42,8 @@ export function Input({ field, value, onChange }) {
   } else if (field.type === "flag") {
     control = html`<input ...${common} type="checkbox" checked=${Boolean(value)} onChange=${() => onChange(!value)} />`;
   } else if (field.type === "lines") {
-    control = html`<textarea ...${common} rows="3" spellcheck=${false} value=${text} onInput=${onInput}></textarea>`;
+    const rows = Math.min(Math.max(3, text.split("\n").length), 12);
+    control = html`<textarea ...${common} rows=${rows} spellcheck=${false} value=${text} onInput=${onInput}></textarea>`;
   } else {
     // An input of the type number drops the characters that it does not expect, so 1,5 would be 15.
     control = html`

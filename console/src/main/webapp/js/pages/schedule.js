@@ -1,8 +1,10 @@
 import { SCHEDULE_FIELDS } from "../actions/kinds.js";
-import { changeSchedule, scheduleActions, targetOf } from "../actions/schedules.js";
+import { changeSchedule, replaceItem, scheduleActions, targetOf } from "../actions/schedules.js";
 import { inDomain } from "../address.js";
+import { Actions } from "../components/actions.js";
 import { ResourceAudit } from "../components/audit-table.js";
 import { State, stateText } from "../components/badge.js";
+import { Content } from "../components/content.js";
 import { Facts } from "../components/facts.js";
 import { Link, messagePath, Who } from "../components/links.js";
 import { Loaded } from "../components/loaded.js";
@@ -58,13 +60,15 @@ export function SchedulePage({ name }) {
                 [T.until, schedule.until && html`<${Time} of=${schedule.until} />`],
                 [
                   T.next,
-                  schedule.next
-                    .slice(0, 3)
-                    .map((/** @type {Item} */ each) => html`<div><${Time} of=${each.dueAt} /></div>`),
+                  !["PAUSED", "ENDED"].includes(schedule.state) &&
+                    schedule.next
+                      .slice(0, 3)
+                      .map((/** @type {Item} */ each) => html`<div><${Time} of=${each.dueAt} /></div>`),
                 ],
               ]}
             />
           <//>
+          <${Panel} title=${T.item}><${ItemToSend} schedule=${schedule} /><//>
           <${Occurrences} resource=${resource} queue=${schedule.send.queue} />
           <${Settings} of=${schedule} fields=${SCHEDULE_FIELDS} />
           <${ResourceAudit} resource=${resource} />
@@ -72,6 +76,23 @@ export function SchedulePage({ name }) {
       <//>
     <//>
   `;
+}
+
+/** @param {{schedule: Item}} props */
+function ItemToSend({ schedule }) {
+  const { resource, toRead } = targetOf(schedule);
+  if (!may(toRead, resource)) {
+    return html`<div class="buttons">
+      <${Actions} of=${[replaceItem(schedule)]} />
+      <span class="muted">${fill(T.itemNeedsGrant, { capability: toRead, resource })}</span>
+    </div>`;
+  }
+  return html`<${Content}
+    path=${inDomain(`schedules/${encodeURIComponent(schedule.schedule)}/item`)}
+    revision=${schedule.revision}
+    hint=${T.payloadIsAudited}
+    actions=${(/** @type {string | undefined} */ json) => [replaceItem(schedule, json)]}
+  />`;
 }
 
 /** @param {{resource: string, queue?: string}} props */

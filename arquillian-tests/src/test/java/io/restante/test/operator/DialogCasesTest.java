@@ -26,7 +26,8 @@ class DialogCasesTest {
   private static final Map<String, String> WITHOUT_A_CASE =
       Map.of(
           "Another dialog of its function has a case, and the same precondition.",
-          "forwards.forwardActions forwards.forwardActions pushes.pushActions schedules.changeSchedule",
+          "forwards.forwardActions forwards.forwardActions pushes.pushActions schedules.changeSchedule"
+              + " schedules.replaceItem",
           "The request has a revision, a generation or a position as its own precondition.",
           "collection.Records mailboxes.discardSender mailboxes.shortenRetention"
               + " principals.editGrants principals.removeGrant queues.messageActions"
