@@ -259,6 +259,20 @@ export const T = {
   shortenRetention: "Shorten retention",
   ttlHint: "Counted from when each envelope was accepted",
 
+  // actions/new-group.js
+  eventKeys: "Event keys",
+  eventTypes: "Event types",
+  oneStart: "Choose only one start: the end, a position or a time.",
+  orAfterThePosition: "Or after the position",
+  orAtTheTime: "Or at the time",
+  patternsHint: "One in each line, such as order.*. Empty for all",
+  selectorHint: "Such as region = 'eu'",
+  start: "Start",
+  startsAfter: "The group begins after the position {position}.",
+  startsAtBeginning: "The group begins with the first event that the topic has.",
+  startsAtEnd: "The group begins with the next event that is published.",
+  startsAtTime: "The group begins with the first event that was published at {time} or later.",
+
   // actions/principals.js
   copyToken: "Copy the token now. No page shows it again.",
   createPrincipal: "Create principal",

@@ -1,6 +1,7 @@
-import { GROUP_FIELDS, TOPIC_FIELDS } from "../actions/kinds.js";
+import { TOPIC_FIELDS } from "../actions/kinds.js";
+import { createGroup } from "../actions/new-group.js";
 import { protect } from "../actions/protection.js";
-import { createResource, deleteResource, editResource, pauseOrResume } from "../actions/resources.js";
+import { deleteResource, editResource, pauseOrResume } from "../actions/resources.js";
 import { publishEvent } from "../actions/sending.js";
 import { EVENTS, groupActions, purgeTopic } from "../actions/topics.js";
 import { inDomain } from "../address.js";
@@ -119,9 +120,8 @@ function Groups({ resource }) {
     },
     actionColumn(groupActions),
   ];
-  const create = { ...createResource(T.createGroup, `${resource}/groups`, GROUP_FIELDS), primary: false };
   return html`
-    <${Panel} title=${T.consumerGroups} tools=${html`<${Actions} of=${[create]} />`}>
+    <${Panel} title=${T.consumerGroups} tools=${html`<${Actions} of=${[createGroup(resource)]} />`}>
       <${PagedTable}
         label=${T.consumerGroups}
         path=${inDomain(`${resource}/groups`)}

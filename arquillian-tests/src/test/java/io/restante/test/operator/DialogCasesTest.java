@@ -27,7 +27,7 @@ class DialogCasesTest {
       Map.of(
           "Another dialog of its function has a case, and the same precondition.",
           "forwards.forwardActions forwards.forwardActions pushes.pushActions schedules.changeSchedule"
-              + " schedules.replaceItem",
+              + " schedules.replaceItem new-group.createGroup",
           "The request has a revision, a generation or a position as its own precondition.",
           "collection.Records mailboxes.discardSender mailboxes.shortenRetention"
               + " principals.editGrants principals.removeGrant queues.messageActions"
