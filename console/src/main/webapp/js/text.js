@@ -442,6 +442,11 @@ export const T = {
   submitEnvelope: "Submit envelope",
   submitMeans: "The receiver gets this text as a real envelope, with you as its sender.",
   submitTo: "Submit an envelope to {resource}",
+  duplicateEnvelope: "Nothing was submitted. This is a duplicate of the envelope of {time}. Use another message id.",
+  duplicateEvent:
+    "Nothing was published. This is a duplicate of the event of {time}, at position {position}. Use another event id.",
+  duplicateMessage:
+    "Nothing was sent. This is a duplicate of the message of {time}, whose state is {state}. Use another message id.",
   eventId: "Event id",
   format: "Format",
   headersHint: "One in each line, such as region: eu",
@@ -861,6 +866,8 @@ export const T = {
   onThisPage: "All on this page:",
   purgeCount: "Purge {count}",
   purgeInboxMeans: "The inbox forgets the failures. A later delivery counts as a new message.",
+  purgedFewer: "Purged {done} of {count}. The rest was retried or removed since you looked.",
+  retriedFewer: "Retried {done} of {count}. The rest was retried or removed since you looked.",
   retryCount: "Retry {count}",
   retryInboxMeans:
     "The inbox accepts the next delivery again. It has no bodies, so the sender or the broker must deliver once more.",

@@ -30,6 +30,7 @@
  * @property {string} [hint]
  * @property {number | string | null} [usual] the default of a setting. Null stands for no limit
  * @property {boolean} [required]
+ * @property {boolean} [verbatim] true if the text keeps its outer spaces and line breaks
  * @property {boolean} [removable] true if an empty text removes the setting
  * @property {(value: any, change: (value: any) => void) => View} [editor] replaces the usual input
  */
@@ -57,6 +58,8 @@
  * @property {(values: Item, preview: Item) => boolean} [useless] true if the action would change nothing
  * @property {(call: Call, answers: Item[]) => Call | undefined} [again] returns the next call of a bulk action
  * @property {(answers: Item[]) => View} [result] keeps the dialog open with this result
+ * @property {(answer: Item) => View} [instead] says what has happened, if the request has done less than the dialog has
+ *     described. The dialog then stays open
  * @property {(values: Item, answer: Item) => string} [next] returns the page to show afterwards
  * @property {string} [confirmName] the operator must type this name
  * @property {boolean} [danger]

@@ -1,9 +1,11 @@
 /** The actions that send a message, an event or an envelope, such as one for a test. */
 
 import { pageLink } from "../address.js";
+import { stateText } from "../components/badge.js";
 import { messagePath } from "../components/links.js";
-import { randomText } from "../format.js";
-import { fill, html } from "../html.js";
+import { Time } from "../components/time.js";
+import { numberText, randomText } from "../format.js";
+import { fill, html, rich } from "../html.js";
 import { syntaxErrorIn } from "../json.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
@@ -12,7 +14,7 @@ import { callOf } from "./resources.js";
 /** @import { Action, Field, Item } from "../types.js" */
 
 /** @type {Field} */
-const PAYLOAD = { name: "payload", label: T.payload, type: "lines", required: true };
+const PAYLOAD = { name: "payload", label: T.payload, type: "lines", required: true, verbatim: true };
 
 /** @type {Field} */
 const FORMAT = {
@@ -49,6 +51,8 @@ export function sendMessage(queue) {
         HEADERS,
       ],
       values: { messageId: newId() },
+      instead: ({ duplicate, enqueuedAt, state }) =>
+        duplicate && rich(T.duplicateMessage, { time: html`<${Time} of=${enqueuedAt} />`, state: stateText(state) }),
       next: may("queue:inspect", resource)
         ? (values) => pageLink(messagePath(queue.queue, values.messageId))
         : undefined,
@@ -76,6 +80,9 @@ export function publishEvent(topic) {
         HEADERS,
       ],
       values: { eventId: newId() },
+      instead: ({ duplicate, publishedAt, position }) =>
+        duplicate &&
+        rich(T.duplicateEvent, { time: html`<${Time} of=${publishedAt} />`, position: numberText(position) }),
     }
   );
 }
@@ -95,6 +102,8 @@ export function submitEnvelope(resource) {
       ],
       values: { messageId: newId() },
       describe: () => T.submitMeans,
+      instead: ({ duplicate, acceptedAt }) =>
+        duplicate && rich(T.duplicateEnvelope, { time: html`<${Time} of=${acceptedAt} />` }),
       call: ({ payload, messageId }) =>
         callOf("POST", `${resource}/envelopes`, {
           messageId,

@@ -61,6 +61,7 @@ function ActionDialog({ action }) {
   const asksFirst = !numbers && !refusal && action.previewOnClick;
   const ready = complete && numbers && typedName === action.confirmName && !action.useless?.(values, numbers);
   const problem = (submitted === values && run.problem) || preview.problem;
+  const instead = run.ended && action.instead?.(run.answers[0]);
   /** @param {Item} counts */
   const callFor = (counts) => ifUnchanged(action.call(values, counts), action.seen);
 
@@ -71,14 +72,15 @@ function ActionDialog({ action }) {
     if (!ready || run.busy) return;
     setSubmitted(values);
     const answers = await run.start(callFor(numbers));
-    const refreshed = answers && action.next ? undefined : refreshAll();
-    if (answers && !action.result) {
+    const isDone = answers && !action.instead?.(answers[0]);
+    const refreshed = isDone && action.next ? undefined : refreshAll();
+    if (isDone && !action.result) {
       // Otherwise the next dialog could have the settings from before this action, and would be refused.
       await Promise.race([refreshed, new Promise((resolve) => setTimeout(resolve, REFRESH_WAIT_MILLIS))]);
       dialog.current?.close();
       lastDone.set(action);
     }
-    if (answers && action.next) go(action.next(values, answers[0]));
+    if (isDone && action.next) go(action.next(values, answers[0]));
   }
 
   /** @param {Field[]} shown */
@@ -138,6 +140,7 @@ function ActionDialog({ action }) {
         }
         <div role="status">
           ${run.answers.length > 0 && action.result && html`<div class="effect">${action.result(run.answers)}</div>`}
+          ${instead && html`<${Notice}>${instead}<//>`}
         </div>
         ${problem && html`<${ProblemNotice} problem=${withLabel(problem, fields)} />`}
         ${

@@ -10,7 +10,7 @@ import { stateText } from "./badge.js";
 const NUMBERS = { number: T.wholeNumberRule, decimal: T.decimalRule, size: T.sizeRule };
 
 /**
- * A field with its label. Texts lose their outer spaces, and times are local.
+ * A field with its label. Texts lose their outer spaces unless they are verbatim, and times are local.
  *
  * @param {{field: Field, value: any, onChange: (value: any) => void}} props
  */
@@ -108,6 +108,7 @@ export function choicesOf(states) {
  * @param {string} text
  */
 function valueOf(field, text) {
+  if (field.verbatim) return text || undefined;
   if (text.trim() === "") return field.removable ? "" : undefined;
   if (field.type === "time") return new Date(text).toJSON() ?? undefined;
   return (field.type ?? "") in NUMBERS ? readNumber(field, text.trim()) : text.trim();

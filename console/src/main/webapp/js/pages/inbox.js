@@ -5,7 +5,7 @@ import { Actions } from "../components/actions.js";
 import { Page } from "../components/page.js";
 import { PagedTable } from "../components/paged-table.js";
 import { actionColumn, numberColumn, textColumn, timeColumn } from "../components/table.js";
-import { counted } from "../format.js";
+import { counted, numberText } from "../format.js";
 import { fill, html } from "../html.js";
 import { T } from "../text.js";
 /** @import { Action, Item } from "../types.js" */
@@ -56,6 +56,11 @@ export function InboxPage({ name }) {
 function actionsOf(path, messages) {
   const count = counted(messages.length, MESSAGES);
   const body = { ids: messages.map((message) => message.messageId) };
+  /** @type {(text: string) => Action["instead"]} */
+  const ifFewer =
+    (text) =>
+    ({ ids }) =>
+      ids.length < messages.length && fill(text, { done: numberText(ids.length), count });
   return [
     {
       label: T.retry,
@@ -63,6 +68,7 @@ function actionsOf(path, messages) {
       describe: () => T.retryInboxMeans,
       button: () => fill(T.retryCount, { count }),
       call: () => callOf("POST", `${path}/retry`, body),
+      instead: ifFewer(T.retriedFewer),
     },
     {
       label: T.purge,
@@ -71,6 +77,7 @@ function actionsOf(path, messages) {
       describe: () => T.purgeInboxMeans,
       button: () => fill(T.purgeCount, { count }),
       call: () => callOf("POST", `${path}/purge`, body),
+      instead: ifFewer(T.purgedFewer),
     },
   ];
 }
