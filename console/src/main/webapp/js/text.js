@@ -148,6 +148,8 @@ export const T = {
   enrolMeans: "Creates a mailbox, and a principal that receives from it.",
   eraseDeviceMeans: "Removes the mailbox with {envelopes}, and the tokens, grants, subject and name of the device.",
   isEnrolled: "The device {name} is enrolled.",
+  lostDeviceToken:
+    "If the device is enrolled and you lack its token, erase it and enrol it again. Or an administrator issues a token for its principal under Access.",
   submitToHint: "Mailboxes, such as bob, team-*",
 
   // actions/forwards.js
@@ -288,6 +290,7 @@ export const T = {
   erasesItsMailbox: "It is an enrolled device, so its mailbox and envelopes are removed too.",
   issueMeans: "The token has all grants of the principal. It is shown only once.",
   issueToken: "Issue token",
+  lostToken: "If the page now lists a token that you have not seen, revoke it and issue another one.",
   noSubjectMeans: "No token of the identity provider acts as this principal.",
   replacesGrants: "Replaces {before} by {after}, on all nodes within two seconds.",
   revoke: "Revoke",
@@ -327,6 +330,7 @@ export const T = {
   httpHeaders: "HTTP headers",
   httpHeadersHint: "One in each line, such as Authorization: Bearer …",
   pushIsSet: "The push is set.",
+  lostSecret: "If the push is set and you lack its secret, choose Edit push and Create another secret.",
   pushMeans: "Each message goes to this URL, also those that wait already. The answer of the endpoint settles it.",
   removeTheStoredHeaders: "Remove the stored headers",
   setPush: "Set push",
@@ -515,6 +519,7 @@ export const T = {
   preview: "Preview",
   typeName: "Type {name} to confirm",
   moreSettings: "More settings",
+  waitsForSecret: "Waiting for the server. The dialog stays open, because the answer is shown only once.",
 
   // components/boundary.js
   cannotShow: "The console cannot show this part: {error}",
@@ -674,6 +679,11 @@ export const T = {
   hostIsNotAllowed: "The allowed hosts lack the target or its address.",
   hostIsUnknown: "The name of the host is unknown.",
   tlsFails: "TLS fails, or the certificate is not trusted.",
+
+  // components/secret.js
+  copied: "Copied.",
+  copy: "Copy",
+  copyByHand: "The browser has refused. Copy the selected text with the keyboard.",
 
   // components/settings.js
   no: "No",

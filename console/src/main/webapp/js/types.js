@@ -61,6 +61,8 @@
  * @property {(answer: Item) => View} [instead] says what has happened, if the request has done less than the dialog has
  *     described. The dialog then stays open
  * @property {(values: Item, answer: Item) => string} [next] returns the page to show afterwards
+ * @property {{field: string, ifLost: string}} [secret] the field of the answer that is shown only once, and the way to
+ *     a new secret if the answer is lost
  * @property {string} [confirmName] the operator must type this name
  * @property {boolean} [danger]
  * @property {boolean} [primary]

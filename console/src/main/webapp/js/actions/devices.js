@@ -53,9 +53,11 @@ export function enrolDevice() {
           issueToken: values.issueToken,
           mailbox: changesOf(MAILBOX_FIELDS, values, DEFAULTS),
         }),
-      result: ([{ name, token, warnings = [] }]) => html`
+      secret: { field: "token", ifLost: T.lostDeviceToken },
+      result: ([{ name, token, tokenId, warnings = [] }]) => html`
         <p>${fill(T.isEnrolled, { name })}</p>
         ${warnings.map((/** @type {string} */ warning) => html`<${Notice}>${warning}<//>`)} ${token && newToken(token)}
+        ${tokenId && !token && html`<p>${T.lostDeviceToken}</p>`}
       `,
     }
   );

@@ -3,6 +3,7 @@
 import { pageLink } from "../address.js";
 import { GrantEditor } from "../components/grant-editor.js";
 import { choicesOf } from "../components/input.js";
+import { Secret } from "../components/secret.js";
 import { counted } from "../format.js";
 import { fill, html } from "../html.js";
 import { T } from "../text.js";
@@ -162,6 +163,7 @@ export function issueToken({ principalId, name }) {
     ],
     describe: () => T.issueMeans,
     call: (body) => ({ method: "POST", path: `/principals/${principalId}/tokens`, body }),
+    secret: { field: "token", ifLost: T.lostToken },
     result: ([{ token }]) => newToken(token),
   };
 }
@@ -169,7 +171,7 @@ export function issueToken({ principalId, name }) {
 /** @param {string} token */
 export function newToken(token) {
   return html`<p>${T.copyToken}</p>
-    <pre class="code secret" tabindex="0">${token}</pre>`;
+    <${Secret} text=${token} />`;
 }
 
 /**

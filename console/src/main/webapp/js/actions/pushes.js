@@ -1,5 +1,6 @@
 /** The actions for the push of a queue or a group. Each `PUT` makes the operator the principal that it runs as. */
 
+import { Secret } from "../components/secret.js";
 import { fill, html } from "../html.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
@@ -57,10 +58,11 @@ export function setPush(resource, push) {
           headers: replacesHeaders(values) ? headersOf(values.headers) : undefined,
           newSecret: values.newSecret,
         }),
+      secret: { field: "secret", ifLost: T.lostSecret },
       result: ([{ secret }]) =>
         secret
           ? html`<p>${T.copySecret}</p>
-              <pre class="code secret" tabindex="0">${secret}</pre>`
+              <${Secret} text=${secret} />`
           : T.pushIsSet,
     }
   );

@@ -12,12 +12,14 @@ import { ProblemNotice } from "./loaded.js";
 import { Notice } from "./notice.js";
 import { useProtection } from "./protection.js";
 import { useRun } from "./run.js";
+import { useSecretAtStake } from "./secret.js";
 import { UserText } from "./user-text.js";
 /** @import { Action, Field, Item } from "../types.js" */
 
 const PREVIEW_DELAY_MILLIS = 150;
 const DONE_MILLIS = 6_000;
 const REFRESH_WAIT_MILLIS = 1_000;
+const BY_BUTTON = "button";
 
 /** The last action that has succeeded and closed its dialog. */
 const lastDone = new Signal(/** @type {Action | undefined} */ (undefined));
@@ -56,6 +58,15 @@ function ActionDialog({ action }) {
   const preview = usePreview(action, values, complete);
   const run = useRun(action);
   useLayoutEffect(() => dialog.current?.showModal(), []);
+  const awaitsSecret = Boolean(action.secret && run.busy);
+  const atStake = awaitsSecret || Boolean(action.secret && run.answers[0]?.[action.secret.field]);
+  useSecretAtStake(atStake);
+
+  /** Only the button closes a dialog with a secret. A browser lets no page refuse a second Esc, so it opens again. */
+  function onClose() {
+    if (atStake && dialog.current?.returnValue !== BY_BUTTON) dialog.current?.showModal();
+    else openAction.set(undefined);
+  }
 
   const numbers = refusal || protection.waits ? undefined : preview.answer;
   const asksFirst = !numbers && !refusal && action.previewOnClick;
@@ -103,7 +114,8 @@ function ActionDialog({ action }) {
       ref=${dialog}
       class=${fields.length > 6 || fields[0]?.editor ? "broad" : ""}
       aria-labelledby="dialog-title"
-      onClose=${() => openAction.set(undefined)}
+      onCancel=${(/** @type {Event} */ event) => atStake && event.preventDefault()}
+      onClose=${onClose}
     >
       <form onSubmit=${submit}>
         <h2 id="dialog-title"><${UserText} text=${action.title} /></h2>
@@ -141,8 +153,10 @@ function ActionDialog({ action }) {
         <div role="status">
           ${run.answers.length > 0 && action.result && html`<div class="effect">${action.result(run.answers)}</div>`}
           ${instead && html`<${Notice}>${instead}<//>`}
+          ${awaitsSecret && html`<p class="muted">${T.waitsForSecret}</p>`}
         </div>
         ${problem && html`<${ProblemNotice} problem=${withLabel(problem, fields)} />`}
+        ${run.problem?.code === "NO_ANSWER" && action.secret && html`<p>${action.secret.ifLost}</p>`}
         ${
           !run.ended &&
           complete &&
@@ -157,7 +171,8 @@ function ActionDialog({ action }) {
           <button
             type="button"
             autofocus=${!action.fields && !action.confirmName}
-            onClick=${() => dialog.current?.close()}
+            aria-disabled=${awaitsSecret}
+            onClick=${() => awaitsSecret || dialog.current?.close(BY_BUTTON)}
           >
             ${T.close}
           </button>

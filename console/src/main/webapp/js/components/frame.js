@@ -14,6 +14,7 @@ import { openAction } from "./actions.js";
 import { Badge } from "./badge.js";
 import { Boundary } from "./boundary.js";
 import { DispatchBanner, PauseBanner } from "./dispatch.js";
+import { secretAtStake } from "./secret.js";
 /** @import { Section } from "../routes.js" */
 /** @import { Item } from "../types.js" */
 
@@ -30,10 +31,14 @@ export function Frame() {
   const main = useRef(/** @type {HTMLElement | null} */ (null));
   const place = [domain, ...parts].join("/");
   const [unfolded, setUnfolded] = useState(false);
+  const [placeOfDialog, setPlaceOfDialog] = useState(place);
   useEffect(() => self && operator.set(self), [self]);
   useEffect(() => {
     if (parts.length === 0) go(pageLink("overview", {}, domain || firstDomain()), true);
-    openAction.set(undefined);
+    if (!secretAtStake.value) {
+      openAction.set(undefined);
+      setPlaceOfDialog(place);
+    }
     setUnfolded(false);
     window.scrollTo(0, 0);
     // A screen reader continues at the new page, and the next Tab too.
@@ -67,7 +72,7 @@ export function Frame() {
         <${isAdministrator() ? DispatchBanner : PauseBanner} />
         <div key=${place}><${Boundary}>${pageOf(parts)}<//></div>
       </main>
-      <${Boundary} key=${place}><${ActionHost} /><//>
+      <${Boundary} key=${placeOfDialog}><${ActionHost} /><//>
     </div>
   `;
 }
