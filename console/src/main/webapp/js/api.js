@@ -14,6 +14,9 @@ let token = "";
 /** Has the last refusal of the token. */
 export const refusedToken = new Signal(/** @type {Problem | undefined} */ (undefined));
 
+/** True if the last request that has ended got no answer. */
+export const serverIsSilent = new Signal(false);
+
 /** A refusal of the server, or a request without an answer. */
 export class Problem extends Error {
   /** @param {Item} document a problem document */
@@ -60,8 +63,10 @@ export async function sendForText(call) {
     });
     text = await response.text();
   } catch {
+    serverIsSilent.set(true);
     throw new Problem({ code: "NO_ANSWER", detail: T.noAnswer });
   }
+  if (serverIsSilent.value) serverIsSilent.set(false);
   if (response.ok) return text;
   const problem = new Problem(
     response.headers.get("Content-Type")?.includes("problem+json")

@@ -567,9 +567,6 @@ export const T = {
   darkTheme: "Dark theme",
   installation: "Installation",
   lightTheme: "Light theme",
-  nodeNoun: ["node", "nodes"],
-  nodesReady: "{all}, ready",
-  nodesTroubled: "{all}, {troubled} not ready",
   pages: "Pages",
   signOut: "Sign out",
   skipToTheContent: "Skip to the content",
@@ -608,6 +605,14 @@ export const T = {
   dataOf: "The data below are from {time}.",
   loading: "Loading…",
   requestId: "Request id: {id}",
+
+  // components/node-summary.js
+  nodeNoun: ["node", "nodes"],
+  nodesPaused: "{all}, paused",
+  nodesReady: "{all}, ready",
+  nodesSilent: "No answer",
+  nodesTroubled: "{all}, {troubled} not ready",
+  nodesUnknown: "State unknown",
 
   // components/obstacle.js
   aboutHead: "About that message: ",

@@ -1,8 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { address, go, pageLink } from "../address.js";
 import { SLOWLY, useData } from "../data.js";
-import { counted } from "../format.js";
-import { fill, html } from "../html.js";
+import { html } from "../html.js";
 import { forgetToken } from "../kept-token.js";
 import { forgetProvider } from "../provider.js";
 import { OF_DOMAIN, OF_INSTALLATION, pageOf } from "../routes.js";
@@ -11,9 +10,9 @@ import { T } from "../text.js";
 import { switchTheme, theme } from "../theme.js";
 import { ActionHost } from "./action-dialog.js";
 import { openAction } from "./actions.js";
-import { Badge } from "./badge.js";
 import { Boundary } from "./boundary.js";
 import { DispatchBanner, PauseBanner } from "./dispatch.js";
+import { NodeSummary } from "./node-summary.js";
 import { secretAtStake } from "./secret.js";
 /** @import { Section } from "../routes.js" */
 /** @import { Item } from "../types.js" */
@@ -118,22 +117,6 @@ function DomainChoice({ domain, section }) {
   `;
 }
 
-function NodeSummary() {
-  /** @type {Item[] | undefined} */
-  const nodes = useData("/admin/nodes", { ofPage: false }).data?.nodes;
-  if (!nodes) return null;
-  const running = nodes.filter((node) => node.status !== "STOPPED");
-  const troubled = running.filter((node) => !["UP", "UNKNOWN"].includes(node.status)).length;
-  const all = counted(running.length, T.nodeNoun);
-  return html`
-    <a class="nodes" href=${pageLink("health")}>
-      <${Badge} tone=${troubled > 0 ? "warn" : "good"}>
-        ${troubled > 0 ? fill(T.nodesTroubled, { all, troubled }) : fill(T.nodesReady, { all })}
-      <//>
-    </a>
-  `;
-}
-
 /** @returns {string[]} */
 function grantedDomains() {
   return ownGrants()
@@ -149,5 +132,7 @@ function firstDomain() {
 function signOut() {
   forgetToken();
   forgetProvider();
+  // The next operator may have no grant in this domain.
+  history.replaceState(null, "", location.pathname);
   location.reload();
 }
