@@ -181,8 +181,6 @@ export const T = {
   confirmTheRestore: "Confirm the restore",
   overdueSagas: "Overdue sagas",
   overdueSchedules: "Overdue schedules",
-  pauseDispatchMeans:
-    "In all domains, consumers receive nothing, and schedules, sagas, forwards and pushes wait. Producers can still send.",
   pauseInstallation: "Pause installation",
   raiseSequencesBy: "Raise sequences by",
   restoreMeans: "Raises all sequences, so that none is used twice. Earlier leases end. The installation stays paused.",
@@ -559,7 +557,8 @@ export const T = {
   // components/dispatch.js
   dispatchPaused: "The installation is paused since {since}",
   installationIsPaused: "The installation is paused",
-  dispatchPausedMeans: "It accepts messages. It delivers nothing, and schedules, sagas, forwards and pushes wait.",
+  dispatchPausedMeans:
+    "In all domains, queues and consumer groups deliver nothing. Schedules, sagas, forwards, pushes, redrives, wake-ups of devices and erasures wait, and no timer removes expired content. Producers can still send, devices still pull their envelopes, and topics can be read.",
   dispatchRestored: "The database was restored, as noticed at {since}",
   dispatchRestoredMeans: "Only administrators are served. Confirm the restore, and then resume the installation.",
 

@@ -15,7 +15,7 @@ export function pauseDispatch() {
     label: T.pauseInstallation,
     title: T.pauseInstallation,
     danger: true,
-    describe: () => T.pauseDispatchMeans,
+    describe: () => T.dispatchPausedMeans,
     call: () => ({ method: "POST", path: "/admin/dispatch/pause" }),
   };
 }

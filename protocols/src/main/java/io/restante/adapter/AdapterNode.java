@@ -5,6 +5,7 @@ import io.restante.access.service.AccessControl;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.node.LeaseHolders;
 import io.restante.node.consumer.LocalConsumers;
+import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.time.Ticker;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.DeadLetterDefaults;
@@ -102,9 +103,11 @@ public class AdapterNode {
     return running == null ? List.of() : running.beans().stream().map(this::explained).toList();
   }
 
+  /** A pause or a restore is no error of a bean, and its refusal would outlast the resume. */
   private LocalConsumers.AttachedConsumer attached(BeanReport bean) {
     boolean isCurrent =
         bean.lastError() != null
+            && !DispatchGate.isRefusalIn(bean.lastError())
             && (bean.source() == null
                 || bean.stuckDeliveries() > 0
                 || bean.lastErrorAt().plus(RECENT_ERROR_AGE).isAfter(clock.instant()));

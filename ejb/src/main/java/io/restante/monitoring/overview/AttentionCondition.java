@@ -41,6 +41,12 @@ public record AttentionCondition(
         .withCount(percent);
   }
 
+  /** Returns a condition that holds only if some SQL is true too. */
+  public AttentionCondition and(String sql) {
+    String both = "(" + holds + " AND " + sql + ")";
+    return new AttentionCondition(reason, both, count, since, code, sender, target, quota);
+  }
+
   public AttentionCondition withCount(String sql) {
     return new AttentionCondition(reason, holds, sql, since, code, sender, target, quota);
   }

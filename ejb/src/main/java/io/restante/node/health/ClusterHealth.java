@@ -13,6 +13,7 @@ import io.restante.node.NodeState;
 import io.restante.node.NodeStatus;
 import io.restante.node.ThisNode;
 import io.restante.platform.database.FailureLog;
+import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -33,6 +34,7 @@ public class ClusterHealth implements OverviewPart {
   @Inject private ConsistencyCheck consistency;
   @Inject private AccessControl access;
   @Inject private HealthGauges gauges;
+  @Inject private DispatchGate gate;
 
   @Produces
   MaintenanceTask task(ClusterHealth nodes) {
@@ -73,12 +75,16 @@ public class ClusterHealth implements OverviewPart {
     }
   }
 
-  /** Returns SILENT, or the name of the worst check that has failed. */
-  private static Optional<String> trouble(NodeReport node) {
+  /**
+   * Returns SILENT, or the name of the worst check that has failed. A pause is no fault, and a
+   * report can be older than the end of a restore.
+   */
+  private Optional<String> trouble(NodeReport node) {
     return node.status() == NodeStatus.SILENT
         ? Optional.of(NodeStatus.SILENT.name())
         : node.checks().stream()
             .filter(check -> check.status() != HealthCheck.Status.UP)
+            .filter(check -> gate.isRestored() || !check.name().equals("dispatch"))
             .max(Comparator.comparing(HealthCheck::status))
             .map(HealthCheck::name);
   }

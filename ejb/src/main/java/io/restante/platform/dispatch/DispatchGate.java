@@ -15,6 +15,11 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class DispatchGate {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+  private static final String RESTORED =
+      "The database was restored, and waits for an administrator to send POST /admin/restored."
+          + " Nothing was changed. Try again later.";
+  private static final String PAUSED =
+      "The installation is paused, and delivers nothing until an administrator resumes it.";
 
   /** Each change makes a new object, so that a read sees that a change has overtaken it. */
   private record CachedState(DispatchState state) {}
@@ -59,17 +64,16 @@ public class DispatchGate {
 
   /** Returns the refusal of a request in the state RESTORED. */
   public static RestanteException restored() {
-    return new RestanteException(
-        ErrorCode.UNAVAILABLE,
-        "The database was restored, and waits for an administrator to send POST /admin/restored."
-            + " Nothing was changed. Try again later.",
-        RETRY_AFTER);
+    return new RestanteException(ErrorCode.UNAVAILABLE, RESTORED, RETRY_AFTER);
   }
 
   /** Returns the refusal of a receive in the state PAUSED. */
   public static RestanteException paused() {
-    return new RestanteException(
-        ErrorCode.DISPATCH_PAUSED,
-        "The installation is paused, and delivers nothing until an administrator resumes it.");
+    return new RestanteException(ErrorCode.DISPATCH_PAUSED, PAUSED);
+  }
+
+  /** Returns true if the text of an error quotes {@link #restored} or {@link #paused}. */
+  public static boolean isRefusalIn(String error) {
+    return error.contains(RESTORED) || error.contains(PAUSED);
   }
 }

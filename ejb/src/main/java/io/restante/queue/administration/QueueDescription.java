@@ -17,6 +17,7 @@ import io.restante.monitoring.sample.LastSampleStore;
 import io.restante.monitoring.sample.SampledKind;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.dispatch.DispatchGate;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.QueueState;
 import io.restante.queue.message.QueueCounterRow;
@@ -112,6 +113,7 @@ public class QueueDescription
 
   @Inject private QueueStore queues;
   @Inject private NewDeadLetters deadLetters;
+  @Inject private DispatchGate gate;
 
   @Override
   public String collection() {
@@ -236,7 +238,8 @@ public class QueueDescription
                     DomainTotal.IN_FLIGHT_MESSAGES, IN_FLIGHT,
                     DomainTotal.DEAD_LETTER_MESSAGES, DEAD)),
         new NewDeadLetters.Counters(SAMPLE_CODE, "c.parked_messages", DEAD),
-        NOT_RECEIVED,
+        // In a pause of the installation, no consumer can receive.
+        gate.isRunning() ? NOT_RECEIVED : NOT_RECEIVED.and("FALSE"),
         AttentionCondition.since(AttentionReason.INCONSISTENT, inconsistentSince()),
         AttentionCondition.nearlyFull(FULL_PERCENT).withQuota(FULLEST_QUOTA),
         PAUSED);

@@ -15,6 +15,7 @@ import io.restante.monitoring.overview.OverviewPart;
 import io.restante.monitoring.sample.ChartSeries;
 import io.restante.monitoring.sample.LastSampleStore;
 import io.restante.monitoring.sample.SampledKind;
+import io.restante.platform.dispatch.DispatchGate;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.GroupStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -59,6 +60,7 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
   @Inject private GroupStore groups;
   @Inject private AccessControl access;
   @Inject private NewDeadLetters deadLetters;
+  @Inject private DispatchGate gate;
 
   @Override
   public List<Capability> readers() {
@@ -123,7 +125,8 @@ public class GroupDescription implements SampledKind<GroupAddress>, OverviewPart
                     DEAD)),
         new NewDeadLetters.Counters(SAMPLE_CODE, "p.parked_events", DEAD),
         AttentionCondition.since(AttentionReason.INCONSISTENT, "p.inconsistent_since"),
-        IDLE,
+        // In a pause of the installation, no consumer can receive.
+        gate.isRunning() ? IDLE : IDLE.and(GroupDiagnosisSql.STUCK + " <> 'NO_CONSUMER'"),
         PIN_EXPIRING);
     visible(overview, BY_NAME)
         .where(UnsupportedWildcards.IN_STORED_FILTER)
