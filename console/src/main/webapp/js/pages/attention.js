@@ -6,6 +6,7 @@ import { DEAD_LETTERS, MESSAGES, pauseQueue, redriveQueue } from "../actions/que
 import { checkAndRepair } from "../actions/resources.js";
 import { pageLink } from "../address.js";
 import { Badge, stateText } from "../components/badge.js";
+import { NEARLY_FULL_PERCENT } from "../components/fullness.js";
 import { idleText } from "../components/idle.js";
 import { Link } from "../components/links.js";
 import { causeOf } from "../components/refusal.js";
@@ -142,6 +143,7 @@ function needsRedrive(reason, resource) {
 /** @param {Item} entry */
 function explainQuota({ count, code, quota }) {
   const limit = code ? limitLabel(code) : QUEUE_FIELDS.find(({ name }) => name === quota)?.label;
+  if (limit && count < NEARLY_FULL_PERCENT) return fill(T.limitRefusesLarge, { limit, percent: count });
   return limit ? fill(T.limitUsed, { limit, percent: count }) : fill(T.quotaUsed, { percent: count });
 }
 

@@ -30,6 +30,7 @@ import { actionColumn, numberColumn, textColumn, timeColumn } from "../component
 import { SLOWLY, useData } from "../data.js";
 import { counted, durationText, numberText, sizeText } from "../format.js";
 import { fill, html } from "../html.js";
+import { exactSizeText } from "../numbers.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
 import { Senders, useSenderPath } from "./mailbox-senders.js";
@@ -158,9 +159,10 @@ function ageOf(time) {
 /** @param {{mailbox: Item}} props */
 function NearLimit({ mailbox }) {
   const setting = mailbox.nearLimit;
-  const value = (setting.includes("Bytes") ? sizeText : numberText)(mailbox[setting]);
+  const isSize = setting.includes("Bytes");
+  const value = (isSize ? exactSizeText : numberText)(mailbox[setting]);
   const isShare = setting.endsWith("PerSender");
-  const text = mailbox.fullPercent >= 100 ? T.limitIsReached : T.limitIsNear;
+  const text = mailbox.fullPercent >= 100 ? T.limitIsReached : isSize ? T.sizeIsNear : T.limitIsNear;
   const title = fill(text, { limit: limitLabel(setting), value });
   return html`<${Notice} tone=${isShare ? "warn" : "bad"} title=${title}>${isShare ? T.shareMeans : T.quotaMeans}<//>`;
 }

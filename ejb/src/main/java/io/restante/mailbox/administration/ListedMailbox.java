@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param fullPercent how much of its quotas the mailbox uses, by the quota that is used more. It is
  *     above 100 if the quota was lowered
  * @param webhook null if the mailbox has none
- * @param nearLimit the name of a quota or share of which 90 % or more is used, or null
+ * @param nearLimit the name of a quota or share that is reached or nearly reached, or null
  * @param enrolled whether it is the mailbox of an enrolled device
  * @param erasingSince when the erasure of that device began, or null
  */

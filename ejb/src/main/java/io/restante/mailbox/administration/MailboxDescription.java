@@ -55,7 +55,9 @@ public class MailboxDescription
   private static final AttentionCondition FAILING =
       AttentionCondition.failing("webhook", "w.failing_since", "w.last_error", "NULL");
   private static final AttentionCondition NEARLY_FULL =
-      AttentionCondition.nearlyFull(MailboxLimits.NEAR_PERCENT).withCode(MailboxLimits.NEAR_LIMIT);
+      AttentionCondition.of(AttentionReason.NEARLY_FULL, MailboxLimits.IS_NEAR)
+          .withCount(MailboxLimits.NEAR_PERCENT)
+          .withCode(MailboxLimits.NEAR_LIMIT);
 
   @Inject private MailboxSummaries summaries;
   @Inject private MailboxStore mailboxes;

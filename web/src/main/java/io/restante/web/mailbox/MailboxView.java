@@ -19,7 +19,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param fullPercent only in lists: the used percentage of the quota that is used more
  * @param webhook only in lists: the result of the last call; absent if there is no webhook
- * @param nearLimit only in lists: the quota or share of which 90 % or more is used
+ * @param nearLimit only in lists: the quota or share that is reached or nearly reached
  * @param enrolled only in lists: true for the mailbox of an enrolled device, and otherwise absent
  * @param erasingSince only in lists: when the erasure of that device began
  * @param lastSequence only in the answer to a GET of one mailbox
