@@ -101,7 +101,8 @@ const KEY_COLUMNS = [
 export function HealthPage() {
   const dispatch = useData("/admin/dispatch").data;
   const cluster = useData("/admin/nodes");
-  const server = consoleSettings.value.console ?? `http://${location.hostname}:9990/console`;
+  const port = cluster.data?.managementPort ?? 9990;
+  const server = consoleSettings.value.console ?? `http://${location.hostname}:${port}/console`;
   return html`
     <${Page}
       title=${T.health}

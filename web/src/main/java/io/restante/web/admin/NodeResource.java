@@ -30,8 +30,9 @@ public class NodeResource {
   @Inject private ClusterHealth nodes;
   @Inject private UpgradeService upgrade;
 
-  /** The nodes by name, the Artemis server of the answering node, and the state of the upgrade. */
-  public record NodeList(List<NodeReport> nodes, String broker, UpgradeStatus upgrade) {}
+  /** The nodes by name, facts about the answering node, and the state of the upgrade. */
+  public record NodeList(
+      List<NodeReport> nodes, String broker, Integer managementPort, UpgradeStatus upgrade) {}
 
   @GET
   @Operation(
@@ -42,6 +43,12 @@ public class NodeResource {
     // On a shared server, configure.sh adds the broker together with this property.
     String broker = System.getProperty("io.restante.own-broker") == null ? "default" : "restante";
     Caller caller = RequestFacts.of(http).caller();
-    return new NodeList(nodes.list(caller), broker, upgrade.status(caller));
+    return new NodeList(nodes.list(caller), broker, managementPort(), upgrade.status(caller));
+  }
+
+  /** Reads the properties that WildFly's standalone configurations use for this port. */
+  private static int managementPort() {
+    return Integer.getInteger("jboss.management.http.port", 9990)
+        + Integer.getInteger("jboss.socket.binding.port-offset", 0);
   }
 }
