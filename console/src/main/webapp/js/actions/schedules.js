@@ -122,6 +122,7 @@ export function scheduleActions(schedule) {
     maySend && {
       label: T.runNow,
       title: fill(T.runIt, { resource }),
+      seen: schedule,
       describe: () => fill(T.runMeans, { target: target.resource }),
       call: () => callOf("POST", `${resource}/run`),
     },
@@ -133,6 +134,7 @@ export function scheduleActions(schedule) {
         { name: "to", label: T.before, type: "time", required: true },
       ],
       values: { from: secondsAgo(86_460), to: secondsAgo(60) },
+      seen: schedule,
       preview: (values) => backfill(values, true),
       useless: (_, count) => count.sent === 0,
       describe: (_, count) =>

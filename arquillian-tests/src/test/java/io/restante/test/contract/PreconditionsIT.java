@@ -49,9 +49,8 @@ class PreconditionsIT extends RacingChangesContract {
     ifMatch(changed).delete(path).expect(deleted(kind));
   }
 
-  /** A schedule has no identity besides its revision and its settings. */
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SCHEDULE")
+  @EnumSource
   void requestForADeletedResourceNeitherCreatesItNorReachesItsSuccessor(SettingsKind kind) {
     TestDomain domain = SettingsKind.withParents(TestDomain.newDomain());
     String path = kind.path(domain);
@@ -79,6 +78,18 @@ class PreconditionsIT extends RacingChangesContract {
 
     requireConflict(admin.with("If-Match", "\"1\"").delete(path));
     admin.with("If-Match", "\"2\"").delete(path).expect(204);
+  }
+
+  @Test
+  void runOfAScheduleChecksAnEtagAndIgnoresARevision() {
+    TestDomain domain = SettingsKind.withParents(TestDomain.newDomain());
+    String run = SettingsKind.SCHEDULE.path(domain) + "/run";
+    Reply outdated = put(admin, SettingsKind.SCHEDULE, domain, 1).expect(201);
+    Reply current = put(admin, SettingsKind.SCHEDULE, domain, 2).expect(200);
+
+    requireConflict(ifMatch(outdated).post(run, null));
+    ifMatch(current).post(run, null).expect(201);
+    admin.with("If-Match", "\"1\"").post(run, null).expect(201);
   }
 
   @Test

@@ -63,6 +63,8 @@ enum SettingsKind {
           Map.of(
               "at",
               ScheduleCalls.NEVER,
+              "from",
+              "2026-01-01T00:00:00Z",
               "graceSeconds",
               60 + number,
               "send",

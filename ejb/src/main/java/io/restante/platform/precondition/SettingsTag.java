@@ -4,7 +4,6 @@ import io.restante.mailbox.DeviceState;
 import io.restante.mailbox.MailboxState;
 import io.restante.platform.keys.Sha256;
 import io.restante.queue.QueueState;
-import io.restante.schedule.ScheduleDetails;
 import io.restante.topic.GroupState;
 import io.restante.topic.TopicState;
 import java.util.Arrays;
@@ -45,16 +44,6 @@ public final class SettingsTag {
 
   public static String of(GroupState group) {
     return hash(group.createdAt(), group.settings());
-  }
-
-  /** A schedule has no time of creation. Its revision rises with each change of its item. */
-  public static String of(ScheduleDetails schedule) {
-    return hash(
-        schedule.revision(),
-        schedule.plan(),
-        schedule.policy(),
-        schedule.target(),
-        schedule.runsAs());
   }
 
   public static String of(DeviceState device) {

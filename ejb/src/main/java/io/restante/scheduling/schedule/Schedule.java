@@ -5,6 +5,7 @@ import io.restante.engine.resource.ResourceKind;
 import io.restante.identifier.Times;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.platform.precondition.SettingsTag;
 import io.restante.queue.QueueAddress;
 import io.restante.schedule.Occurrence;
 import io.restante.schedule.ScheduleAddress;
@@ -295,6 +296,18 @@ class Schedule {
         isPaused() ? new ScheduleDetails.Pause(pausedAt, pausedBy, note) : null,
         progress.refusal(),
         next(now, SHOWN_OCCURRENCES));
+  }
+
+  TaggedSchedule tagged(Instant now) {
+    return new TaggedSchedule(details(now), etag());
+  }
+
+  /**
+   * A schedule has no time of creation, so its id tells it from a successor. A restore lets ids be
+   * used again, so the tag also covers the settings.
+   */
+  String etag() {
+    return SettingsTag.hash(id, revision, plan(), policy(), target, runsAs);
   }
 
   private ScheduleState state() {

@@ -16,7 +16,6 @@ import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.platform.precondition.Precondition;
-import io.restante.platform.precondition.SettingsTag;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.ScheduleChange;
 import io.restante.schedule.ScheduleDetails;
@@ -28,6 +27,8 @@ import io.restante.scheduling.schedule.HistoryEntry.Outcome;
 import io.restante.scheduling.schedule.HistoryEntry.Source;
 import io.restante.scheduling.schedule.plan.Timetable;
 import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Instant;
@@ -60,7 +61,7 @@ public class ScheduleAdministration {
    *
    * @param dryRun stores nothing, and returns the schedule as it would be
    */
-  public UpsertResult<ScheduleDetails> put(
+  public UpsertResult<TaggedSchedule> put(
       Caller caller,
       ScheduleAddress address,
       ScheduleChange change,
@@ -101,7 +102,7 @@ public class ScheduleAdministration {
                 .withChanges(change.send() == null ? List.of() : List.of("send: replaced")));
       }
     }
-    return new UpsertResult<>(schedule.details(now), revision == 0 && !dryRun);
+    return new UpsertResult<>(schedule.tagged(now), revision == 0 && !dryRun);
   }
 
   /** Changes a schedule in memory. Returns the occurrences that a new plan skips. */
@@ -156,8 +157,15 @@ public class ScheduleAdministration {
     }
   }
 
+  /** Returns the committed state of a schedule. Reads outside the caller's transaction. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public TaggedSchedule get(Caller caller, ScheduleAddress address) {
+    requireManager(caller, address);
+    return store.find(address).orElseThrow(NotFoundException::new).tagged(clock.instant());
+  }
+
   /** Pauses a schedule. If it is paused, the first pause stays as it is. */
-  public ScheduleDetails pause(Caller caller, ScheduleAddress address, String note) {
+  public TaggedSchedule pause(Caller caller, ScheduleAddress address, String note) {
     if (note != null && note.length() > MAX_NOTE_LENGTH) {
       throw new ValidationFailedException(
           "note", "must have at most " + MAX_NOTE_LENGTH + " characters");
@@ -168,10 +176,10 @@ public class ScheduleAdministration {
       store.save(schedule);
     }
     record(caller, "schedule.pause", address);
-    return schedule.details(clock.instant());
+    return schedule.tagged(clock.instant());
   }
 
-  public ScheduleDetails resume(Caller caller, ScheduleAddress address) {
+  public TaggedSchedule resume(Caller caller, ScheduleAddress address) {
     Schedule schedule = requireLocked(caller, address);
     Instant now = clock.instant();
     if (schedule.isPaused()) {
@@ -181,7 +189,7 @@ public class ScheduleAdministration {
       store.save(schedule);
     }
     record(caller, "schedule.resume", address);
-    return schedule.details(now);
+    return schedule.tagged(now);
   }
 
   public void delete(Caller caller, ScheduleAddress address, Precondition precondition) {
@@ -203,7 +211,7 @@ public class ScheduleAdministration {
                 schedule ->
                     Long.toString(schedule.revision()).equals(precondition.expected())
                         ? precondition.expected()
-                        : SettingsTag.of(schedule.details(clock.instant()))));
+                        : schedule.etag()));
   }
 
   private Schedule requireLocked(Caller caller, ScheduleAddress address) {

@@ -8,6 +8,7 @@ import io.restante.engine.resource.CursorCodec;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Times;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.MessageState;
 import io.restante.queue.service.QueueReader;
 import io.restante.queue.store.MessageStore;
@@ -97,12 +98,14 @@ public class ScheduleHistory {
    * Runs a backfill in batches, each in its own transaction. A crash leaves the committed ones,
    * which a repetition skips.
    */
-  public Backfill.Result backfill(Caller caller, ScheduleAddress address, Backfill range) {
+  public Backfill.Result backfill(
+      Caller caller, ScheduleAddress address, Backfill range, Precondition precondition) {
     Backfill.Result total = new Backfill.Result(0, 0, range.from());
     for (int batch = 0; batch < MAX_BATCHES && total.nextFrom() != null; batch++) {
       Backfill rest = new Backfill(total.nextFrom(), range.to(), range.dryRun());
       RequestDecision<Backfill.Result> next =
-          RequestDecision.from(() -> retry.call(() -> sends.backfill(caller, address, rest)));
+          RequestDecision.from(
+              () -> retry.call(() -> sends.backfill(caller, address, rest, precondition)));
       if (next.refusal() != null && total.sent() > 0) {
         return total;
       }

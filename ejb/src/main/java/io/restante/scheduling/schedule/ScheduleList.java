@@ -3,7 +3,6 @@ package io.restante.scheduling.schedule;
 import io.restante.access.Capability;
 import io.restante.engine.resource.ListedKind;
 import io.restante.platform.database.ResultRow;
-import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.ScheduleState;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -16,7 +15,7 @@ import java.util.List;
  * @param now the time after which occurrences are shown
  */
 public record ScheduleList(ScheduleState state, Instant now)
-    implements ListedKind<ScheduleDetails> {
+    implements ListedKind<TaggedSchedule> {
   @Override
   public String collection() {
     return "schedules";
@@ -51,7 +50,7 @@ public record ScheduleList(ScheduleState state, Instant now)
   }
 
   @Override
-  public ScheduleDetails read(String domain, String name, ResultRow row) throws SQLException {
-    return new Schedule(row).details(now);
+  public TaggedSchedule read(String domain, String name, ResultRow row) throws SQLException {
+    return new Schedule(row).tagged(now);
   }
 }

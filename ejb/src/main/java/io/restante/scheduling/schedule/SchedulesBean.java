@@ -50,22 +50,23 @@ public class SchedulesBean implements Schedules {
   public ScheduleDetails put(Caller caller, ScheduleAddress schedule, ScheduleChange change) {
     return retry
         .call(() -> administration.put(caller, schedule, change, false, Precondition.NONE))
-        .state();
+        .state()
+        .details();
   }
 
   @Override
   public ScheduleDetails pause(Caller caller, ScheduleAddress schedule, String note) {
-    return retry.call(() -> administration.pause(caller, schedule, note));
+    return retry.call(() -> administration.pause(caller, schedule, note)).details();
   }
 
   @Override
   public ScheduleDetails resume(Caller caller, ScheduleAddress schedule) {
-    return retry.call(() -> administration.resume(caller, schedule));
+    return retry.call(() -> administration.resume(caller, schedule)).details();
   }
 
   @Override
   public Occurrence run(Caller caller, ScheduleAddress schedule) {
-    return retry.call(() -> sends.run(caller, schedule));
+    return retry.call(() -> sends.run(caller, schedule, Precondition.NONE));
   }
 
   @Override

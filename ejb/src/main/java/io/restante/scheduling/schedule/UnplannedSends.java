@@ -10,6 +10,7 @@ import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.precondition.Precondition;
 import io.restante.schedule.Occurrence;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.SchedulePlan;
@@ -23,6 +24,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
@@ -46,20 +48,21 @@ public class UnplannedSends {
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
-  public Occurrence run(Caller caller, ScheduleAddress address) {
-    Schedule schedule = require(caller, address);
+  public Occurrence run(Caller caller, ScheduleAddress address, Precondition precondition) {
+    Schedule schedule = require(caller, address, precondition);
     SendItem item = requireSendable(caller, schedule);
     Instant instant = schedule.progress().nextRun(clock.instant());
     if (send(schedule, item, Source.RUN, List.of(instant)).isEmpty()) {
-      return run(caller, address);
+      return run(caller, address, precondition);
     }
     audit.record(entry(caller, "schedule.run", address));
     return schedule.occurrence(Source.RUN, instant, false);
   }
 
   /** Runs the first batch of a backfill. */
-  public Backfill.Result backfill(Caller caller, ScheduleAddress address, Backfill range) {
-    Schedule schedule = require(caller, address);
+  public Backfill.Result backfill(
+      Caller caller, ScheduleAddress address, Backfill range, Precondition precondition) {
+    Schedule schedule = require(caller, address, precondition);
     if (range.to().isAfter(clock.instant())) {
       throw new ValidationFailedException("to", "must not be in the future");
     }
@@ -75,7 +78,7 @@ public class UnplannedSends {
     if (!range.dryRun() && sent > 0) {
       OptionalInt stored = send(schedule, item, Source.BACKFILL, open);
       if (stored.isEmpty()) {
-        return backfill(caller, address, range);
+        return backfill(caller, address, range, precondition);
       }
       sent = stored.getAsInt();
       audit.record(
@@ -116,9 +119,11 @@ public class UnplannedSends {
         new UnplannedCommand(schedule.id(), schedule.revision(), origin, commands));
   }
 
-  private Schedule require(Caller caller, ScheduleAddress address) {
+  private Schedule require(Caller caller, ScheduleAddress address, Precondition precondition) {
     access.require(caller, Capability.SCHEDULE_MANAGE, address);
-    return store.find(address).orElseThrow(NotFoundException::new);
+    Optional<Schedule> present = store.find(address);
+    precondition.require("schedule", () -> present.map(Schedule::etag));
+    return present.orElseThrow(NotFoundException::new);
   }
 
   private AuditEntry entry(Caller caller, String action, ScheduleAddress address) {

@@ -1,5 +1,6 @@
 package io.restante.web.schedule;
 
+import io.restante.platform.precondition.Precondition;
 import io.restante.schedule.Occurrence;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.Schedules;
@@ -12,6 +13,7 @@ import io.restante.web.call.ScheduleCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -103,14 +105,15 @@ public class OccurrenceResource {
       responseCode = "201",
       description = "Sent",
       content = @Content(schema = @Schema(implementation = OccurrenceView.Run.class)))
-  public Response run(@BeanParam ScheduleCall call) {
+  public Response run(@BeanParam ScheduleCall call, @BeanParam Preconditions preconditions) {
+    Precondition precondition = preconditions.onEtag();
     ScheduleAddress address = call.address();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         address,
         ScheduleResource.manager(address),
         () -> {
-          Occurrence run = sends.run(call.caller(), address);
+          Occurrence run = sends.run(call.caller(), address, precondition);
           return Responses.json(
               201, new OccurrenceView.Run(run.dueAt().toInstant(), run.messageId()));
         });
@@ -128,13 +131,15 @@ public class OccurrenceResource {
       responseCode = "200",
       description = "The numbers of sent and skipped occurrences",
       content = @Content(schema = @Schema(implementation = OccurrenceView.Backfilled.class)))
-  public Response backfill(@BeanParam ScheduleCall call, Backfill request) {
+  public Response backfill(
+      @BeanParam ScheduleCall call, @BeanParam Preconditions preconditions, Backfill request) {
+    Precondition precondition = preconditions.onEtag();
     ScheduleAddress address = call.address();
     return writes.runInBatches(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         ScheduleResource.manager(address),
-        () -> history.backfill(call.caller(), address, request),
+        () -> history.backfill(call.caller(), address, request, precondition),
         result -> Responses.json(200, OccurrenceView.Backfilled.of(result)));
   }
 }

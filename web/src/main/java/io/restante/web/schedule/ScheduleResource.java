@@ -4,17 +4,15 @@ import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.engine.resource.ResourceLists;
 import io.restante.engine.resource.UpsertResult;
-import io.restante.error.NotFoundException;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.precondition.Precondition;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.schedule.ScheduleChange;
-import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.ScheduleState;
-import io.restante.schedule.Schedules;
 import io.restante.scheduling.schedule.ScheduleAdministration;
 import io.restante.scheduling.schedule.ScheduleItems;
 import io.restante.scheduling.schedule.ScheduleList;
+import io.restante.scheduling.schedule.TaggedSchedule;
 import io.restante.web.call.Call;
 import io.restante.web.call.ScheduleCall;
 import io.restante.web.due.ItemRequest;
@@ -55,7 +53,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class ScheduleResource {
   private static final int LIMIT = 6 << 20;
 
-  @Inject private Schedules schedules;
   @Inject private ScheduleAdministration administration;
   @Inject private ScheduleItems items;
   @Inject private TransactionRetry retry;
@@ -105,14 +102,14 @@ public class ScheduleResource {
       ScheduleRequest request) {
     ScheduleAddress address = call.address();
     boolean hasEtag = preconditions.hasEtag();
-    Precondition precondition = hasEtag ? preconditions.onSettings() : Precondition.NONE;
+    Precondition precondition = preconditions.onEtag();
     Put put = new Put(request.toChange(hasEtag ? null : preconditions.ifRevision()), dryRun);
     return writes.run(
         call.facts().with(precondition),
         put,
         manager(address),
         () -> {
-          UpsertResult<ScheduleDetails> change =
+          UpsertResult<TaggedSchedule> change =
               administration.put(call.caller(), address, put.change(), put.dryRun(), precondition);
           return Responses.json(change.created() ? 201 : 200, ScheduleView.of(change.state()));
         });
@@ -122,10 +119,7 @@ public class ScheduleResource {
   @Path("{schedule}")
   @Operation(operationId = "getSchedule", summary = "Show a schedule")
   public ScheduleView get(@BeanParam ScheduleCall call) {
-    return schedules
-        .find(call.caller(), call.address())
-        .map(ScheduleView::of)
-        .orElseThrow(NotFoundException::new);
+    return ScheduleView.of(retry.call(() -> administration.get(call.caller(), call.address())));
   }
 
   @GET

@@ -2,12 +2,12 @@ package io.restante.web.schedule;
 
 import io.restante.due.SendRefusal;
 import io.restante.engine.resource.ResourcePage;
-import io.restante.platform.precondition.SettingsTag;
 import io.restante.platform.precondition.Tagged;
 import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.SchedulePlan;
 import io.restante.schedule.SchedulePolicy;
 import io.restante.schedule.ScheduleState;
+import io.restante.scheduling.schedule.TaggedSchedule;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,8 @@ public record ScheduleView(
   private static final Map<String, String> TARGET_FIELDS =
       Map.of("queues", "queue", "mailboxes", "mailbox", "topics", "topic");
 
-  static ScheduleView of(ScheduleDetails details) {
+  static ScheduleView of(TaggedSchedule tagged) {
+    ScheduleDetails details = tagged.details();
     SchedulePlan plan = details.plan();
     SchedulePolicy policy = details.policy();
     String[] target = details.target().split("/", 2);
@@ -69,7 +70,7 @@ public record ScheduleView(
         details.pause(),
         details.refusal(),
         OccurrenceView.of(details.next()),
-        SettingsTag.of(details));
+        tagged.etag());
   }
 
   /** A page of the list of schedules. */
