@@ -1,4 +1,4 @@
-/** Users' JSON never becomes objects of the page. So its numbers keep their digits, and it is no element. */
+/** Users' JSON stays text. So its numbers keep their digits, and no object of it can become an element. */
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 const OPENS = ["{", "["];

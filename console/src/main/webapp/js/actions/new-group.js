@@ -38,7 +38,8 @@ export function createGroup(topic) {
     primary: false,
     fields: [name, ...FILTER_AND_START, ...settings],
     firstFields: FILTER_AND_START.length + 3,
-    refusal: ({ start, after, time }) => [start, after, time].filter((each) => each !== undefined).length > 1 && T.oneStart,
+    refusal: ({ start, after, time }) =>
+      [start, after, time].filter((each) => each !== undefined).length > 1 && T.oneStart,
     describe: (values, found) => html`
       <p>${plain.describe(values, found)}</p>
       ${!plain.useless?.(values, found) && html`<p>${startText(values)}</p>`}

@@ -25,10 +25,7 @@ export function Secret({ text }) {
   }
   return html`
     <pre ref=${shown} class="code secret" tabindex="0">${text}</pre>
-    <div class="row">
-      <button type="button" onClick=${copy}>${T.copy}</button>
-      <span>${outcome}</span>
-    </div>
+    <p><button type="button" onClick=${copy}>${T.copy}</button> ${outcome}</p>
   `;
 }
 

@@ -82,9 +82,11 @@ export function SchedulePage({ name }) {
 function ItemToSend({ schedule }) {
   const { resource, toRead } = targetOf(schedule);
   if (!may(toRead, resource)) {
-    return html`<div class="buttons">
-      <${Actions} of=${[replaceItem(schedule)]} />
-      <span class="muted">${fill(T.itemNeedsGrant, { capability: toRead, resource })}</span>
+    return html`<div class="content">
+      <div class="buttons">
+        <${Actions} of=${[replaceItem(schedule)]} />
+        <span class="muted">${fill(T.itemNeedsGrant, { capability: toRead, resource })}</span>
+      </div>
     </div>`;
   }
   return html`<${Content}
