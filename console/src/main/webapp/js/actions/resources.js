@@ -129,7 +129,8 @@ export function pauseOrResume(resource, paused, effects) {
  */
 export function deleteResource(resource, capability, present, content) {
   const [list, name] = resource.split("/");
-  const newest = present.lastSequence ?? present.lastPosition ?? present.lastRevision;
+  const through = present.lastSequence ?? present.lastPosition ?? present.lastRevision;
+  const newest = { through, throughGroup: present.lastGroup };
   /** @param {Item} values */
   const all = ({ alsoNew }) => (content && alsoNew ? fill(T.andNewer, { content }) : content || "");
   return (
@@ -143,7 +144,7 @@ export function deleteResource(resource, capability, present, content) {
       describe: (values) => fill(content ? T.deletesWith : T.deletesEmpty, { name, content: all(values) }),
       button: (values) => (content ? fill(T.deleteWith, { content: all(values) }) : T.delete),
       call: ({ alsoNew }) =>
-        callOf("DELETE", content ? withQuery(resource, { force: true, through: alsoNew ? null : newest }) : resource),
+        callOf("DELETE", content ? withQuery(resource, { force: true, ...(!alsoNew && newest) }) : resource),
       next: () => pageLink(list),
     }
   );

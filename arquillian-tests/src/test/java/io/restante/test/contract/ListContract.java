@@ -141,7 +141,7 @@ public interface ListContract {
           .containsAll(
               single
                   .<ObjectNode>deepCopy()
-                  .<ObjectNode>without(List.of("oldestSeconds", "lastSequence"))
+                  .<ObjectNode>without(List.of("oldestSeconds", "lastSequence", "lastGroup"))
                   .properties());
     }
     for (String number : numbers()) {

@@ -153,6 +153,22 @@ class NewestSeenItemIT {
   }
 
   @Test
+  void topicStaysIfANewerGroupHasReplacedTheSeenOne() {
+    String topic = create(Kind.TOPIC);
+    String deletion = topic + "?force=true&throughGroup=";
+    admin.put(topic + "/groups/g", "{}").expect(201);
+    String seen = admin.get(topic).text("lastGroup");
+    admin.delete(topic + "/groups/g").expect(204);
+    admin.put(topic + "/groups/g", "{}").expect(201);
+
+    Refusals.require(admin.delete(deletion + seen), 409, "REVISION_CONFLICT");
+    Refusals.requireInvalid(admin.delete(deletion + "-1"), "throughGroup");
+    admin.delete(deletion + admin.get(topic).text("lastGroup")).expect(204);
+
+    assertThat(audited(Kind.TOPIC)).endsWith("groups 1");
+  }
+
+  @Test
   void malformedNumberIsRefused() {
     String path = create(Kind.QUEUE);
 

@@ -3,6 +3,7 @@ package io.restante.test.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Together;
@@ -57,7 +58,7 @@ record TopicSettingsIT(TestDomain domain) {
             "storedBytes=0",
             "fullPercent=0",
             "groups=0");
-    assertThat(topic.get().expect(200).json()).isEqualTo(made);
+    assertThat(withoutLastGroup(topic)).isEqualTo(made);
   }
 
   @Test
@@ -69,7 +70,7 @@ record TopicSettingsIT(TestDomain domain) {
     assertThat(changed.path("maxEvents").asInt()).isEqualTo(4);
     assertThat(changed.path("retainSeconds").asInt()).isEqualTo(60);
     assertThat(changed.path("whenFull").asText()).isEqualTo("DROP_OLDEST");
-    assertThat(topic.get().expect(200).json()).isEqualTo(changed);
+    assertThat(withoutLastGroup(topic)).isEqualTo(changed);
   }
 
   @ParameterizedTest
@@ -289,5 +290,9 @@ record TopicSettingsIT(TestDomain domain) {
             "topic.resume",
             "topic.purge",
             "topic.delete");
+  }
+
+  private static JsonNode withoutLastGroup(RestTopic topic) {
+    return ((ObjectNode) topic.get().expect(200).json()).without("lastGroup");
   }
 }

@@ -34,9 +34,15 @@ public record Seen(JsonObject state) {
     return state.has("etag") ? write.header("If-Match", '"' + state.text("etag") + '"') : write;
   }
 
-  /** Also makes a deletion fail if there is an item above the number in a field of the state. */
+  /**
+   * Also makes a deletion fail if there is an item above the number in a field of the state, or if
+   * a topic has a newer group.
+   */
   public Request guard(Request deletion, String newest) {
     boolean isKnown = state != null && state.has("etag");
-    return guard(deletion).query("through", isKnown ? state.number(newest) : null);
+    boolean hasGroups = isKnown && state.has("lastGroup");
+    return guard(deletion)
+        .query("through", isKnown ? state.number(newest) : null)
+        .query("throughGroup", hasGroups ? state.number("lastGroup") : null);
   }
 }

@@ -13,6 +13,7 @@ import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.RetiredSequenceStore;
+import io.restante.engine.resource.Sequenced;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -171,15 +172,21 @@ public class TopicAdministration {
     }
   }
 
-  /** Returns the committed state of a topic. Reads outside the caller's transaction. */
+  /**
+   * Returns the committed state of a topic, and the number of its newest group. Reads outside the
+   * caller's transaction.
+   */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public TopicState get(Caller caller, TopicAddress address) {
+  public Sequenced<TopicState> get(Caller caller, TopicAddress address) {
     access.requireAny(caller, TopicDescription.READERS, address);
-    return store
-        .find(address)
-        .flatMap(entry -> store.topic(entry.id()))
-        .map(topic -> state(address, topic))
-        .orElseThrow(NotFoundException::new);
+    Topic topic =
+        store
+            .find(address)
+            .flatMap(entry -> store.topic(entry.id()))
+            .orElseThrow(NotFoundException::new);
+    // This read comes first, so that the number covers no group that the state does not count.
+    long lastGroup = groups.lastId(topic.id());
+    return new Sequenced<>(state(address, topic), lastGroup);
   }
 
   /** Pauses a topic: it accepts no events any more. Its events can still be read. */
@@ -253,9 +260,11 @@ public class TopicAdministration {
   /**
    * Deletes a topic.
    *
+   * @param throughGroup the number of the newest group that the caller has seen, or null for any
    * @throws RestanteException CONFLICT if the topic has events and {@code force} is false
    */
-  public void delete(Caller caller, TopicAddress address, ContentDeletion deletion) {
+  public void delete(
+      Caller caller, TopicAddress address, ContentDeletion deletion, Long throughGroup) {
     boolean force = deletion.force();
     access.require(caller, force ? Capability.ADMIN : Capability.TOPIC_MANAGE, address);
     Topic topic = lock(address, deletion.precondition()).orElseThrow(NotFoundException::new);
@@ -274,6 +283,12 @@ public class TopicAdministration {
     deletion.requireNoNewer(
         "events",
         through -> last.nextPosition() - 1 > through || store.hasReservations(topic.id()));
+    // The creation of a group waits for the lock of the topic.
+    if (throughGroup != null && groups.lastId(topic.id()) > throughGroup) {
+      throw new RestanteException(
+          ErrorCode.REVISION_CONFLICT,
+          "The topic has a newer group, so nothing was deleted. Read the topic and decide again.");
+    }
     String removed =
         "events %d (%d bytes), latest events %d, groups %d"
             .formatted(

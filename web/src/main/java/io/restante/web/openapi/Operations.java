@@ -20,7 +20,7 @@ final class Operations {
   private static final Pattern RANGE = Pattern.compile("(\\d+) to (\\d+)\\. Default: \\d+");
 
   private static final Set<String> NUMBERS =
-      Set.of("position", "sequence", "event", "expectedGeneration", "through");
+      Set.of("position", "sequence", "event", "expectedGeneration", "through", "throughGroup");
   private static final Set<String> TIMES = Set.of("from", "to", "before", "since", "seenBefore");
 
   /** The routes whose request has a schema of its own. */
@@ -72,7 +72,7 @@ final class Operations {
   private static boolean isAdded(String parameter, String operation) {
     return switch (parameter) {
       case "If-Match", "If-None-Match" -> !RELEASED_WITH_PRECONDITIONS.matcher(operation).matches();
-      case "through" -> operation.startsWith("delete");
+      case "through", "throughGroup" -> operation.startsWith("delete");
       default -> parameter.equals(ADDED.get(operation));
     };
   }

@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.engine.idempotency.StoredAnswer;
 import io.restante.engine.resource.ContentDeletion;
+import io.restante.engine.resource.Sequenced;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.platform.precondition.Precondition;
 import io.restante.topic.TopicAddress;
@@ -18,6 +19,7 @@ import io.restante.web.idempotency.Writes;
 import io.restante.web.json.ProtectedParts;
 import io.restante.web.request.DeletionParameters;
 import io.restante.web.request.Preconditions;
+import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -88,7 +90,8 @@ public class TopicResource {
   @GET
   @Operation(operationId = "getTopic", summary = "Show a topic and its counters")
   public TopicView get(@BeanParam TopicCall call) {
-    return TopicView.of(topics.get(call.caller(), call.address()));
+    Sequenced<TopicState> read = topics.get(call.caller(), call.address());
+    return TopicView.of(read.state(), read.lastSequence());
   }
 
   @DELETE
@@ -106,15 +109,25 @@ public class TopicResource {
           @QueryParam("force")
           @DefaultValue("false")
           boolean force,
+      @Parameter(
+              description =
+                  "The `lastGroup` that the caller has seen. If there is a newer group, nothing is"
+                      + " deleted")
+          @QueryParam("throughGroup")
+          String throughGroup,
       @BeanParam DeletionParameters parameters) {
+    Long lastGroup =
+        throughGroup == null
+            ? null
+            : QueryNumbers.parse("throughGroup", throughGroup, 0, 0, Long.MAX_VALUE);
     TopicAddress address = call.address();
     ContentDeletion deletion = parameters.toDeletion(force);
     return writes.run(
         call.facts().with(deletion.precondition()),
-        new Deletion(force, deletion.through()),
+        new Deletion(force, deletion.through(), lastGroup),
         AuthorizationCheck.on(address, force ? Capability.ADMIN : Capability.TOPIC_MANAGE),
         () -> {
-          topics.delete(call.caller(), address, deletion);
+          topics.delete(call.caller(), address, deletion, lastGroup);
           return new StoredAnswer(Response.Status.NO_CONTENT.getStatusCode(), null);
         });
   }
@@ -161,7 +174,7 @@ public class TopicResource {
     TopicState on(Caller caller, TopicAddress address);
   }
 
-  private record Deletion(boolean force, Long through) {}
+  private record Deletion(boolean force, Long through, Long throughGroup) {}
 
   private record Nothing() {}
 }

@@ -20,6 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *     writes until it is repaired
  * @param lastPosition the position of the last event. It is less than {@code firstPosition} if the
  *     topic has no events
+ * @param lastGroup the number of the newest group. Only the GET of one topic has it
  */
 @Schema(name = "Topic")
 public record TopicView(
@@ -36,6 +37,7 @@ public record TopicView(
     long latestEvents,
     long latestBytes,
     long groups,
+    Long lastGroup,
     NeededBy neededBy,
     Instant createdAt,
     @JsonProperty("protected") ProtectedParts protection,
@@ -43,6 +45,10 @@ public record TopicView(
     String etag)
     implements Tagged {
   static TopicView of(TopicState state) {
+    return of(state, null);
+  }
+
+  static TopicView of(TopicState state, Long lastGroup) {
     return new TopicView(
         state.address().domain(),
         state.address().topic(),
@@ -57,6 +63,7 @@ public record TopicView(
         state.latestEvents(),
         state.latestBytes(),
         state.groups(),
+        lastGroup,
         state.neededBy(),
         state.createdAt(),
         ProtectedParts.of(state.protection()),

@@ -110,6 +110,9 @@ public class GroupStore {
   private static final SqlStatement COUNT =
       new SqlStatement("SELECT COUNT(*) FROM topic_group g WHERE g.topic_id = ?");
 
+  private static final SqlStatement LAST_ID =
+      new SqlStatement("SELECT COALESCE(MAX(g.id), 0) FROM topic_group g WHERE g.topic_id = ?");
+
   @PersistenceContext private EntityManager entities;
 
   /**
@@ -228,6 +231,11 @@ public class GroupStore {
 
   public long count(long topicId) {
     return COUNT.list(entities, ResultRow::number, topicId).get(0);
+  }
+
+  /** Returns the id of the newest group of a topic, or 0. A later group gets a higher one. */
+  public long lastId(long topicId) {
+    return LAST_ID.list(entities, ResultRow::number, topicId).get(0);
   }
 
   /** Deletes a locked group with all its rows. */
