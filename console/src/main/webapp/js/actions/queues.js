@@ -1,6 +1,7 @@
 /** The actions for queues and their messages. */
 
 import { pageLink } from "../address.js";
+import { ifUnchanged } from "../api.js";
 import { messagePath } from "../components/links.js";
 import { counted, numberText, sumOf } from "../format.js";
 import { fill, html } from "../html.js";
@@ -29,6 +30,17 @@ export function isCopy({ messageId }) {
 }
 
 /**
+ * Returns the request for a job that takes only the messages which its dry run has counted.
+ *
+ * @param {Call} call
+ * @param {Item} count the answer to the dry run
+ */
+function onlyCounted(call, count) {
+  const body = { ...Object(call.body), max: Math.max(1, count.redriven), through: count.through };
+  return ifUnchanged({ ...call, body }, count);
+}
+
+/**
  * Returns the action that starts a job for all copies in a dead-letter queue.
  *
  * @param {string} resource
@@ -52,7 +64,7 @@ export function returnCopies(resource) {
       useless: (_, count) => count.redriven === 0,
       describe: () => T.returnMeans,
       button: (_, count) => fill(T.returnCount, { count: counted(count.redriven, MESSAGES) }),
-      call: ({ ratePerSecond }, count) => redrive({ max: Math.max(1, count.redriven), ratePerSecond }),
+      call: ({ ratePerSecond }, count) => onlyCounted(redrive({ ratePerSecond }), count),
     }
   );
 }
@@ -142,8 +154,7 @@ export function redriveQueue(resource, { reasons, ...filter } = {}) {
         ${(reason === "IN_DOUBT" || (!reason && reasons?.includes("IN_DOUBT"))) && html`<p><strong>${T.inDoubtWarning}</strong></p>`}
       `,
       button: (_, count) => fill(T.redriveCount, { count: counted(count.redriven, MESSAGES) }),
-      call: (values, count) =>
-        redrive(values, { max: Math.max(1, count.redriven), ratePerSecond: values.ratePerSecond }),
+      call: (values, count) => onlyCounted(redrive(values, { ratePerSecond: values.ratePerSecond }), count),
       next: () => pageLink(resource, { show: "dead" }),
     }
   );

@@ -84,7 +84,8 @@ export function groupActions(group) {
     pause: T.pauseGroupMeans,
     resume: fill(T.resumeGroupMeans, { lag: counted(group.lag.events, EVENTS) }),
   });
-  return group.inconsistent ? [] : [pause, seekGroup(resource, group), replayGroup(resource)];
+  const moves = [seekGroup(resource, group), replayGroup(resource)].map((action) => ({ ...action, seen: group }));
+  return group.inconsistent ? [] : [pause, ...moves];
 }
 
 /**
@@ -163,20 +164,19 @@ function replayGroup(resource) {
  * Returns Redrive and Discard for dead letters of a group.
  *
  * @param {string} resource
- * @param {{count: number, reason?: string, positions?: number[]}} selection
+ * @param {{count: number, reason?: string, positions?: number[], lastSeen: string}} selection
  * @returns {Action[]}
  */
-export function deadEventActions(resource, { count, reason, positions }) {
+export function deadEventActions(resource, { count, reason, positions, lastSeen }) {
   const most = counted(count, DEAD_LETTERS);
   /** @type {(verb: string, field: string) => Pick<Action, "call" | "again" | "result">} */
   const repeated = (verb, field) => {
     /** @param {number} left */
     const call = (left) =>
-      callOf(
-        "POST",
-        `${resource}/dead-letters/${verb}`,
-        positions ? { positions } : { max: Math.min(BATCH, left), reason },
-      );
+      callOf("POST", `${resource}/dead-letters/${verb}`, {
+        ...(positions ? { positions } : { max: Math.min(BATCH, left), reason }),
+        lastSeenThrough: lastSeen,
+      });
     return {
       call: () => call(count),
       // Events that fail again become dead letters again, so the action ends at the number that was shown.

@@ -62,8 +62,8 @@ export function ReasonTable({ of, query = {}, compact }) {
  * @param {Item} row
  * @param {string} [since]
  */
-function actionsOf({ resource, reason, count }, since) {
+function actionsOf({ resource, reason, count, lastSeen }, since) {
   if (resource.startsWith("queues/")) return [redriveQueue(resource, { reason, firstSeenFrom: since })];
-  // A group cannot select its dead letters by time, so it would change others than those that were counted.
-  return resource.startsWith("topics/") && !since ? deadEventActions(resource, { reason, count }) : [];
+  // A group cannot select by the time of sending, so it would change others than those that were counted.
+  return resource.startsWith("topics/") && !since ? deadEventActions(resource, { reason, count, lastSeen }) : [];
 }

@@ -160,7 +160,7 @@ function DeadEvents({ resource }) {
       cell: (/** @type {Item} */ event) => html`<${State} of=${event.redriven ? "REDRIVEN" : "DEAD_LETTERED"} />`,
     },
     ...(may("topic:read", topicOf(resource)) ? [payloadColumn(topicOf(resource))] : []),
-    actionColumn((event) => deadEventActions(resource, { count: 1, positions: [event.position] })),
+    actionColumn(({ position, lastSeen }) => deadEventActions(resource, { count: 1, positions: [position], lastSeen })),
   ];
   return html`
     <${Panel} title=${T.deadLetters}>

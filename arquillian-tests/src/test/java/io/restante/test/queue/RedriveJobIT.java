@@ -57,7 +57,7 @@ class RedriveJobIT {
     Reply counted =
         start(Map.of("filter", Map.of("reason", "NO_STOCK"), "max", 10_000, "dryRun", true))
             .expect(200);
-    assertThat(counted.text()).isEqualTo("{\"dryRun\":true,\"redriven\":600,\"skipped\":0}");
+    assertThat(counted.text()).contains("\"dryRun\":true,", "\"redriven\":600,\"skipped\":0,");
     assertThat(queue.counter("deadLetterMessages")).isEqualTo(800);
 
     JsonNode done =
@@ -119,7 +119,7 @@ class RedriveJobIT {
         "UPDATE queue_message SET expires_at = UTC_TIMESTAMP(3) WHERE message_id = 'A-1'"
             + " AND queue_id = %d");
     assertThat(start(Map.of("max", 10, "dryRun", true)).expect(200).text())
-        .isEqualTo("{\"dryRun\":true,\"redriven\":2,\"skipped\":1}");
+        .contains("\"redriven\":2,\"skipped\":1,");
 
     JsonNode done = finished(start(Map.of("max", 10)).expect(202));
 

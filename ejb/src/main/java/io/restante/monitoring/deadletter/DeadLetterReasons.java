@@ -35,8 +35,9 @@ public class DeadLetterReasons {
 
   private static final String COUNT =
       """
-      SELECT d.reason, COUNT(*), COUNT(d.sent_at) AS counted, MIN(d.sent_at), MAX(d.sent_at)
-        FROM (SELECT n.reason, IF(n.sent_at >= ?, n.sent_at, NULL) AS sent_at
+      SELECT d.reason, COUNT(*), COUNT(d.sent_at) AS counted, MIN(d.sent_at), MAX(d.sent_at),
+          MAX(d.last_seen)
+        FROM (SELECT n.reason, IF(n.sent_at >= ?, n.sent_at, NULL) AS sent_at, %s AS last_seen
           FROM (%s LIMIT %d) n) d
         GROUP BY d.reason ORDER BY counted DESC, d.reason
       """;
@@ -72,7 +73,8 @@ public class DeadLetterReasons {
   private record ResourceCounts(List<ReasonCount> reasons, long read) {}
 
   /** A row of {@link #COUNT}. */
-  private record Reason(String text, long read, long count, Instant first, Instant last) {}
+  private record Reason(
+      String text, long read, long count, Instant first, Instant last, Instant lastSeen) {}
 
   /**
    * Returns a page. Resources with the most dead letters come first, and in each the most frequent
@@ -146,12 +148,17 @@ public class DeadLetterReasons {
       DeadLetterReasonQuery query) {
     Instant since = Objects.requireNonNullElse(query.since(), Instant.EPOCH);
     List<Reason> reasons =
-        new SqlStatement(COUNT.formatted(source.newest(), MAX_ROWS_PER_RESOURCE))
+        new SqlStatement(COUNT.formatted(source.lastSeen(), source.newest(), MAX_ROWS_PER_RESOURCE))
             .list(
                 entities,
                 row ->
                     new Reason(
-                        row.text(), row.number(), row.number(), row.instant(), row.instant()),
+                        row.text(),
+                        row.number(),
+                        row.number(),
+                        row.instant(),
+                        row.instant(),
+                        row.instant()),
                 Stream.concat(Stream.of(since), holder.key().stream()).toArray());
     long read = reasons.stream().mapToLong(Reason::read).sum();
     boolean partial =
@@ -167,7 +174,13 @@ public class DeadLetterReasons {
             .map(
                 each ->
                     new ReasonCount(
-                        resource, each.text(), each.count(), each.first(), each.last(), partial))
+                        resource,
+                        each.text(),
+                        each.count(),
+                        each.first(),
+                        each.last(),
+                        each.lastSeen(),
+                        partial))
             .toList(),
         read);
   }

@@ -22,6 +22,11 @@ public interface DeadLetterSource {
    */
   String newest();
 
+  /** Returns SQL for the time at which a row {@code n} of {@link #newest} became a dead letter. */
+  default String lastSeen() {
+    return "CAST(NULL AS DATETIME)";
+  }
+
   /**
    * A resource with dead letters.
    *

@@ -12,8 +12,11 @@ import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.platform.database.AfterCommitAction;
 import io.restante.platform.database.MixedVersions;
+import io.restante.platform.precondition.Precondition;
+import io.restante.platform.precondition.SettingsTag;
 import io.restante.queue.OnExpiry;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.QueueState;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
@@ -49,20 +52,33 @@ public class RedriveJobs {
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
 
-  /** The effect that a redrive job would have now. */
-  public record Preview(long redriven, long skipped) {}
+  /**
+   * The effect that a redrive job would have now.
+   *
+   * @param through a place behind the counted messages
+   * @param etag the tag of the queue
+   */
+  public record Preview(long redriven, long skipped, long through, String etag) {}
+
+  /**
+   * The preview that the caller of a job has seen.
+   *
+   * @param through its place, or null to take all present dead letters
+   */
+  public record Seen(Long through, Precondition precondition) {}
 
   /** Returns what a redrive job would do. Changes and locks nothing. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public Preview preview(Caller caller, QueueAddress queue, RedriveOptions options) {
     QueueEntry entry = requireRedriver(caller, queue, options);
+    QueueState state = queues.read(entry).orElseThrow(NotFoundException::new);
+    // This read comes first, so that the place covers no message that is not counted.
+    long through = store.lastParked(entry.id());
     RedriveStore.Count count = store.count(entry.id(), options, clock.instant());
-    if (options.toSource()
-        || queues.read(entry).orElseThrow(NotFoundException::new).policy().onExpiry()
-            == OnExpiry.PARK) {
-      return new Preview(Math.min(count.redriven() + count.skipped(), options.max()), 0);
-    }
-    return new Preview(Math.min(count.redriven(), options.max()), count.skipped());
+    boolean takesExpired = options.toSource() || state.policy().onExpiry() == OnExpiry.PARK;
+    long skipped = takesExpired ? 0 : count.skipped();
+    long redriven = Math.min(count.redriven() + count.skipped() - skipped, options.max());
+    return new Preview(redriven, skipped, through, SettingsTag.of(state));
   }
 
   /**
@@ -71,8 +87,11 @@ public class RedriveJobs {
    * @throws RestanteException RECOVERY_REQUIRED if the counters of the queue are inconsistent. If
    *     they become inconsistent later, the job waits for the repair
    */
-  public RedriveProgress begin(Caller caller, QueueAddress queue, RedriveOptions options) {
+  public RedriveProgress begin(
+      Caller caller, QueueAddress queue, RedriveOptions options, Seen seen) {
     QueueEntry entry = requireRedriver(caller, queue, options);
+    // The job has the id of this queue, so it cannot reach a successor.
+    seen.precondition().require("queue", () -> queues.read(entry).map(SettingsTag::of));
     queues.requireConsistent(entry);
     wide.require(null, options.filter().orderingKey());
     if (options.to() != null || options.includePending()) {
@@ -81,13 +100,14 @@ public class RedriveJobs {
     if (options.toSource()) {
       wide.requireFurtherMoves("Redrive jobs with toSource");
     }
+    long lastParked = store.lastParked(entry.id());
     RedriveJob job =
         new RedriveJob(
             UuidCreator.getTimeOrderedEpoch().toString(),
             caller.principalId(),
             entry,
             options,
-            store.lastParked(entry.id()),
+            seen.through() == null ? lastParked : Math.min(seen.through(), lastParked),
             clock.instant());
     store.add(job);
     audit.record(

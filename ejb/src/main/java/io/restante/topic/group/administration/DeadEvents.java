@@ -26,6 +26,7 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -64,8 +65,13 @@ public class DeadEvents {
    * @param positions their positions; null to select by reason
    * @param reason only dead letters with this reason; null for any
    * @param max the greatest number
+   * @param through only events that became dead letters up to this time; null for any
    */
-  public record Selection(List<Long> positions, String reason, int max) {}
+  public record Selection(List<Long> positions, String reason, int max, Instant through) {
+    private boolean includes(DeadEvent dead) {
+      return !dead.redriven() && (through == null || !dead.lastAt().isAfter(through));
+    }
+  }
 
   /** The number of changed dead letters, and whether there are more. */
   public record Changed(int events, boolean hasMore) {}
@@ -128,9 +134,9 @@ public class DeadEvents {
             .orElseThrow(NotFoundException::new);
     List<DeadEvent> found =
         selection.positions() == null
-            ? store.page(group.id(), 0, selection.reason(), false, selection.max() + 1)
+            ? store.first(group.id(), selection.reason(), selection.through(), selection.max() + 1)
             : store.at(group.id(), selection.positions()).stream()
-                .filter(dead -> !dead.redriven())
+                .filter(selection::includes)
                 .toList();
     List<DeadEvent> taken = found.subList(0, Math.min(selection.max(), found.size()));
     int changed =

@@ -314,6 +314,19 @@ public class GroupAdministration {
   }
 
   /**
+   * Requires that a group meets a precondition. Locks its topic and then the group, so that the
+   * precondition holds for a seek or a replay in the same transaction.
+   */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void requireUnchanged(Caller caller, GroupAddress address, Precondition precondition) {
+    if (!precondition.equals(Precondition.NONE)) {
+      requireManager(caller, address);
+      lockTopic(address);
+      lockIfPresent(address, precondition);
+    }
+  }
+
+  /**
    * Moves a group to another place. Its delivery tokens become invalid. Dead letters above the new
    * place are deleted, because the group examines their events again.
    *

@@ -34,7 +34,12 @@ class GroupDeadLetterSource implements DeadLetterSource {
 
   @Override
   public String newest() {
-    return "SELECT x.reason, x.first_at AS sent_at FROM topic_dead_letter x"
+    return "SELECT x.reason, x.first_at AS sent_at, x.last_at FROM topic_dead_letter x"
         + " FORCE INDEX (topic_dead_letter_group) WHERE x.group_id = ? ORDER BY x.position DESC";
+  }
+
+  @Override
+  public String lastSeen() {
+    return "n.last_at";
   }
 }

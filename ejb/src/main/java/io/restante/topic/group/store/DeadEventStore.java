@@ -9,6 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +38,7 @@ public class DeadEventStore {
           EVENTS
               + " FORCE INDEX (topic_dead_letter_group) WHERE x.group_id = ? AND x.position > ?"
               + " AND (? IS NULL OR x.reason = ?) AND (? OR NOT x.redriven)"
-              + " ORDER BY x.position LIMIT ?");
+              + " AND (? IS NULL OR x.last_at <= ?) ORDER BY x.position LIMIT ?");
 
   private static final SqlStatement AT =
       new SqlStatement(
@@ -125,7 +126,18 @@ public class DeadEventStore {
   public List<DeadEvent> page(
       long groupId, long after, String reason, boolean withRedriven, int limit) {
     return PAGE.list(
-        entities, DeadEvent::read, groupId, after, reason, reason, withRedriven, limit);
+        entities, DeadEvent::read, groupId, after, reason, reason, withRedriven, null, null, limit);
+  }
+
+  /**
+   * Returns the first dead letters that are not redriven.
+   *
+   * @param reason selects only dead letters with this reason; null selects all
+   * @param through selects only events that were dead letters at this time; null selects all
+   */
+  public List<DeadEvent> first(long groupId, String reason, Instant through, int limit) {
+    return PAGE.list(
+        entities, DeadEvent::read, groupId, 0L, reason, reason, false, through, through, limit);
   }
 
   /** Returns the dead letters at these positions. */

@@ -1,7 +1,9 @@
 package io.restante.web.queue.administration;
 
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.redrive.RedriveFilter;
+import io.restante.queue.redrive.RedriveJobs;
 import io.restante.queue.redrive.RedriveOptions;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -16,6 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param to the queue to which they move. If it is absent, they return to their own queue
  * @param includePending true to take also the messages that wait for room among the dead letters
  * @param toSource true to return the copies in this queue to the queues that they came from
+ * @param through the place of a dry run. Later dead letters stay
  */
 public record RedriveRequest(
     Filter filter,
@@ -24,7 +27,8 @@ public record RedriveRequest(
     Boolean dryRun,
     String to,
     Boolean includePending,
-    Boolean toSource) {
+    Boolean toSource,
+    Long through) {
   /** The conditions for dead letters. An absent field matches all. */
   @Schema(name = "RedriveFilter")
   public record Filter(
@@ -32,6 +36,13 @@ public record RedriveRequest(
 
   boolean isDryRun() {
     return Boolean.TRUE.equals(dryRun);
+  }
+
+  RedriveJobs.Seen toSeen(Precondition precondition) {
+    if (through != null && through < 0) {
+      throw new ValidationFailedException("through", "must not be negative");
+    }
+    return new RedriveJobs.Seen(through, precondition);
   }
 
   RedriveOptions toOptions() {

@@ -8,6 +8,7 @@ import io.restante.queue.redrive.RedriveOptions;
 import io.restante.web.call.QueueCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -52,18 +53,21 @@ public class RedriveResource {
       responseCode = "200",
       description = "The result of a dry run",
       content = @Content(schema = @Schema(implementation = RedriveView.Preview.class)))
-  public Response redrive(@BeanParam QueueCall call, RedriveRequest request) {
+  public Response redrive(
+      @BeanParam QueueCall call, @BeanParam Preconditions preconditions, RedriveRequest request) {
     QueueAddress address = call.address();
     RedriveOptions options = request.toOptions();
+    RedriveJobs.Seen seen = request.toSeen(preconditions.onSettings());
     return writes.run(
-        call.facts(),
+        call.facts().with(seen.precondition()),
         request,
         AuthorizationCheck.on(address, Capability.DEADLETTER_REDRIVE),
         () ->
             request.isDryRun()
                 ? Responses.json(
                     200, RedriveView.Preview.of(jobs.preview(call.caller(), address, options)))
-                : Responses.json(202, RedriveView.of(jobs.begin(call.caller(), address, options))));
+                : Responses.json(
+                    202, RedriveView.of(jobs.begin(call.caller(), address, options, seen))));
   }
 
   @GET

@@ -63,9 +63,10 @@ public record RedriveView(
 
   /** The result of a dry run. */
   @Schema(name = "RedrivePreview")
-  public record Preview(boolean dryRun, long redriven, long skipped) {
+  public record Preview(boolean dryRun, long redriven, long skipped, long through, String etag) {
     static Preview of(RedriveJobs.Preview preview) {
-      return new Preview(true, preview.redriven(), preview.skipped());
+      return new Preview(
+          true, preview.redriven(), preview.skipped(), preview.through(), preview.etag());
     }
   }
 

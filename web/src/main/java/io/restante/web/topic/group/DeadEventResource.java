@@ -5,6 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Times;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.administration.DeadEvents;
 import io.restante.topic.group.store.DeadEvent;
@@ -80,9 +81,11 @@ public class DeadEventResource {
    * Selects dead letters, either by their positions or by their reason.
    *
    * @param max the greatest number, 1 to 1000
+   * @param lastSeenThrough events that became dead letters after this time stay
    */
   @Schema(name = "DeadEventSelection")
-  public record Selection(List<Long> positions, String reason, Integer max) {
+  public record Selection(
+      List<Long> positions, String reason, Integer max, Instant lastSeenThrough) {
     private DeadEvents.Selection toSelection() {
       if (positions != null && (reason != null || max != null)) {
         throw new ValidationFailedException("positions", "exclude reason and max");
@@ -99,7 +102,11 @@ public class DeadEventResource {
       if (reason != null) {
         Identifiers.require("reason", reason);
       }
-      return new DeadEvents.Selection(positions, reason, max == null ? MAX_EVENTS : max);
+      return new DeadEvents.Selection(
+          positions,
+          reason,
+          max == null ? MAX_EVENTS : max,
+          Times.require("lastSeenThrough", lastSeenThrough));
     }
   }
 

@@ -155,7 +155,7 @@ public class GroupResource {
       description = "The paused group",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
   public Response pause(@BeanParam GroupCall call) {
-    return change(call, new Nothing(), groups::pause);
+    return change(call, new Nothing(), Precondition.NONE, groups::pause);
   }
 
   @POST
@@ -170,7 +170,7 @@ public class GroupResource {
       description = "The resumed group",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
   public Response resume(@BeanParam GroupCall call) {
-    return change(call, new Nothing(), groups::resume);
+    return change(call, new Nothing(), Precondition.NONE, groups::resume);
   }
 
   @POST
@@ -188,7 +188,8 @@ public class GroupResource {
       responseCode = "200",
       description = "The moved group",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
-  public Response seek(@BeanParam GroupCall call, Seek request) {
+  public Response seek(
+      @BeanParam GroupCall call, @BeanParam Preconditions preconditions, Seek request) {
     GroupStart to = GroupRequest.start("to", request.to());
     if (to == null) {
       throw new ValidationFailedException("to", "is required");
@@ -199,6 +200,7 @@ public class GroupResource {
     return change(
         call,
         request,
+        preconditions.onSettings(),
         (caller, address) ->
             groups.seek(
                 caller,
@@ -220,13 +222,13 @@ public class GroupResource {
       responseCode = "200",
       description = "The number of replayed events",
       content = @Content(schema = @Schema(implementation = Replayed.class)))
-  public Response replay(@BeanParam GroupCall call, ReplaySelection request) {
-    GroupAddress address = call.address();
-    return writes.run(
-        call.facts(),
+  public Response replay(
+      @BeanParam GroupCall call, @BeanParam Preconditions preconditions, ReplaySelection request) {
+    return write(
+        call,
         request,
-        manager(address),
-        () -> Responses.json(200, groups.replay(call.caller(), address, request)));
+        preconditions.onSettings(),
+        (caller, address) -> groups.replay(caller, address, request));
   }
 
   @GET
@@ -243,13 +245,27 @@ public class GroupResource {
   }
 
   private Response change(
-      GroupCall call, Record request, BiFunction<Caller, GroupAddress, GroupState> change) {
+      GroupCall call,
+      Record request,
+      Precondition precondition,
+      BiFunction<Caller, GroupAddress, GroupState> change) {
+    return write(call, request, precondition, change.andThen(GroupView::of));
+  }
+
+  private Response write(
+      GroupCall call,
+      Record request,
+      Precondition precondition,
+      BiFunction<Caller, GroupAddress, Record> work) {
     GroupAddress address = call.address();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         manager(address),
-        () -> Responses.json(200, GroupView.of(change.apply(call.caller(), address))));
+        () -> {
+          groups.requireUnchanged(call.caller(), address, precondition);
+          return Responses.json(200, work.apply(call.caller(), address));
+        });
   }
 
   private static AuthorizationCheck manager(GroupAddress address) {
