@@ -43,7 +43,9 @@ export function Input({ field, value, onChange }) {
     control = html`<input ...${common} type="checkbox" checked=${Boolean(value)} onChange=${() => onChange(!value)} />`;
   } else if (field.type === "lines") {
     const rows = Math.min(Math.max(3, text.split("\n").length), 12);
-    control = html`<textarea ...${common} rows=${rows} spellcheck=${false} value=${text} onInput=${onInput}></textarea>`;
+    control = html`
+      <textarea ...${common} rows=${rows} spellcheck=${false} value=${text} onInput=${onInput}></textarea>
+    `;
   } else {
     // An input of the type number drops the characters that it does not expect, so 1,5 would be 15.
     control = html`

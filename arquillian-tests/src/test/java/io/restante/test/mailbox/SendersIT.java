@@ -129,6 +129,28 @@ record SendersIT(TestDomain domain, RestMailbox mailbox, TestPrincipal sender) {
         .contains(limit);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "maxPendingBytes, 3000, 6500, false",
+    "maxPendingBytes, 3000, 7500, true",
+    "maxPendingBytes, 9000, 4500, false",
+    "maxPendingBytesPerSender, 3000, 6500, false",
+    "maxPendingBytesPerSender, 3000, 7500, true"
+  })
+  void limitOfBytesIsNearIfTheLargestEnvelopeWouldNotFit(
+      String limit, int largest, int used, boolean isNear) {
+    String path = "/domains/" + domain.domain();
+    mailbox.put(Map.of(limit, 10_000, "maxEnvelopeBytes", largest)).expect(200);
+
+    for (String id : List.of("m1", "m2", "m3", "m4")) {
+      mailbox.submit(id, new byte[used / 4]).expect(201);
+    }
+
+    assertThat(domain.admin().get(path + "/mailboxes").json().findValuesAsText("nearLimit"))
+        .isEqualTo(isNear ? List.of(limit) : List.of());
+    assertThat(domain.admin().get(path + "/overview").text().contains(limit)).isEqualTo(isNear);
+  }
+
   @Test
   void receiverIsNotedOnceAMinuteAndOperatorsAreNot() {
     Instant start = TestServer.now().plusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
