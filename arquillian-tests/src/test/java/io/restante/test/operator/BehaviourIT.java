@@ -195,6 +195,7 @@ class BehaviourIT extends BrowserCase {
     TestPrincipal operator = domain.principal(domain.grant("admin", "*"));
     try (SignInProvider provider = new SignInProvider(directory, subject)) {
       tab.expecting(provider.issuer() + "/authorize").expecting("401").load(at("topics"));
+      tab.shows("Sign in with your organization").inspect("truth-provider-sign-in");
       Tab.button(tab.main(), "Sign in with your organization").click();
       tab.shows("Send this subject to an administrator").shows(subject).inspect("unknown-subject");
 
@@ -204,7 +205,7 @@ class BehaviourIT extends BrowserCase {
           .expect(200);
       Tab.button(tab.main(), "Sign in with your organization").click();
       tab.shows("has no topics").page().reload();
-      tab.shows("has no topics");
+      tab.shows("has no topics").inspect("truth-provider-signed-in");
       assertThat(tab.page().url()).endsWith("/operator/#/" + at("topics"));
 
       Tab.button(tab.page().locator("header"), "Sign out").click();

@@ -3,75 +3,69 @@ package io.restante.test.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each dialog of the console that writes has an {@link OutdatedDialog}, or a reason for none. */
+/** Each dialog of the console that writes has an {@link OutdatedDialog} or a {@link DialogCase}. */
 class DialogCasesTest {
 
   private static final Path SCRIPTS = Path.of("../console/src/main/webapp/js");
 
-  /** The start of a function at the top of a file, or the request of an action. */
-  private static final Pattern FUNCTION_OR_CALL =
-      Pattern.compile("(?m)^(?:export )?function (\\w+)|^ +call[:,(]");
+  /** The start of a function at the top of a file. */
+  private static final Pattern FUNCTION = Pattern.compile("(?m)^(?:export )?(?:async )?function ");
 
-  /** A function is listed once for each of its dialogs. */
-  private static final Map<String, String> WITHOUT_A_CASE =
-      Map.of(
-          "Another dialog of its function has a case, and the same precondition.",
-          "forwards.forwardActions forwards.forwardActions pushes.pushActions schedules.changeSchedule"
-              + " schedules.replaceItem new-group.createGroup",
-          "The request has a revision, a generation or a position as its own precondition.",
-          "collection.Records mailboxes.discardSender mailboxes.shortenRetention"
-              + " principals.editGrants principals.removeGrant queues.messageActions"
-              + " sagas.sagaActions sagas.sagaActions topics.purgeTopic topics.seekGroup",
-          "The request names its objects by their ids or sequences.",
-          "inbox.actionsOf inbox.actionsOf installation.closeConnection installation.endCommit"
-              + " installation.retryOutboxEvent mailboxes.discardEnvelope"
-              + " mailboxes.quarantineActions mailboxes.quarantineActions"
-              + " mailboxes.quarantineEnvelope principals.disablePrincipal"
-              + " principals.erasePrincipal principals.issueToken principals.revokeToken"
-              + " queues.stopRedrive topics.replayGroup",
-          "The request has the number that was shown as its limit.",
-          "queues.redriveQueue queues.returnCopies topics.deadEventActions",
-          "The request only adds, and replaces nothing.",
-          "principals.createPrincipal schedules.createSchedule schedules.scheduleActions"
-              + " schedules.scheduleActions sending.sending sending.submitEnvelope",
-          "The request asks for a state, whatever the state was before.",
-          "installation.confirmRestore installation.pauseDispatch installation.resumeDispatch"
-              + " resources.checkAndRepair resources.checkAndRepair resources.pauseOrResume"
-              + " schedules.pauseSchedule");
+  private static final Pattern CALL = Pattern.compile("(?m)^ +call[:,(]|[{,] call:");
+  private static final Pattern TITLE = Pattern.compile("(?m)^ +title[:,]");
 
   @Test
-  void eachDialogHasACaseOrAReason() throws IOException {
-    Stream<String> withCases =
-        Stream.of(OutdatedDialog.values()).map(each -> each.function).distinct();
-    Stream<String> withReasons =
-        WITHOUT_A_CASE.values().stream().flatMap(names -> Stream.of(names.split(" ", -1)));
+  void eachDialogHasACase() throws IOException {
+    Map<String, Long> dialogs = dialogs();
+    Map<String, Set<String>> buttons = buttonsWithCases();
 
-    assertThat(dialogs())
-        .containsExactlyInAnyOrderElementsOf(Stream.concat(withCases, withReasons).toList());
+    assertThat(buttons.keySet()).containsExactlyInAnyOrderElementsOf(dialogs.keySet());
+    dialogs.forEach(
+        (function, count) ->
+            assertThat(buttons.get(function))
+                .as("dialogs of %s with a case", function)
+                .hasSizeGreaterThanOrEqualTo(count.intValue()));
   }
 
-  /** Returns {@code file.function} for each action. */
-  private static List<String> dialogs() throws IOException {
-    List<String> dialogs = new ArrayList<>();
+  private static Map<String, Set<String>> buttonsWithCases() {
+    Map<String, Set<String>> buttons = new TreeMap<>();
+    for (OutdatedDialog each : OutdatedDialog.values()) {
+      buttons.computeIfAbsent(each.function, key -> new HashSet<>()).add(each.button());
+    }
+    for (Method test : OutdatedInstallationDialogsIT.class.getDeclaredMethods()) {
+      for (DialogCase each : test.getAnnotationsByType(DialogCase.class)) {
+        buttons
+            .computeIfAbsent(each.function(), key -> new HashSet<>())
+            .addAll(List.of(each.buttons()));
+      }
+    }
+    return buttons;
+  }
+
+  /** Returns the number of actions of each {@code file.function} that has a request. */
+  private static Map<String, Long> dialogs() throws IOException {
+    Map<String, Long> dialogs = new TreeMap<>();
     try (Stream<Path> files = Files.walk(SCRIPTS)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String function = "";
-        Matcher found = FUNCTION_OR_CALL.matcher(Files.readString(file));
-        while (found.find()) {
-          if (found.group(1) == null) {
-            dialogs.add(file.getFileName().toString().replace(".js", ".") + function);
-          } else {
-            function = found.group(1);
+        String prefix = file.getFileName().toString().replace(".js", ".");
+        for (String function : FUNCTION.split(Files.readString(file), -1)) {
+          long calls = CALL.matcher(function).results().count();
+          if (calls > 0) {
+            // Several actions can share the code of their request, or a title.
+            long titles = TITLE.matcher(function).results().count();
+            dialogs.put(prefix + function.split("\\W", 2)[0], Math.max(calls, titles));
           }
         }
       }

@@ -4,8 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import io.restante.test.harness.Reply;
-import io.restante.test.privacy.Erasures;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.webhook.WebhookReceiver;
 import java.util.List;
@@ -18,28 +16,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Opens a dialog, changes its resource by REST, and confirms. */
 class OutdatedDialogsIT extends BrowserCase {
 
-  @AutoClose final WebhookReceiver endpoint = WebhookReceiver.start();
-  private String principal;
+  /** It fails each call, so that a push with a message fails. */
+  @AutoClose final WebhookReceiver endpoint = WebhookReceiver.start().answering(503);
 
   @ParameterizedTest
   @EnumSource
-  void outdatedDialogChangesNothing(OutdatedDialog dialog) {
-    principal = domain.principal().id();
-    send(dialog.before);
-    open(filled(dialog.page)).expecting("409").expecting("404").begin(tab.main(), dialog.button());
-    for (String input : dialog.inputs()) {
-      String[] parts = filled(input).split("=", 2);
-      tab.fill(parts[0], parts[1]);
+  void outdatedDialogDoesNothingOrWhatItHasNamed(OutdatedDialog dialog) {
+    Colleague colleague = Colleague.in(domain, endpoint.url("/"));
+    colleague.run(dialog.before);
+    open(colleague.filled(dialog.page)).expecting("404").begin(placeOf(dialog), dialog.button());
+    dialog.inputs().stream().map(colleague::filled).forEach(this::enter);
+    assertThat(tab.submitButton()).isEnabled();
+
+    colleague.run(dialog.meanwhile);
+
+    if (dialog.refusal == null) {
+      tab.submitAccepted();
+    } else {
+      String lastChange = lastChange();
+      tab.submitRefused(dialog.refusal);
+      assertThat(lastChange()).isEqualTo(lastChange);
     }
-    Locator confirm = tab.dialog().locator(".buttons button").last();
-    assertThat(confirm).isEnabled();
-
-    send(dialog.meanwhile);
-    String lastChange = lastChange();
-    confirm.click();
-
-    tab.says("Changed since you looked");
-    assertThat(lastChange()).isEqualTo(lastChange);
+    colleague.run(dialog.checks);
   }
 
   @Test
@@ -78,23 +76,20 @@ class OutdatedDialogsIT extends BrowserCase {
         .toString();
   }
 
-  private void send(String requests) {
-    for (String request : requests.isEmpty() ? new String[0] : filled(requests).split("; ", -1)) {
-      String[] parts = request.replace('\'', '"').split(" ", 3);
-      String path = parts[1].startsWith("/") ? parts[1] : api(parts[1]);
-      if (parts[0].equals("AWAIT")) {
-        Erasures.awaitEnd(domain.admin(), path);
-      } else {
-        String body = parts[0].equals("DELETE") ? null : parts.length > 2 ? parts[2] : "{}";
-        Reply reply = domain.admin().send(parts[0], path, body);
-        assertThat(reply.status()).as(reply.toString()).isLessThan(300);
-      }
-    }
+  private Locator placeOf(OutdatedDialog dialog) {
+    return dialog
+        .row()
+        .map(text -> tab.main().locator("tr", new Locator.LocatorOptions().setHasText(text)))
+        .orElse(tab.main());
   }
 
-  private String filled(String text) {
-    return text.replace("$DOMAIN", domain.domain())
-        .replace("$URL", endpoint.url("/"))
-        .replace("$PRINCIPAL", principal);
+  private void enter(String input) {
+    String[] parts = input.split("=", 2);
+    if (parts.length == 1) {
+      tab.press(input);
+      assertThat(Tab.button(tab.dialog(), "Preview")).hasCount(0);
+    } else {
+      tab.fill(parts[0], parts[1]);
+    }
   }
 }

@@ -8,6 +8,7 @@ import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.restante.test.console.Chromium;
@@ -169,6 +170,33 @@ public final class Tab implements AutoCloseable {
     // A closed dialog has no role, but stays until the browser has sent its event "close".
     assertThat(page.locator("dialog")).hasCount(0);
     return this;
+  }
+
+  /** Returns the button that confirms the dialog, whatever its text is. */
+  Locator submitButton() {
+    return dialog().locator(".buttons button").last();
+  }
+
+  /** Confirms the dialog, and requires that the server accepts its request. */
+  void submitAccepted() {
+    Response response = submit();
+    assertThat(response.status()).as(response.url()).isLessThan(300);
+  }
+
+  /** Confirms the dialog, and requires that it shows a refusal with this code. */
+  void submitRefused(String code) {
+    expecting("400").expecting("404").expecting("409");
+    Response response = submit();
+    assertThat(response.status()).as(response.url()).isGreaterThanOrEqualTo(400);
+    assertThat(response.text()).contains("\"code\":\"" + code + "\"");
+    says(code.equals("REVISION_CONFLICT") ? "Changed since you looked" : "Request id");
+  }
+
+  /** A preview has no key. */
+  private Response submit() {
+    return page.waitForResponse(
+        response -> response.request().headers().containsKey("idempotency-key"),
+        () -> submitButton().click());
   }
 
   /**

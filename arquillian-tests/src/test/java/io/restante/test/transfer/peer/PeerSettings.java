@@ -5,10 +5,11 @@ import io.restante.test.harness.LiveSettings;
 import java.net.URI;
 
 /** The settings of one peer on a running node. */
-record PeerSettings(LiveSettings settings, String name, String token) implements AutoCloseable {
+public record PeerSettings(LiveSettings settings, String name, String token)
+    implements AutoCloseable {
 
   /** Configures a peer, with the token of a new principal that may send to the target domain. */
-  static PeerSettings of(LiveSettings settings, URI url, TestDomain target) {
+  public static PeerSettings of(LiveSettings settings, URI url, TestDomain target) {
     String token = target.principal(target.grant("queue:enqueue", "queues/*")).token();
     PeerSettings peer = new PeerSettings(settings, TestDomain.unique("peer"), token);
     settings.set("restante.peers", peer.name());
