@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Test;
 class TruthfulPagesIT extends BrowserCase {
   @Test
   void settingsAreExact() {
+    int ttl = 71 * 3_600;
     queue(
         "orders",
-        Map.of(
-            "defaultTtlSeconds", 71 * 3_600, "retryBaseMillis", 1_900, "payloadLimitBytes", 10_000));
+        Map.of("defaultTtlSeconds", ttl, "retryBaseMillis", 1_900, "payloadLimitBytes", 10_000));
 
     open("queues/orders").shows("Oldest ready").inspect("truth-settings");
 
@@ -38,7 +38,7 @@ class TruthfulPagesIT extends BrowserCase {
     assertThat(fact("First retry after")).hasText("1,900 ms");
     assertThat(fact("Longest retry delay")).hasText("5 min");
     assertThat(fact("Largest payload")).hasText("10000 B");
-    domain.mailbox(Map.of("defaultTtlSeconds", 71 * 3_600));
+    domain.mailbox(Map.of("defaultTtlSeconds", ttl));
     tab.show(at("mailboxes"), "71 h");
   }
 
@@ -77,14 +77,17 @@ class TruthfulPagesIT extends BrowserCase {
   void pauseIsDescribedTrulyAndIsNoFault() {
     RestMailbox mailbox = domain.mailbox();
     mailbox.submit("m1").expect(201);
+    // The group has had no consumer for two minutes. A clock that stays moved fails a check.
+    TestServer.advanceClock(Duration.ofMinutes(-2));
     RestGroup group = RestGroup.of(RestTopic.in(domain, Map.of()), Map.of());
     group.publish("e1");
-    TestServer.advanceClock(Duration.ofMinutes(2));
+    TestServer.resetClock();
     try {
       reportNode();
       open("overview").shows(group.resource());
       tab.show(at("health"), "Nodes").begin(tab.head(), "Pause installation");
       tab.says("wake-ups of devices and erasures wait").confirm("Pause installation");
+      Dispatch.awaitOnNode(TestServer.rootUri(), "PAUSED");
       reportNode();
 
       tab.show(at("overview"), "Needs attention").shows("devices still pull their envelopes");
@@ -95,7 +98,7 @@ class TruthfulPagesIT extends BrowserCase {
       tab.inspect("truth-pause");
     } finally {
       Dispatch.resume(domain.admin());
-      TestServer.resetClock();
+      Dispatch.awaitOnNode(TestServer.rootUri(), "RUNNING");
       reportNode();
     }
   }
