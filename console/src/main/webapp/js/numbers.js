@@ -26,6 +26,23 @@ export function readNumber(field, text) {
 }
 
 /**
+ * Reads a list such as `20, 21` or `1,150; 1,151`. A comma before exactly three digits never separates two numbers,
+ * because the console prints 1150 as 1,150.
+ *
+ * @param {string} text
+ */
+export function readWholeNumbers(text) {
+  const words = text
+    .normalize("NFKC")
+    .split(/,?[\s;]+|,$/)
+    .filter(Boolean);
+  const numbers = words
+    .flatMap((word) => (/,\d{3}(?!\d)/.test(word) ? [word] : word.split(",")))
+    .map((word) => (GROUPED.test(word) || /^\d+$/.test(word) ? wholeOf(word) : NaN));
+  return numbers.length > 0 && numbers.every(Number.isSafeInteger) ? numbers : [NaN];
+}
+
+/**
  * Returns a size in the largest unit that keeps its value.
  *
  * @param {number} bytes

@@ -32,6 +32,7 @@
  * @property {boolean} [required]
  * @property {boolean} [verbatim] true if the text keeps its outer spaces and line breaks
  * @property {boolean} [removable] true if an empty text removes the setting
+ * @property {(values: Item) => boolean} [shownIf] false while the other values of a dialog make this field meaningless
  * @property {(value: any, change: (value: any) => void) => View} [editor] replaces the usual input
  */
 

@@ -21,6 +21,16 @@ export const READ_AND_WRITE = ["protected:read", "protected:write"];
 const ALL = 1_000_000;
 
 /**
+ * Returns the number of dead letters of a queue, with those that wait for room.
+ *
+ * @param {Item} queue
+ * @returns {number}
+ */
+export function deadLettersOf({ deadLetterMessages, pendingDeadLetterMessages = 0 }) {
+  return deadLetterMessages + pendingDeadLetterMessages;
+}
+
+/**
  * Returns true if a route has moved a message to its queue.
  *
  * @param {Item} message
@@ -89,7 +99,7 @@ export function pauseQueue(resource, paused) {
  */
 export function purgeQueue(queue) {
   const resource = `queues/${queue.queue}`;
-  const waiting = queue.storedMessages - queue.inFlightMessages - queue.deadLetterMessages;
+  const waiting = queue.storedMessages - queue.inFlightMessages - deadLettersOf(queue);
   const most = counted(waiting, MESSAGES);
   return (
     !queue.inconsistent &&
@@ -113,14 +123,16 @@ export function purgeQueue(queue) {
  * Returns the action that starts a redrive job.
  *
  * @param {string} resource
- * @param {{reason?: string, firstSeenFrom?: string, reasons?: string[]}} [first] the first filter, and the known reasons
+ * @param {{reason?: string, noReason?: boolean, firstSeenFrom?: string, reasons?: string[]}} [first] the first filter,
+ *     and the known reasons
  * @returns {Action | false}
  */
 export function redriveQueue(resource, { reasons, ...filter } = {}) {
   /** @type {(values: Item, more: Item) => Call} */
-  const redrive = ({ reason, orderingKey, firstSeenFrom, firstSeenBefore, max, to }, more) =>
+  const redrive = ({ reason, noReason, orderingKey, firstSeenFrom, firstSeenBefore, max, to }, more) =>
     callOf("POST", `${resource}/dead-letters/redrive`, {
-      filter: { reason, orderingKey, firstSeenFrom, firstSeenBefore },
+      filter: { reason: noReason ? "" : reason, orderingKey, firstSeenFrom, firstSeenBefore },
+      includePending: true,
       max: max ?? ALL,
       to,
       ...more,
@@ -130,7 +142,8 @@ export function redriveQueue(resource, { reasons, ...filter } = {}) {
       label: T.redrive,
       title: fill(T.redriveOf, { resource }),
       fields: [
-        { name: "reason", label: T.reason, suggestions: reasons, hint: T.emptyForAll },
+        { name: "reason", label: T.reason, suggestions: reasons, hint: T.emptyForAll, shownIf: (all) => !all.noReason },
+        { name: "noReason", label: T.onlyWithoutAReason, type: "flag" },
         { name: "orderingKey", label: T.orderingKey, hint: T.emptyForAll },
         { name: "firstSeenFrom", label: T.sentFrom, type: "time" },
         { name: "firstSeenBefore", label: T.sentBefore, type: "time" },
@@ -142,7 +155,7 @@ export function redriveQueue(resource, { reasons, ...filter } = {}) {
       ifProtected: () => [resource, ...READ_AND_WRITE],
       preview: (values) => redrive(values, { dryRun: true }),
       useless: (_, count) => count.redriven === 0,
-      describe: ({ reason, to }, count) => html`
+      describe: ({ reason, noReason, to }, count) => html`
         <p>
           ${
             to
@@ -151,7 +164,7 @@ export function redriveQueue(resource, { reasons, ...filter } = {}) {
           }
         </p>
         ${count.skipped > 0 && html`<p>${fill(T.expiredStay, { count: numberText(count.skipped) })}</p>`}
-        ${(reason === "IN_DOUBT" || (!reason && reasons?.includes("IN_DOUBT"))) && html`<p><strong>${T.inDoubtWarning}</strong></p>`}
+        ${!noReason && (reason === "IN_DOUBT" || (!reason && reasons?.includes("IN_DOUBT"))) && html`<p><strong>${T.inDoubtWarning}</strong></p>`}
       `,
       button: (_, count) => fill(T.redriveCount, { count: counted(count.redriven, MESSAGES) }),
       call: (values, count) => onlyCounted(redrive(values, { ratePerSecond: values.ratePerSecond }), count),

@@ -2,12 +2,13 @@
 
 import { counted, numberText, sumOf } from "../format.js";
 import { fill, html } from "../html.js";
+import { readWholeNumbers } from "../numbers.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
 import { numberField } from "./kinds.js";
 import { DEAD_LETTERS, READ_AND_WRITE } from "./queues.js";
 import { callOf, pauseOrResume } from "./resources.js";
-/** @import { Action, Field, Item } from "../types.js" */
+/** @import { Action, Call, Field, Item } from "../types.js" */
 
 export const EVENTS = T.eventNoun;
 
@@ -96,6 +97,8 @@ export function groupActions(group) {
 function seekGroup(resource, group) {
   /** @param {Item} values */
   const placeOf = ({ to, after, time }) => (to === "after" ? { after } : to === "time" ? { time } : to);
+  /** @type {(fields: Item) => Call} */
+  const seek = (fields) => callOf("POST", `${resource}/seek`, { expectedGeneration: group.generation, ...fields });
   return {
     label: T.seek,
     title: fill(T.seekIt, { resource }),
@@ -111,23 +114,43 @@ function seekGroup(resource, group) {
           ["END", T.theEnd],
         ],
       },
-      { ...numberField("after", T.position), hint: fill(T.checkpointIs, { position: numberText(group.checkpoint) }) },
-      { name: "time", label: T.time, type: "time" },
+      {
+        ...numberField("after", T.position),
+        hint: fill(T.checkpointIs, { position: numberText(group.checkpoint) }),
+        required: true,
+        shownIf: ({ to }) => to === "after",
+      },
+      { name: "time", label: T.time, type: "time", required: true, shownIf: ({ to }) => to === "time" },
       { name: "resume", label: T.deliverAtOnce, type: "flag" },
     ],
     values: { to: "after", after: group.checkpoint },
-    useless: (values) => ["after", "time"].includes(values.to) && values[values.to] === undefined,
-    describe: ({ to, resume }) => html`
-      <p>${to === "END" ? fill(T.seekEndMeans, { lag: counted(group.lag.events, EVENTS) }) : T.seekMeans}</p>
+    preview: (values) => seek({ to: placeOf(values), dryRun: true }),
+    describe: ({ resume }, preview) => html`
+      ${effectOf(preview.seek)}
       <p>${resume ? T.leasesEnd : T.leasesEndAndPause}</p>
     `,
-    call: (values) =>
-      callOf("POST", `${resource}/seek`, {
-        to: placeOf(values),
-        expectedGeneration: group.generation,
-        resume: values.resume,
-      }),
+    // The end moves with each new event, so the request names the position that was shown.
+    call: ({ to, resume }, preview) => seek({ to: to === "BEGINNING" ? to : { after: preview.seek.after }, resume }),
+    result: ([moved]) => html`
+      <p>${T.groupHasMoved}</p>
+      ${effectOf(moved.seek)}
+    `,
   };
+}
+
+/** @param {Item} seek the effect of a seek */
+function effectOf({ after, skippedEvents, remainingEvents, deletedDeadLetters, exact }) {
+  /** @param {number} count */
+  const events = (count) =>
+    exact || count === 0 ? counted(count, EVENTS) : fill(T.upToCount, { count: counted(count, EVENTS) });
+  return html`
+    <p>${fill(T.seekSkips, { position: numberText(after), skipped: events(skippedEvents) })}</p>
+    <p>${fill(T.seekDelivers, { remaining: events(remainingEvents) })}</p>
+    ${
+      deletedDeadLetters > 0 &&
+      html`<p><strong>${fill(T.seekDeletes, { dead: counted(deletedDeadLetters, DEAD_LETTERS) })}</strong></p>`
+    }
+  `;
 }
 
 /**
@@ -135,12 +158,8 @@ function seekGroup(resource, group) {
  * @returns {Action}
  */
 function replayGroup(resource) {
-  /** @type {(text?: string) => (number | string)[] | undefined} */
-  const positionsOf = (text) =>
-    text
-      ?.split(/[\s,;]+/)
-      .filter(Boolean)
-      .map((part) => Number(part) || part);
+  /** @type {(text?: string) => number[] | undefined} */
+  const positionsOf = (text) => (text ? readWholeNumbers(text) : undefined);
   return {
     label: T.replay,
     title: fill(T.replayIt, { resource }),
@@ -149,10 +168,13 @@ function replayGroup(resource) {
       { name: "key", label: T.orAllEventsOfTheKey },
     ],
     useless: ({ positions, key }) => Boolean(positions) === Boolean(key),
-    describe: ({ positions }) =>
-      positions
-        ? fill(T.replayCountMeans, { count: counted(positionsOf(positions)?.length ?? 0, EVENTS) })
-        : T.replayMeans,
+    refusal: ({ positions }) => positionsOf(positions)?.some(Number.isNaN) && T.positionsRule,
+    describe: ({ positions }) => {
+      const list = positionsOf(positions);
+      return list
+        ? fill(T.replayCountMeans, { count: counted(list.length, EVENTS), positions: list.join(", ") })
+        : T.replayMeans;
+    },
     call: ({ positions, key }) => callOf("POST", `${resource}/replay`, { positions: positionsOf(positions), key }),
     again: (call, answers) =>
       answers.at(-1)?.hasMore ? { ...call, body: { ...Object(call.body), after: answers.at(-1)?.through } } : undefined,

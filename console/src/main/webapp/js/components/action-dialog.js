@@ -50,7 +50,7 @@ function ActionDialog({ action }) {
   const [values, setValues] = useState(action.values ?? {});
   const [typedName, setTypedName] = useState(/** @type {string | undefined} */ (undefined));
   const [submitted, setSubmitted] = useState(values);
-  const fields = action.fields ?? [];
+  const fields = (action.fields ?? []).filter((field) => field.shownIf?.(values) ?? true);
   const filled = fields.every((field) => !field.required || values[field.name] !== undefined);
   const protection = useProtection(action.ifProtected?.(values));
   const refusal = protection.refusal ?? wrongNumberIn(fields, values) ?? (filled && action.refusal?.(values));

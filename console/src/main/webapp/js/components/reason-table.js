@@ -63,7 +63,9 @@ export function ReasonTable({ of, query = {}, compact }) {
  * @param {string} [since]
  */
 function actionsOf({ resource, reason, count, lastSeen }, since) {
-  if (resource.startsWith("queues/")) return [redriveQueue(resource, { reason, firstSeenFrom: since })];
+  if (resource.startsWith("queues/")) {
+    return [redriveQueue(resource, { reason, noReason: !reason, firstSeenFrom: since })];
+  }
   // A group cannot select by the time of sending, so it would change others than those that were counted.
   return resource.startsWith("topics/") && !since ? deadEventActions(resource, { reason, count, lastSeen }) : [];
 }

@@ -1,5 +1,6 @@
 import { messageActions } from "../actions/queues.js";
 import { inDomain } from "../address.js";
+import { State } from "../components/badge.js";
 import { Link, messagePath } from "../components/links.js";
 import { PagedTable } from "../components/paged-table.js";
 import { ReasonTable } from "../components/reason-table.js";
@@ -10,6 +11,11 @@ import { may } from "../session.js";
 import { T } from "../text.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item } from "../types.js" */
+
+/** @param {Item} letter */
+function stateOfLetter({ pending }) {
+  return pending ? "PENDING_DEAD_LETTER" : "DEAD_LETTERED";
+}
 
 /**
  * The dead letters of a queue: the reasons, and the single messages.
@@ -31,13 +37,14 @@ export function QueueDeadLetters({ name }) {
     { ...textColumn(T.detail, "detail"), style: "wide" },
     numberColumn(T.attempts, "attempts"),
     timeColumn(T.sent, "firstSeen"),
-    actionColumn((letter) => messageActions(name, { ...letter, state: "DEAD_LETTERED" })),
+    { label: T.state, cell: (letter) => html`<${State} of=${stateOfLetter(letter)} />` },
+    actionColumn((letter) => messageActions(name, { ...letter, state: stateOfLetter(letter) })),
   ];
   return html`
     <${ReasonTable} of=${resource} compact />
     <${PagedTable}
       label=${T.deadLetters}
-      path=${inDomain(`${resource}/dead-letters`)}
+      path=${inDomain(`${resource}/dead-letters`, { includePending: true })}
       field="deadLetters"
       cursor="deadCursor"
       limit=${20}

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { deadLettersOf } from "../actions/queues.js";
 import { inDomain, linkWith, parameter } from "../address.js";
 import { State } from "../components/badge.js";
 import { Filters, filterValues } from "../components/filters.js";
@@ -40,7 +41,7 @@ export function QueueMessages({ queue }) {
     ["ready", T.ready, queue.readyMessages, inspects],
     ["leased", T.inFlight, queue.inFlightMessages, inspects],
     ["scheduled", T.scheduled, queue.scheduledMessages, inspects],
-    ["dead", T.deadLetters, queue.deadLetterMessages, may("deadletter:read", resource)],
+    ["dead", T.deadLetters, deadLettersOf(queue), may("deadletter:read", resource)],
     ["search", T.searchAll, undefined, inspects],
   ];
   const tabs = all.filter((tab) => tab[3]);

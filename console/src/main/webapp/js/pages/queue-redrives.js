@@ -1,9 +1,11 @@
 import { stopRedrive } from "../actions/queues.js";
 import { inDomain } from "../address.js";
 import { Notice } from "../components/notice.js";
+import { Time } from "../components/time.js";
 import { useData } from "../data.js";
 import { numberText } from "../format.js";
-import { fill, html } from "../html.js";
+import { fill, html, rich } from "../html.js";
+import { installationIsStopped } from "../session.js";
 import { T } from "../text.js";
 /** @import { Item } from "../types.js" */
 
@@ -12,6 +14,14 @@ const SHOWN_MILLIS = 10 * 60_000;
 
 /** @type {Record<string, string>} */
 const SKIPPED_FOR = { EXPIRED: T.skippedExpired, CONFLICT: T.skippedConflict, STORAGE_DAMAGED: T.skippedDamaged };
+
+/** @type {Record<string, string>} */
+const WAITING_FOR = {
+  RESOURCE_EXHAUSTED: T.targetIsFull,
+  FORBIDDEN: T.redriverLostGrant,
+  RECOVERY_REQUIRED: T.redriveNeedsRepair,
+  CONFLICT: T.targetProtectsLess,
+};
 
 /**
  * The running redrives of a queue, and the last one that has ended.
@@ -30,11 +40,14 @@ export function Redrives({ resource }) {
 /** @param {{resource: string, job: Item}} props */
 function RedriveProgress({ resource, job }) {
   const runs = job.state === "RUNNING";
+  const paused = installationIsStopped.use() && runs;
+  const waits = paused || job.waitingSince;
+  const since = html`<${Time} of=${job.waitingSince} />`;
   const ended = job.stopped ? T.redriveWasStopped : T.redriveIsDone;
   /** @type {Record<string, string>} */
   const texts = job.toSource ? { ...SKIPPED_FOR, CONFLICT: T.skippedCopies } : SKIPPED_FOR;
   const facts = [
-    job.filter.reason,
+    job.filter.reason === "" ? T.noReason : job.filter.reason,
     fill(T.progressOf, { done: numberText(job.redriven), most: numberText(job.max) }),
     job.skipped > 0 && fill(T.skippedCount, { count: numberText(job.skipped) }),
     runs && job.ratePerSecond && fill(T.ratePerSecond, { rate: numberText(job.ratePerSecond) }),
@@ -42,11 +55,19 @@ function RedriveProgress({ resource, job }) {
   ];
   return html`
     <${Notice}
-      tone=${runs ? "info" : "good"}
-      title=${runs ? T.redriveIsRunning : ended}
+      tone=${waits ? "warn" : runs ? "info" : "good"}
+      title=${waits ? T.redriveWaits : runs ? T.redriveIsRunning : ended}
       actions=${[runs && stopRedrive(resource, job)]}
     >
       <p>${facts.filter(Boolean).join(", ")}</p>
+      ${paused && html`<p>${T.waitsForInstallation}</p>`}
+      ${
+        job.waitingSince &&
+        html`<p>
+          ${WAITING_FOR[job.waitingFor] ?? fill(T.batchWasRefused, { code: job.waitingFor ?? T.noReason })}${" "}
+          ${rich(T.redriveWaitsSince, { since })}
+        </p>`
+      }
       ${Object.entries(job.skippedFor ?? {}).map(
         ([code, count]) => html`<p>${fill(texts[code] ?? T.skippedRefused, { count: numberText(count), code })}</p>`,
       )}

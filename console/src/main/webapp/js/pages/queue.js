@@ -2,7 +2,7 @@ import { forwardActions } from "../actions/forwards.js";
 import { QUEUE_FIELDS, SEE_QUEUE } from "../actions/kinds.js";
 import { protect } from "../actions/protection.js";
 import { setPush } from "../actions/pushes.js";
-import { MESSAGES, isCopy, pauseQueue, purgeQueue, returnCopies } from "../actions/queues.js";
+import { MESSAGES, deadLettersOf, isCopy, pauseQueue, purgeQueue, returnCopies } from "../actions/queues.js";
 import { deleteResource, editResource } from "../actions/resources.js";
 import { sendMessage } from "../actions/sending.js";
 import { inDomain } from "../address.js";
@@ -118,6 +118,12 @@ function QueueBody({ queue, push }) {
   const percent = fullPercent(queue);
   return html`
     ${percent >= 100 && html`<${Notice} tone="bad" title=${T.queueIsFull}>${T.queueFullMeans}<//>`}
+    ${
+      queue.pendingDeadLetterMessages &&
+      html`<${Notice} title=${fill(T.beyondTheLimit, { count: counted(queue.pendingDeadLetterMessages, T.deadLetterNoun) })}>
+        ${T.beyondTheLimitMeans}
+      <//>`
+    }
     <${Standstill} queue=${queue} />
     <${may("transfer:operate", resource) ? ForwardNotice : ListedForwardNotice}
       name=${queue.queue}
@@ -131,7 +137,7 @@ function QueueBody({ queue, push }) {
         [T.oldestReady, durationText(queue.oldestSeconds)],
         [T.inFlight, numberText(queue.inFlightMessages)],
         [T.scheduled, numberText(queue.scheduledMessages)],
-        [T.deadLetters, numberText(queue.deadLetterMessages)],
+        [T.deadLetters, numberText(deadLettersOf(queue))],
         [T.expiredItems, queue.expiredMessages > 0 ? numberText(queue.expiredMessages) : undefined],
         [T.quotaUsedText, html`<${Fullness} percent=${percent} />`],
       ]}

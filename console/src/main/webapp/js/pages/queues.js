@@ -4,13 +4,15 @@ import { Badge, State, stateOf } from "../components/badge.js";
 import { usePushBadge } from "../components/push-notice.js";
 import { ResourceList } from "../components/resource-list.js";
 import { numberColumn } from "../components/table.js";
-import { durationText } from "../format.js";
+import { durationText, numberText } from "../format.js";
 import { html } from "../html.js";
 import { maySome } from "../session.js";
 import { T } from "../text.js";
 import { STILL_SECONDS } from "./queue.js";
 /** @import { Column } from "../components/table.js" */
 /** @import { Item, View } from "../types.js" */
+
+const DEAD = numberColumn(T.deadLetters, "deadLetterMessages", { sorts: true });
 
 /** @type {(pushBadge: (resource: string) => View) => Column[]} */
 const columnsWith = (pushBadge) => [
@@ -26,7 +28,14 @@ const columnsWith = (pushBadge) => [
   },
   numberColumn(T.messages, "storedMessages", { sorts: true }),
   numberColumn(T.inFlight, "inFlightMessages", { sorts: true }),
-  numberColumn(T.deadLetters, "deadLetterMessages", { sorts: true }),
+  {
+    ...DEAD,
+    // The list is sorted by the first number.
+    cell: (queue) => {
+      const pending = queue.pendingDeadLetterMessages;
+      return html`${DEAD.cell(queue)}${pending && ` + ${numberText(pending)}`}`;
+    },
+  },
   numberColumn(T.oldestReady, "oldestSeconds", { sorts: true, format: durationText }),
   numberColumn(T.sentPerMinute, "sentPerMinute", { sorts: true }),
   numberColumn(T.finishedPerMinute, "finishedPerMinute", { sorts: true }),

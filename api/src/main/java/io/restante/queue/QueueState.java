@@ -72,7 +72,11 @@ public record QueueState(
         inconsistent,
         counters,
         createdAt,
-        new QueueBacklog(backlog.readyMessages(), backlog.scheduledMessages(), seconds),
+        new QueueBacklog(
+            backlog.readyMessages(),
+            backlog.scheduledMessages(),
+            seconds,
+            backlog.pendingDeadLetterMessages()),
         protection,
         expiredMessages);
   }

@@ -35,7 +35,13 @@ class ReleasedOutputTest {
 
   private static final Path RECORDING = Path.of("../compatibility/915ec8f3/restantectl.json");
   private static final Set<String> WIDER =
-      Set.of("list mailboxes", "list pushes", "audit -d shop --limit 6");
+      Set.of(
+          "list mailboxes",
+          "list pushes",
+          "list queues",
+          "list redrives orders",
+          "dead-letters list orders",
+          "audit -d shop --limit 6");
   private static final JsonObject NOT_FOUND =
       JsonObject.of("status", 404)
           .with(
@@ -98,7 +104,9 @@ class ReleasedOutputTest {
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       exchange.getRequestBody().readAllBytes();
-      String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+      // Release 4 has no such parameter, and ignores it.
+      String target = exchange.getRequestURI().toString().replace("includePending=true&", "");
+      String request = exchange.getRequestMethod() + " " + target;
       JsonObject answer =
           answers.stream()
               .filter(each -> each.text("request").equals(request))

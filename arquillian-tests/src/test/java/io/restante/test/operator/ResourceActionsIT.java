@@ -75,7 +75,9 @@ class ResourceActionsIT extends BrowserCase {
     assertThat(group.consume(4)).containsExactly("e3", "e4");
     tab.begin(tab.head(), "Seek")
         .fill("Position", "3")
-        .confirm("Seek")
+        .press("Seek")
+        .says("The group has moved.")
+        .confirm("Close")
         .shows("The group is paused.");
     tab.begin(tab.head(), "Resume").says("1 event").confirm("Resume");
     tab.begin(tab.head(), "Edit").fill("Attempts", "2").confirm("Save");

@@ -323,7 +323,7 @@ final class ListCommand implements Action {
     all.put(
         "queues",
         "queue STORED=storedMessages READY=readyMessages LEASED=inFlightMessages"
-            + " DEAD=deadLetterMessages paused forward");
+            + " DEAD=deadLetterMessages paused forward PENDING-DEAD=pendingDeadLetterMessages");
     all.put("messages", "ID=messageId state attempts bytes SENT=enqueuedAt KEY=orderingKey reason");
     all.put("consumers", "kind name node error");
     all.put("subqueues", "priority KEY=fairnessKey ready LEASED=inFlight");
@@ -358,7 +358,9 @@ final class ListCommand implements Action {
         "ID=tokenId label CREATED=createdAt EXPIRES=expiresAt USED=lastUsedAt REVOKED=revokedAt");
     all.put("nodes", "NODE=name status version STARTED=startedAt SEEN=seenAt commit");
     all.put(
-        "redrives", "ID=jobId state redriven skipped SKIPPED-FOR=skippedFor CREATED=createdAt to");
+        "redrives",
+        "ID=jobId state redriven skipped SKIPPED-FOR=skippedFor CREATED=createdAt to"
+            + " WAITING-FOR=waitingFor");
     all.put(
         "envelopes", "sequence sender ID=messageId BYTES=bodyBytes ACCEPTED=acceptedAt damaged");
     all.put(

@@ -9,6 +9,7 @@ import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -27,7 +28,10 @@ final class DeadLetterChoice {
       description = "One message, or one position of a group.")
   String id;
 
-  @Option(names = "--reason", paramLabel = "REASON", description = "All with this reason.")
+  @Option(
+      names = "--reason",
+      paramLabel = "REASON",
+      description = "All with this reason. '' selects those without one.")
   String reason;
 
   @Option(names = "--all", description = "All dead letters.")
@@ -44,7 +48,13 @@ final class DeadLetterChoice {
   }
 
   boolean hasReason(JsonObject dead) {
-    return reason == null || reason.equals(dead.text("reason"));
+    return reason == null || reason.equals(Objects.requireNonNullElse(dead.text("reason"), ""));
+  }
+
+  /** Returns the request that lists all dead letters, also those beyond the limit of a queue. */
+  static Request listOf(Address source) {
+    Request list = source.get("/dead-letters");
+    return source.kind() == Kind.QUEUE ? list.query("includePending", true) : list;
   }
 
   /** Returns the message of {@code --id}. */

@@ -62,8 +62,10 @@ public final class DeadLettersCommand {
       String identity = address.kind() == Kind.QUEUE ? "ID=messageId" : "position ID=eventId type";
       session.table(
           FIELD,
-          identity + " attempts FIRST=firstSeen reason detail",
-          session.api().pages(() -> address.get("/dead-letters"), FIELD, limit));
+          identity
+              + " attempts FIRST=firstSeen reason detail"
+              + (address.kind() == Kind.QUEUE ? " pending" : ""),
+          session.api().pages(() -> DeadLetterChoice.listOf(address), FIELD, limit));
       return ExitCode.OK;
     }
 

@@ -53,7 +53,7 @@ final class DiscardCommand implements Action {
     Api api = session.api();
     List<JsonObject> selected =
         choice.id == null
-            ? api.pages(() -> queue.get("/dead-letters"), "deadLetters").stream()
+            ? api.pages(() -> DeadLetterChoice.listOf(queue), "deadLetters").stream()
                 .filter(choice::hasReason)
                 .toList()
             : List.of(choice.one(queue, api));

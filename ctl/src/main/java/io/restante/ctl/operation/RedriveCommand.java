@@ -111,11 +111,9 @@ final class RedriveCommand implements Action {
     long advanced = System.nanoTime();
     while ("RUNNING".equals(job.text("state"))) {
       String state = "Job %s has redriven %s".formatted(job.text("jobId"), job.number("redriven"));
-      session.terminal().progress(state + ".");
+      session.terminal().progress(state + (job.has("waitingFor") ? waits(job) : "."));
       if (System.nanoTime() - advanced > session.timeout().toNanos()) {
-        throw new Failure(
-            ExitCode.PARTLY,
-            state + ", and now waits. It continues on the server. Check that the target has room.");
+        throw new Failure(ExitCode.PARTLY, state + waits(job) + " It continues on the server.");
       }
       pause();
       JsonObject next =
@@ -124,6 +122,22 @@ final class RedriveCommand implements Action {
       job = next;
     }
     return job;
+  }
+
+  private static String waits(JsonObject job) {
+    if (!job.has("waitingFor")) {
+      return ", and now waits. Check that the installation runs, and that the target has room.";
+    }
+    String code = job.text("waitingFor");
+    String cause =
+        switch (code) {
+          case "RESOURCE_EXHAUSTED" -> "the target is full";
+          case "FORBIDDEN" -> "its principal has lost a grant";
+          case "RECOVERY_REQUIRED" -> "the queue or the target needs a repair";
+          case "CONFLICT" -> "the target protects less than the queue";
+          default -> "its last batch was refused";
+        };
+    return ", and now waits, because %s (%s).".formatted(cause, code);
   }
 
   private JsonObject ofGroup(Address group, Session session) {

@@ -8,6 +8,7 @@ import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Texts;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,7 +44,7 @@ public final class SeekCommand implements Action {
   @Option(names = "--resume", description = "Deliver at once. Otherwise the group is paused.")
   boolean resume;
 
-  @Option(names = "--yes", description = "Confirm the seek.")
+  @Option(names = "--yes", description = "Confirm the seek. Without it, the effect is only shown.")
   boolean yes;
 
   @Override
@@ -57,22 +58,39 @@ public final class SeekCommand implements Action {
     if (beginning || end) {
       place = end ? "END" : "BEGINNING";
     }
-    Session.requireYes(
-        yes, "The group skips the events before the place, and delivers all later ones.");
     JsonObject body =
         JsonObject.of("to", place)
             .with("expectedGeneration", session.api().call(group.get("")).number("generation"))
             .with("resume", resume);
+    if (!yes) {
+      JsonObject preview = session.api().call(group.post("/seek").body(body.with("dryRun", true)));
+      Session.requireYes(false, effectOf(preview).strip());
+    }
     JsonObject moved = session.api().call(group.post("/seek").body(body));
     session.result(
         moved,
-        "Moved %s after the position %s.%s"
+        "Moved %s after the position %s.%s%s"
             .formatted(
                 group,
                 moved.number("checkpoint"),
+                effectOf(moved),
                 moved.flag("paused")
                     ? " It is paused until: restantectl resume group " + group.shortName()
                     : ""));
     return ExitCode.OK;
+  }
+
+  /** Returns a sentence with the numbers of a seek. An earlier build has none. */
+  private static String effectOf(JsonObject group) {
+    JsonObject seek = group.object("seek");
+    if (seek == null) {
+      return "";
+    }
+    String most = seek.flag("exact") ? "" : "up to ";
+    return " The seek skips %s, leaves %s to deliver, and deletes %s."
+        .formatted(
+            most + Texts.count(seek.number("skippedEvents"), "unfinished event"),
+            most + Texts.count(seek.number("remainingEvents"), "event"),
+            Texts.count(seek.number("deletedDeadLetters"), "dead letter"));
   }
 }

@@ -4,8 +4,6 @@ import io.restante.engine.command.Command;
 import io.restante.engine.deadletter.DeadLetterRoute;
 import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.engine.failure.FailureDetailStore;
-import io.restante.queue.QueueBacklog;
-import io.restante.queue.QueueCounters;
 import io.restante.queue.QueueState;
 import io.restante.queue.deadletter.DeadLetterCopies;
 import io.restante.queue.deadletter.QueueDeadLetterGuard;
@@ -138,14 +136,7 @@ class QueueDeadLetterReader {
     }
 
     private boolean hasPending() {
-      QueueCounters counters = state.counters();
-      QueueBacklog backlog = state.backlog();
-      return backlog.readyMessages() != null
-          && counters.storedMessages()
-              > counters.inFlightMessages()
-                  + counters.deadLetterMessages()
-                  + backlog.readyMessages()
-                  + backlog.scheduledMessages();
+      return state.backlog().pendingDeadLetterMessages() != null;
     }
   }
 }

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Counts dead letters by reason. Reads committed rows without locks: at most 10,000 of a resource,
@@ -69,7 +69,7 @@ public class DeadLetterReasons {
     }
   }
 
-  /** The counts of a resource, and how many dead letters were read for them. */
+  /** The counts of a resource, and how many rows were read for them. */
   private record ResourceCounts(List<ReasonCount> reasons, long read) {}
 
   /** A row of {@link #COUNT}. */
@@ -142,13 +142,29 @@ public class DeadLetterReasons {
     return new Page(counts, cursors.encryptText(query.list(), next.text()));
   }
 
+  private boolean hasMoreRows(DeadLetterSource source, DeadLetterSource.RankedResource holder) {
+    return !new SqlStatement(source.newest() + " LIMIT 1 OFFSET " + MAX_ROWS_PER_RESOURCE)
+        .list(entities, row -> true, holder.key().toArray())
+        .isEmpty();
+  }
+
   private ResourceCounts count(
       DeadLetterSource source,
       DeadLetterSource.RankedResource holder,
       DeadLetterReasonQuery query) {
     Instant since = Objects.requireNonNullElse(query.since(), Instant.EPOCH);
+    Optional<DeadLetterSource.PendingSearch> pending = source.pending(holder);
+    String rows = source.newest();
+    List<Object> parameters = new ArrayList<>(List.of(since));
+    parameters.addAll(holder.key());
+    if (pending.isPresent()) {
+      rows =
+          "(%1$s LIMIT %3$d) UNION ALL (%2$s LIMIT %3$d)"
+              .formatted(rows, pending.get().statement(), MAX_ROWS_PER_RESOURCE);
+      parameters.addAll(holder.key());
+    }
     List<Reason> reasons =
-        new SqlStatement(COUNT.formatted(source.lastSeen(), source.newest(), MAX_ROWS_PER_RESOURCE))
+        new SqlStatement(COUNT.formatted(source.lastSeen(), rows, MAX_ROWS_PER_RESOURCE))
             .list(
                 entities,
                 row ->
@@ -159,13 +175,12 @@ public class DeadLetterReasons {
                         row.instant(),
                         row.instant(),
                         row.instant()),
-                Stream.concat(Stream.of(since), holder.key().stream()).toArray());
+                parameters.toArray());
     long read = reasons.stream().mapToLong(Reason::read).sum();
     boolean partial =
-        read == MAX_ROWS_PER_RESOURCE
-            && !new SqlStatement(source.newest() + " LIMIT 1 OFFSET " + MAX_ROWS_PER_RESOURCE)
-                .list(entities, row -> true, holder.key().toArray())
-                .isEmpty();
+        pending.isPresent()
+            ? read < holder.rank()
+            : read == MAX_ROWS_PER_RESOURCE && hasMoreRows(source, holder);
     String resource = source.collection() + "/" + holder.name();
     return new ResourceCounts(
         reasons.stream()
@@ -182,6 +197,6 @@ public class DeadLetterReasons {
                         each.lastSeen(),
                         partial))
             .toList(),
-        read);
+        read + pending.map(DeadLetterSource.PendingSearch::rows).orElse(0L));
   }
 }

@@ -2,6 +2,7 @@ package io.restante.monitoring.deadletter;
 
 import io.restante.access.Capability;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Supplies the queries by which {@link DeadLetterReasons} counts the dead letters of one kind of
@@ -26,6 +27,20 @@ public interface DeadLetterSource {
   default String lastSeen() {
     return "CAST(NULL AS DATETIME)";
   }
+
+  /** Returns the search for failed messages beyond the limit of dead letters, if there are some. */
+  default Optional<PendingSearch> pending(RankedResource resource) {
+    return Optional.empty();
+  }
+
+  /**
+   * A search for pending dead letters. The rank of their resource is the number of all its dead
+   * letters, with the pending ones.
+   *
+   * @param statement has the columns and the parameters of {@link #newest}
+   * @param rows the number of rows that the statement examines
+   */
+  record PendingSearch(String statement, long rows) {}
 
   /**
    * A resource with dead letters.

@@ -57,6 +57,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The operations of administrators on single messages, and purges. Reads lock and change nothing.
@@ -144,17 +145,40 @@ public class MessageAdministration {
         : new MessagePage(details.apply(found.messages()), found.end(), !found.complete());
   }
 
-  /** Returns dead letters in the order in which they were parked. */
+  /**
+   * Returns dead letters in the order in which they were parked.
+   *
+   * @param after the position of the page before, or 0. Among the pending dead letters, it is the
+   *     complement of a sequence, and so negative
+   * @param includePending whether the pending dead letters follow, in the order of their sends
+   */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public MessagePage deadLetters(Caller caller, QueueAddress queue, long after, int limit) {
+  public MessagePage deadLetters(
+      Caller caller, QueueAddress queue, long after, int limit, boolean includePending) {
     QueueEntry entry = require(caller, Capability.DEADLETTER_READ, queue);
     long id = entry.id();
-    return page(
-        places.deadLetters(id, after, Long.MAX_VALUE, limit + 1),
-        found -> details(caller, entry, found, null),
-        after,
-        limit,
-        QueueMessage::place);
+    Function<List<QueueMessage>, List<MessageDetails>> details =
+        found -> details(caller, entry, found, null);
+    List<QueueMessage> dead =
+        after < 0 ? List.of() : places.deadLetters(id, after, Long.MAX_VALUE, limit + 1);
+    if (!includePending || dead.size() > limit || !store.counters(id).mayHavePendingDeadLetters()) {
+      return page(dead, details, after, limit, QueueMessage::place);
+    }
+    MessageListStore.SearchResult pending =
+        lists.search(
+            id,
+            MessageFilter.of(MessageState.PENDING_DEAD_LETTER),
+            after < 0 ? ~after : 0,
+            limit + 1 - dead.size());
+    List<QueueMessage> all = Stream.concat(dead.stream(), pending.messages().stream()).toList();
+    return all.size() > limit
+        ? page(
+            all,
+            details,
+            after,
+            limit,
+            last -> last.state() == MessageState.DEAD_LETTERED ? last.place() : ~last.sequence())
+        : new MessagePage(details.apply(all), ~pending.end(), !pending.complete());
   }
 
   /**

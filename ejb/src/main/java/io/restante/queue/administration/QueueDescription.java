@@ -60,6 +60,14 @@ public class QueueDescription
   private static final String WAITING =
       "(c.stored_messages - c.in_flight_messages - c.dead_letter_messages)";
 
+  /** The failed messages that wait for room among the dead letters. 0 until they are counted. */
+  static final String PENDING =
+      "IF(c.counted_stamp <=> c.stamp, GREATEST(0, "
+          + WAITING
+          + " - c.ready_messages - c.scheduled_messages), 0)";
+
+  static final String DEAD_AND_PENDING = "(" + DEAD + " + " + PENDING + ")";
+
   private static final String QUOTA_PERCENTS =
       """
       100 * c.stored_messages DIV r.max_stored_messages,
@@ -236,7 +244,7 @@ public class QueueDescription
                 Map.of(
                     DomainTotal.STORED_MESSAGES, STORED,
                     DomainTotal.IN_FLIGHT_MESSAGES, IN_FLIGHT,
-                    DomainTotal.DEAD_LETTER_MESSAGES, DEAD)),
+                    DomainTotal.DEAD_LETTER_MESSAGES, DEAD_AND_PENDING)),
         new NewDeadLetters.Counters(SAMPLE_CODE, "c.parked_messages", DEAD),
         // In a pause of the installation, no consumer can receive.
         gate.isRunning() ? NOT_RECEIVED : NOT_RECEIVED.and("FALSE"),

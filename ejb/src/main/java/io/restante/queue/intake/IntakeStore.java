@@ -303,6 +303,9 @@ public class IntakeStore {
     return counted.readyMessages() == null
         ? new QueueBacklog(null, null, seconds)
         : new QueueBacklog(
-            counted.readyMessages() + ready, counted.scheduledMessages() + scheduled, seconds);
+            counted.readyMessages() + ready,
+            counted.scheduledMessages() + scheduled,
+            seconds,
+            counted.pendingDeadLetterMessages());
   }
 }

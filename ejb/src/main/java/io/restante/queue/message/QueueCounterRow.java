@@ -249,7 +249,22 @@ public class QueueCounterRow {
   }
 
   public QueueBacklog backlog() {
-    return waitingMessages() == 0 ? new QueueBacklog(0L, 0L, null) : backlog.at(stamp);
+    QueueBacklog counted =
+        waitingMessages() == 0 ? new QueueBacklog(0L, 0L, null) : backlog.at(stamp);
+    if (counted.readyMessages() == null) {
+      return counted;
+    }
+    // Pending dead letters are the only unfinished messages without a counter.
+    long pending = waitingMessages() - counted.readyMessages() - counted.scheduledMessages();
+    return pending > 0
+        ? new QueueBacklog(counted.readyMessages(), counted.scheduledMessages(), null, pending)
+        : counted;
+  }
+
+  /** Returns true if the queue has pending dead letters, or is not counted. */
+  public boolean mayHavePendingDeadLetters() {
+    QueueBacklog counted = backlog();
+    return counted.readyMessages() == null || counted.pendingDeadLetterMessages() != null;
   }
 
   /**

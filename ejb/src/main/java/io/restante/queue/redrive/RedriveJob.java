@@ -37,6 +37,9 @@ class RedriveJob {
 
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
 
+  /** Marks the entry of {@link #skippedFor} that has the code of the current refusal. */
+  private static final String WAITING = "WAITING_";
+
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
   private long id;
@@ -90,7 +93,10 @@ class RedriveJob {
   private long redriven;
   private long skipped;
 
-  /** Reasons with their counts. The messages that an earlier build has skipped have none. */
+  /**
+   * Reasons with their counts. The messages that an earlier build has skipped have none. While the
+   * job is refused, a further entry has the error code, as in {@code WAITING_FORBIDDEN=0}.
+   */
   @Column(name = "skipped_for")
   private String skippedFor;
 
@@ -157,6 +163,11 @@ class RedriveJob {
   /** Returns true if the job is past the dead letters, and searches the pending ones. */
   boolean isAtPending() {
     return includePending && doneParked == lastParked;
+  }
+
+  /** Lets the search for pending dead letters begin after the present messages. */
+  void skipPending() {
+    donePending = lastParked;
   }
 
   long lastParked() {
@@ -248,11 +259,44 @@ class RedriveJob {
   private void skip(String why) {
     Map<String, Long> counts = skipReasons();
     counts.merge(why, 1L, Long::sum);
-    skippedFor = counts.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    storeReasons(counts);
     skipped++;
   }
 
+  /** Records why the job is postponed. */
+  void waitFor(ErrorCode refusal) {
+    Map<String, Long> counts = skipReasons();
+    counts.put(WAITING + refusal, 0L);
+    storeReasons(counts);
+  }
+
+  private RedriveProgress.Wait currentWait() {
+    if (refusedAt == null) {
+      return null;
+    }
+    String code =
+        storedReasons().keySet().stream()
+            .filter(key -> key.startsWith(WAITING))
+            .map(key -> key.substring(WAITING.length()))
+            .findAny()
+            .orElse(null);
+    return new RedriveProgress.Wait(code, refusedAt);
+  }
+
   private Map<String, Long> skipReasons() {
+    Map<String, Long> counts = storedReasons();
+    counts.keySet().removeIf(key -> key.startsWith(WAITING));
+    return counts;
+  }
+
+  private void storeReasons(Map<String, Long> counts) {
+    skippedFor =
+        counts.isEmpty()
+            ? null
+            : counts.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  private Map<String, Long> storedReasons() {
     Map<String, Long> counts = new TreeMap<>();
     Stream.ofNullable(skippedFor)
         .flatMap(all -> Stream.of(all.split(",", -1)))
@@ -305,6 +349,7 @@ class RedriveJob {
   boolean resume() {
     boolean resumes = refusedAt != null;
     refusedAt = null;
+    storeReasons(skipReasons());
     return resumes;
   }
 
@@ -316,13 +361,21 @@ class RedriveJob {
     stopped = true;
     finishedAt = now;
     nextAt = null;
-    refusedAt = null;
+    resume();
     return true;
   }
 
   RedriveProgress progress() {
     return new RedriveProgress(
-        redriveId, options(), redriven, skipped, skipReasons(), createdAt, finishedAt, stopped);
+        redriveId,
+        options(),
+        redriven,
+        skipped,
+        skipReasons(),
+        createdAt,
+        finishedAt,
+        stopped,
+        currentWait());
   }
 
   RedriveOptions options() {

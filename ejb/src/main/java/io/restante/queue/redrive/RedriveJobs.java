@@ -36,6 +36,10 @@ import java.util.List;
 @Stateless
 public class RedriveJobs {
   private static final int MOVES_MIGRATION = 19;
+
+  /** Builds without this migration cannot read a job with an empty reason. */
+  private static final int EMPTY_REASON_MIGRATION = 54;
+
   private static final int MAX_LISTED_JOBS = 100;
 
   @Inject private QueueStore queues;
@@ -74,7 +78,7 @@ public class RedriveJobs {
     QueueState state = queues.read(entry).orElseThrow(NotFoundException::new);
     // This read comes first, so that the place covers no message that is not counted.
     long through = store.lastParked(entry.id());
-    RedriveStore.Count count = store.count(entry.id(), options, clock.instant());
+    RedriveStore.Count count = store.count(entry.id(), options, searchesPending(entry, options), clock.instant());
     boolean takesExpired = options.toSource() || state.policy().onExpiry() == OnExpiry.PARK;
     long skipped = takesExpired ? 0 : count.skipped();
     long redriven = Math.min(count.redriven() + count.skipped() - skipped, options.max());
@@ -101,6 +105,9 @@ public class RedriveJobs {
       wide.requireFurtherMoves("Redrive jobs with toSource");
     }
     long lastParked = store.lastParked(entry.id());
+    if ("".equals(options.filter().reason())) {
+      versions.require(EMPTY_REASON_MIGRATION, "Redrive jobs for dead letters without a reason");
+    }
     RedriveJob job =
         new RedriveJob(
             UuidCreator.getTimeOrderedEpoch().toString(),
@@ -109,6 +116,9 @@ public class RedriveJobs {
             options,
             seen.through() == null ? lastParked : Math.min(seen.through(), lastParked),
             clock.instant());
+    if (!searchesPending(entry, options)) {
+      job.skipPending();
+    }
     store.add(job);
     audit.record(
         AuditEntry.of(caller.principalId(), "dead-letters.redrive")
@@ -161,6 +171,11 @@ public class RedriveJobs {
               .on(queue)
               .withDetail(job.summary()));
     }
+  }
+
+  /** The search reads the whole backlog, so it is left out if it would find nothing. */
+  private boolean searchesPending(QueueEntry queue, RedriveOptions options) {
+    return options.includePending() && queues.counters(queue.id()).mayHavePendingDeadLetters();
   }
 
   private QueueEntry requireRedriver(Caller caller, QueueAddress queue, RedriveOptions options) {

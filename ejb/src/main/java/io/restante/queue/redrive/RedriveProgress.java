@@ -12,6 +12,7 @@ import java.util.Map;
  * @param skippedFor their numbers by reason: EXPIRED, or the code of a refusal
  * @param finishedAt null while the job runs
  * @param stopped whether an operator has ended the job
+ * @param waiting null unless the last batch was refused
  */
 public record RedriveProgress(
     String redriveId,
@@ -21,4 +22,12 @@ public record RedriveProgress(
     Map<String, Long> skippedFor,
     Instant createdAt,
     Instant finishedAt,
-    boolean stopped) {}
+    boolean stopped,
+    Wait waiting) {
+  /**
+   * Why a job waits.
+   *
+   * @param code the error code of the last refusal. Null if an earlier build has postponed the job
+   */
+  public record Wait(String code, Instant since) {}
+}

@@ -28,7 +28,7 @@ public class RedriveStore {
   private static final String COUNT =
       """
       SELECT COUNT(*), COALESCE(SUM(m.expires_at <= ?1), 0) FROM %s
-        AND (?3 IS NULL OR m.reason = ?3) AND (?4 IS NULL OR m.ordering_key = ?4)
+        AND (?3 IS NULL OR COALESCE(m.reason, '') = ?3) AND (?4 IS NULL OR m.ordering_key = ?4)
         AND (?5 IS NULL OR m.enqueued_at >= ?5) AND (?6 IS NULL OR m.enqueued_at < ?6)
       """;
 
@@ -41,11 +41,13 @@ public class RedriveStore {
             WHERE p.queue_id = ?2 AND p.state = 4
           """));
 
-  /** Pending messages have no places, so this reads all messages of the queue. */
+  /** Pending messages have no places, so this reads all unfinished messages of the queue. */
   private static final SqlStatement COUNT_WITH_PENDING =
       SqlStatement.numbered(
           COUNT.formatted(
-              "queue_message m FORCE INDEX (PRIMARY) WHERE m.queue_id = ?2 AND m.state IN (4, 7)"));
+              "queue_body b FORCE INDEX (PRIMARY) STRAIGHT_JOIN queue_message m FORCE INDEX (PRIMARY)"
+                  + " ON m.queue_id = b.queue_id AND m.sequence = b.sequence WHERE b.queue_id = ?2"
+                  + " AND m.state IN (4, 7)"));
 
   /** Only unfinished messages have a body. */
   private static final SqlStatement COUNT_COPIES =
@@ -134,7 +136,7 @@ public class RedriveStore {
   }
 
   /** Counts the dead letters that a job would select, without a lock. */
-  Count count(long queueId, RedriveOptions options, Instant now) {
+  Count count(long queueId, RedriveOptions options, boolean withPending, Instant now) {
     RedriveFilter filter = options.filter();
     SqlStatement.RowMapper<Count> count =
         row -> {
@@ -142,7 +144,7 @@ public class RedriveStore {
           long expired = row.number();
           return new Count(found - expired, expired);
         };
-    SqlStatement ofParked = options.includePending() ? COUNT_WITH_PENDING : COUNT_DEAD;
+    SqlStatement ofParked = withPending ? COUNT_WITH_PENDING : COUNT_DEAD;
     return (options.toSource() ? COUNT_COPIES : ofParked)
         .list(
             entities,

@@ -95,6 +95,7 @@ public class RedriveTransaction {
   public void refuse(RedriveStore.Due due, ErrorCode refusal) {
     Instant now = clock.instant();
     Optional<RedriveJob> job = store.lock(due.id()).filter(found -> found.isDue(now));
+    job.ifPresent(found -> found.waitFor(refusal));
     if (job.isPresent() && job.get().postpone(now)) {
       String id = job.get().redriveId();
       afterCommit(

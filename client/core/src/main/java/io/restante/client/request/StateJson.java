@@ -33,7 +33,8 @@ final class StateJson {
         new QueueBacklog(
             json.number("readyMessages"),
             json.number("scheduledMessages"),
-            json.number("oldestSeconds")),
+            json.number("oldestSeconds"),
+            json.number("pendingDeadLetterMessages")),
         protection(json),
         Objects.requireNonNullElse(json.number("expiredMessages"), 0L));
   }

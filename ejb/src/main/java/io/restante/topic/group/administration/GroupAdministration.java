@@ -328,28 +328,33 @@ public class GroupAdministration {
 
   /**
    * Moves a group to another place. Its delivery tokens become invalid. Dead letters above the new
-   * place are deleted, because the group examines their events again.
-   *
-   * @param resume whether the group delivers events afterwards. Otherwise it is paused
+   * place are deleted, because the group examines their events again. A dry run takes the same
+   * locks, and writes nothing.
    */
-  public GroupState seek(
-      Caller caller, GroupAddress address, GroupStart to, long expectedGeneration, boolean resume) {
+  public GroupSeek.Result seek(Caller caller, GroupAddress address, GroupSeek seek) {
     requireManager(caller, address);
-    requireVisible(caller, address, to);
+    requireVisible(caller, address, seek.to());
     TopicCounters topic = lockTopic(address);
     GroupProgress progress = lock(require(address)).progress();
-    requireGeneration(progress, expectedGeneration);
-    long checkpoint = place(address, topic, to);
+    requireGeneration(progress, seek.expectedGeneration());
+    long checkpoint = place(address, topic, seek.to());
     Group group = store.group(progress.groupId()).orElseThrow();
     if (checkpoint < progress.window().issued()) {
       requireRoute(caller, address, group, "A seek backwards");
     }
     EventFilter filter = group.settings().filter();
     topics.requireFilterable(topic.topicId(), filter, checkpoint);
-    restart.run(progress, checkpoint, !resume);
-    directory.changed(progress.groupId());
-    record(caller, "group.seek", address);
-    return state(address);
+    SeekEffect effect = diagnosis.seekEffect(topic, progress, group.settings(), checkpoint);
+    if (!seek.dryRun()) {
+      restart.run(progress, checkpoint, !seek.resume());
+      directory.changed(progress.groupId());
+      audit.record(
+          entry(caller, "group.seek", address)
+              .withDetail(
+                  "after %d, skipped events %d, deleted dead letters %d"
+                      .formatted(checkpoint, effect.skippedEvents(), effect.deletedDeadLetters())));
+    }
+    return new GroupSeek.Result(state(address), effect);
   }
 
   /** Delivers finished events again. Checkpoint, generation and tokens stay as they are. */

@@ -107,10 +107,7 @@ class GroupDiagnosis {
 
   private GroupState.Lag lag(GroupProgress progress, long passedOver) {
     TopicCounters topic = topics.counters(progress.topicId()).orElseThrow(NotFoundException::new);
-    long examined =
-        totals(topic, progress.window().issued())
-            .map(EventTotals::events)
-            .orElse(topic.removedEvents());
+    long examined = eventsUpTo(topic, progress.window().issued());
     long finishedBytes =
         totals(topic, progress.checkpoint()).map(EventTotals::bytes).orElse(topic.removedBytes());
     long seconds =
@@ -122,6 +119,26 @@ class GroupDiagnosis {
         progress.unfinished() + passedOver + topic.totalEvents() - examined,
         topic.totalBytes() - finishedBytes,
         Math.max(0, seconds));
+  }
+
+  /** Returns what a seek to the place after a position does to a locked group. */
+  SeekEffect seekEffect(
+      TopicCounters topic, GroupProgress progress, GroupSettings settings, long after) {
+    long before = eventsUpTo(topic, after);
+    long unread = Math.max(0, before - eventsUpTo(topic, progress.window().issued()));
+    // Events that wait for their keys have no rows, so only their total is known.
+    long waiting = settings.isStrict() ? keys.waiting(progress.groupId()).passedOver() : 0;
+    long passed = Math.max(0, before - eventsUpTo(topic, progress.checkpoint()));
+    return new SeekEffect(
+        after,
+        unread + unfinished.countUpTo(progress.groupId(), after) + Math.min(waiting, passed),
+        topic.totalEvents() - before,
+        dead.countAfter(progress.groupId(), after),
+        settings.filter().selectsAll() && waiting == 0);
+  }
+
+  private long eventsUpTo(TopicCounters topic, long position) {
+    return totals(topic, position).map(EventTotals::events).orElse(topic.removedEvents());
   }
 
   /** Returns the totals up to a position, or nothing if all these events are removed. */

@@ -124,7 +124,8 @@ public class SubscriptionGroups {
     if (subscription.changesNoLocal(locked.group().settings().filter().selector())) {
       GroupProgress progress = locked.progress();
       boolean resumes = progress.pause() != GroupProgress.Pause.ADMINISTRATOR;
-      administration.seek(caller, address, GroupStart.END, progress.generation(), resumes);
+      administration.seek(
+          caller, address, new GroupSeek(GroupStart.END, progress.generation(), resumes, false));
       LOG.warnf(
           "The subscriber of the group %s of the topic %s in the domain %s has changed noLocal. The group moves from position %d to the end of the topic.",
           address.group(), address.topic().topic(), address.domain(), progress.checkpoint());

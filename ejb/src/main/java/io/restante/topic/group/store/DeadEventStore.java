@@ -55,7 +55,8 @@ public class DeadEventStore {
           "UPDATE topic_dead_letter SET redriven = FALSE WHERE group_id = ? AND redriven");
 
   private static final SqlStatement COUNT =
-      new SqlStatement("SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = ?");
+      new SqlStatement(
+          "SELECT COUNT(*) FROM topic_dead_letter x WHERE x.group_id = ? AND x.position > ?");
 
   /** Deletes the rows of events that outlived their removal only because of dead letters. */
   private static final String DELETE_REMOVED =
@@ -114,7 +115,12 @@ public class DeadEventStore {
     DELETE_AFTER.execute(entities, groupId, checkpoint);
     failures.deleteAfter(groupId, checkpoint);
     END_REDRIVES.execute(entities, groupId);
-    return COUNT.list(entities, ResultRow::number, groupId).get(0);
+    return countAfter(groupId, 0);
+  }
+
+  /** Counts the dead letters after a position. */
+  public long countAfter(long groupId, long position) {
+    return COUNT.list(entities, ResultRow::number, groupId, position).get(0);
   }
 
   /**

@@ -126,6 +126,11 @@ public class UnfinishedEventStore {
   private static final SqlStatement DELETE_ALL =
       new SqlStatement("DELETE FROM topic_delivery WHERE group_id = ?");
 
+  private static final SqlStatement COUNT_UP_TO =
+      new SqlStatement(
+          "SELECT COALESCE(SUM(LEAST(d.events, ? - d.position + 1)), 0) FROM topic_delivery d"
+              + " FORCE INDEX (PRIMARY) WHERE d.group_id = ? AND d.position <= ? AND d.state < 4");
+
   @PersistenceContext private EntityManager entities;
 
   /** Returns the rows that have these events. */
@@ -226,6 +231,11 @@ public class UnfinishedEventStore {
   /** Returns a dead letter that keeps the group paused. */
   public Optional<UnfinishedEvent> pausing(long groupId) {
     return first(PAUSING, groupId);
+  }
+
+  /** Counts the events up to a position, without dead letters that hold a key or the group. */
+  public long countUpTo(long groupId, long position) {
+    return COUNT_UP_TO.list(entities, ResultRow::number, position, groupId, position).get(0);
   }
 
   public void insert(Collection<UnfinishedEventRange> rows) {

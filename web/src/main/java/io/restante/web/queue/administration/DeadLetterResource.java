@@ -10,6 +10,7 @@ import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -36,7 +37,11 @@ public class DeadLetterResource {
       @BeanParam QueueCall call,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
           String cursor,
-      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit) {
+      @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
+      @Parameter(description = "Add the messages that wait for room among the dead letters")
+          @QueryParam("includePending")
+          @DefaultValue("false")
+          boolean includePending) {
     Caller caller = call.caller();
     QueueAddress address = call.address();
     String resource =
@@ -48,7 +53,11 @@ public class DeadLetterResource {
     long after = cursor == null ? 0 : cursors.decrypt(resource, cursor, caller);
     MessagePage page =
         messages.deadLetters(
-            caller, address, after, (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
+            caller,
+            address,
+            after,
+            (int) QueryNumbers.parse("limit", limit, 50, 1, 100),
+            includePending);
     return DeadLetterView.Page.of(page, cursors.encrypt(resource, page.position()));
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.web.queue.administration;
 
+import io.restante.queue.MessageState;
 import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.MessageDetails;
 import java.time.Instant;
@@ -26,7 +27,8 @@ public record DeadLetterView(
     Integer priority,
     String fairnessKey,
     Instant firstSeen,
-    Instant expiresAt) {
+    Instant expiresAt,
+    Boolean pending) {
   static DeadLetterView of(MessageDetails message) {
     return new DeadLetterView(
         message.messageId(),
@@ -40,7 +42,8 @@ public record DeadLetterView(
         message.subqueue().priorityUnlessPlain(),
         message.subqueue().fairnessKey(),
         message.enqueuedAt(),
-        message.expiresAt());
+        message.expiresAt(),
+        message.state() == MessageState.PENDING_DEAD_LETTER ? true : null);
   }
 
   /** A page of dead letters. {@code nextCursor} is present on the last page, too. */

@@ -30,7 +30,9 @@ public record RedriveView(
     String to,
     Boolean includePending,
     Boolean toSource,
-    Boolean stopped) {
+    Boolean stopped,
+    String waitingFor,
+    Instant waitingSince) {
   /** The state of a redrive. */
   @Schema(name = "RedriveState")
   public enum State {
@@ -40,6 +42,7 @@ public record RedriveView(
 
   static RedriveView of(RedriveProgress progress) {
     RedriveFilter filter = progress.options().filter();
+    RedriveProgress.Wait waiting = progress.waiting();
     return new RedriveView(
         progress.redriveId(),
         progress.finishedAt() == null ? State.RUNNING : State.DONE,
@@ -58,7 +61,9 @@ public record RedriveView(
         progress.options().to(),
         progress.options().includePending() ? true : null,
         progress.options().toSource() ? true : null,
-        progress.stopped() ? true : null);
+        progress.stopped() ? true : null,
+        waiting == null ? null : waiting.code(),
+        waiting == null ? null : waiting.since());
   }
 
   /** The result of a dry run. */

@@ -14,6 +14,7 @@ import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupStart;
 import io.restante.topic.GroupState;
 import io.restante.topic.group.administration.GroupAdministration;
+import io.restante.topic.group.administration.GroupSeek;
 import io.restante.topic.group.administration.ReplaySelection;
 import io.restante.topic.group.administration.Replayed;
 import io.restante.web.call.GroupCall;
@@ -63,10 +64,14 @@ public class GroupResource {
    * @param to the new place, as {@code start} of a new group
    * @param expectedGeneration the generation of the group
    * @param resume whether the group delivers events afterwards. Otherwise it is paused
+   * @param dryRun true to show the effect, and change nothing
    */
   @Schema(name = "SeekRequest")
   public record Seek(
-      @Schema(implementation = Object.class) RawJson to, Long expectedGeneration, Boolean resume) {}
+      @Schema(implementation = Object.class) RawJson to,
+      Long expectedGeneration,
+      Boolean resume,
+      Boolean dryRun) {}
 
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
@@ -197,17 +202,20 @@ public class GroupResource {
     if (request.expectedGeneration() == null) {
       throw new ValidationFailedException("expectedGeneration", "is required");
     }
-    return change(
+    GroupSeek seek =
+        new GroupSeek(
+            to,
+            request.expectedGeneration(),
+            Boolean.TRUE.equals(request.resume()),
+            Boolean.TRUE.equals(request.dryRun()));
+    return write(
         call,
         request,
         preconditions.onSettings(),
-        (caller, address) ->
-            groups.seek(
-                caller,
-                address,
-                to,
-                request.expectedGeneration(),
-                Boolean.TRUE.equals(request.resume())));
+        (caller, address) -> {
+          GroupSeek.Result result = groups.seek(caller, address, seek);
+          return GroupView.of(result.group(), result.effect());
+        });
   }
 
   @POST

@@ -9,6 +9,7 @@ import io.restante.topic.GroupSettings;
 import io.restante.topic.GroupState;
 import io.restante.topic.Idle;
 import io.restante.topic.ParkedEvent;
+import io.restante.topic.group.administration.SeekEffect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -48,9 +49,14 @@ public record GroupView(
     Idle idle,
     Integer neededBytes,
     Instant createdAt,
-    String etag)
+    String etag,
+    SeekEffect seek)
     implements Tagged {
   static GroupView of(GroupState state) {
+    return of(state, null);
+  }
+
+  static GroupView of(GroupState state, SeekEffect seek) {
     GroupSettings settings = state.settings();
     return new GroupView(
         state.address().domain(),
@@ -79,7 +85,8 @@ public record GroupView(
         state.idle(),
         state.neededBytes(),
         state.createdAt(),
-        SettingsTag.of(state));
+        SettingsTag.of(state),
+        seek);
   }
 
   /** A page of the groups of a topic. */
