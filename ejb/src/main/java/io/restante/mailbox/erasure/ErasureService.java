@@ -31,25 +31,34 @@ public class ErasureService {
     access.require(caller, Capability.DEVICE_ERASE, device);
     devices.require(precondition, device);
     String principalId = store.principalOf(device).orElseThrow(NotFoundException::new);
-    begin(
-        principalId,
+    if (begin(principalId)) {
+      recordErasure(caller, device, principalId);
+    }
+  }
+
+  /**
+   * Begins to erase a principal. If it is an enrolled device, this includes its mailbox, and the
+   * audit also gets the record of {@link #eraseDevice}.
+   */
+  public void erasePrincipal(Caller caller, String principalId) {
+    access.requireAdministrator(caller, "principal.erase");
+    if (begin(principalId)) {
+      audit.record(
+          AuditEntry.of(caller.principalId(), "principal.erase").on("principals/" + principalId));
+      store.deviceOf(principalId).ifPresent(device -> recordErasure(caller, device, principalId));
+    }
+  }
+
+  /** Returns false if the erasure has begun before. */
+  private boolean begin(String principalId) {
+    versions.require(MIGRATION, "Erasure");
+    return principals.beginErasure(principalId);
+  }
+
+  private void recordErasure(Caller caller, MailboxAddress device, String principalId) {
+    audit.record(
         AuditEntry.of(caller.principalId(), "device.erase")
             .on(device)
             .withDetail("principal " + principalId));
-  }
-
-  /** Begins to erase a principal. If it is an enrolled device, this includes its mailbox. */
-  public void erasePrincipal(Caller caller, String principalId) {
-    access.requireAdministrator(caller, "principal.erase");
-    begin(
-        principalId,
-        AuditEntry.of(caller.principalId(), "principal.erase").on("principals/" + principalId));
-  }
-
-  private void begin(String principalId, AuditEntry entry) {
-    versions.require(MIGRATION, "Erasure");
-    if (principals.beginErasure(principalId)) {
-      audit.record(entry);
-    }
   }
 }

@@ -24,6 +24,12 @@ class ErasureStore {
           SELECT p.principal_id FROM domain d JOIN device v ON v.domain_id = d.id
             JOIN principal p ON p.id = v.principal WHERE d.name = ? AND v.name = ?
           """);
+  private static final SqlStatement OF_PRINCIPAL =
+      new SqlStatement(
+          """
+          SELECT d.name, v.name FROM principal p JOIN device v ON v.principal = p.id
+            JOIN domain d ON d.id = v.domain_id WHERE p.principal_id = ?
+          """);
   private static final SqlStatement OLDEST =
       new SqlStatement(
           """
@@ -50,6 +56,13 @@ class ErasureStore {
 
   Optional<String> principalOf(MailboxAddress device) {
     return OF_DEVICE.list(entities, ResultRow::text, device.domain(), device.mailbox()).stream()
+        .findAny();
+  }
+
+  Optional<MailboxAddress> deviceOf(String principalId) {
+    return OF_PRINCIPAL
+        .list(entities, row -> new MailboxAddress(row.text(), row.text()), principalId)
+        .stream()
         .findAny();
   }
 
