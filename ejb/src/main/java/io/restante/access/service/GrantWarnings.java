@@ -32,6 +32,12 @@ public final class GrantWarnings {
                 .formatted(grant.capability().text(), grant.resource(), meant(grant)));
   }
 
+  /** Returns the sentence for the grants in a domain that does not exist. */
+  public static String ofMissingDomain(String domain) {
+    return "The domain %s does not exist, so the grants in it match nothing. Correct its name, or create it."
+        .formatted(domain);
+  }
+
   /** Returns a regular expression for the resources of a capability. MariaDB reads it too. */
   private static String resourcesOf(Capability capability) {
     return String.join("|", forms(capability)).replace(INBOX, "inbox/.+").replace("NAME", "[^/]+");

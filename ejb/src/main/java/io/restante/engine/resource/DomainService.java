@@ -164,6 +164,20 @@ public class DomainService {
     return find(name).map(Domain::id).orElseThrow(NotFoundException::new);
   }
 
+  /** Returns those of the names that no domain has, in their order. Checks no grant. */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public List<String> missing(List<String> names) {
+    if (names.isEmpty()) {
+      return names;
+    }
+    List<String> present =
+        entities
+            .createQuery("select d.name from Domain d where d.name in :names", String.class)
+            .setParameter("names", names)
+            .getResultList();
+    return names.stream().filter(name -> !present.contains(name)).toList();
+  }
+
   private Optional<Domain> find(String name) {
     return entities
         .createQuery("select d from Domain d where d.name = :name", Domain.class)

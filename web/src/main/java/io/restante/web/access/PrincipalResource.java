@@ -5,10 +5,12 @@ import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.access.service.PrincipalFilter;
 import io.restante.access.service.PrincipalKind;
+import io.restante.access.service.PrincipalPolicy;
 import io.restante.access.service.PrincipalService;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
 import io.restante.engine.resource.CursorCodec;
+import io.restante.engine.resource.DomainService;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.erasure.ErasureService;
 import io.restante.platform.precondition.Precondition;
@@ -63,6 +65,7 @@ public class PrincipalResource {
   @Inject private PrincipalService principals;
   @Inject private CursorCodec cursors;
   @Inject private ErasureService erasures;
+  @Inject private DomainService domains;
   @Inject private Writes writes;
   @Inject private LongLists lists;
   @Inject private Authentication authentication;
@@ -250,7 +253,7 @@ public class PrincipalResource {
       summary = "Show the grants and the policy epoch of a principal")
   public PrincipalView.Grants grants(
       @PathParam("principal") String principal, @Context HttpServletRequest http) {
-    return PrincipalView.Grants.of(principals.policy(RequestFacts.of(http).caller(), principal));
+    return view(principals.policy(RequestFacts.of(http).caller(), principal));
   }
 
   @PUT
@@ -281,9 +284,13 @@ public class PrincipalResource {
         () ->
             Responses.json(
                 200,
-                PrincipalView.Grants.of(
+                view(
                     principals.replaceGrants(
                         facts.caller(), principal, epoch, request.toGrants()))));
+  }
+
+  private PrincipalView.Grants view(PrincipalPolicy policy) {
+    return PrincipalView.Grants.of(policy, domains.missing(policy.namedDomains()));
   }
 
   @GET

@@ -12,6 +12,7 @@ import io.restante.platform.precondition.Tagged;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A principal. */
@@ -55,11 +56,11 @@ public record PrincipalView(
 
   /** The grants of a principal, with the policy epoch that a change must name. */
   public record Grants(long policyEpoch, List<GrantsRequest.Item> grants, List<String> warnings) {
-    static Grants of(PrincipalPolicy policy) {
+    static Grants of(PrincipalPolicy policy, List<String> missingDomains) {
       List<String> warnings =
-          policy.grants().stream()
-              .map(GrantWarnings::of)
-              .flatMap(Optional::stream)
+          Stream.concat(
+                  missingDomains.stream().map(GrantWarnings::ofMissingDomain),
+                  policy.grants().stream().map(GrantWarnings::of).flatMap(Optional::stream))
               .distinct()
               .toList();
       return new Grants(
