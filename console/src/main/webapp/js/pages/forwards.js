@@ -1,6 +1,7 @@
 import { createForward, forwardActions } from "../actions/forwards.js";
 import { State } from "../components/badge.js";
 import { Who } from "../components/links.js";
+import { Notice } from "../components/notice.js";
 import { Refusal } from "../components/refusal.js";
 import { ResourceList } from "../components/resource-list.js";
 import { actionColumn, numberColumn } from "../components/table.js";
@@ -40,10 +41,11 @@ export function forwardTarget({ peer, domain, queue }) {
 }
 
 /** @param {Item} forward */
-function stateOfForward({ failing, lastAcceptedAt }) {
+function stateOfForward({ failing, lastAcceptedAt, warnings }) {
   const accepted = lastAcceptedAt && rich(T.lastAcceptedAt, { time: html`<${Time} of=${lastAcceptedAt} />` });
   return html`
     <${State} of=${failing ? "FAILING" : "RUNNING"} />
     <small class="below">${failing ? html`<${Refusal} of=${failing} />` : accepted}</small>
+    ${warnings && html`<${Notice}>${warnings.join(" ")}<//>`}
   `;
 }

@@ -193,11 +193,12 @@ function ForwardNotice({ name }) {
     forward?.source === name &&
     html`
       <${Notice}
-        tone=${forward.failing ? "bad" : "info"}
+        tone=${forward.failing ? "bad" : forward.warnings ? "warn" : "info"}
         title=${fill(forward.failing ? T.forwardToFails : T.forwardTo, { target: forwardTarget(forward) })}
         actions=${forwardActions(forward).slice(0, 1)}
       >
         ${forward.failing && html`<${Refusal} of=${forward.failing} />`}
+        ${forward.warnings && html`<p>${forward.warnings.join(" ")}</p>`}
       <//>
     `
   );

@@ -21,12 +21,14 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 
 /** Sets, shows and deletes forwards. Each change commits together with its audit entry. */
 @Stateless
 public class ForwardAdministration {
   @Inject private ForwardStore store;
+  @Inject private ForwardLoops loops;
   @Inject private QueueStore queues;
   @Inject private PeerRegistry peers;
   @Inject private AccessControl access;
@@ -69,16 +71,18 @@ public class ForwardAdministration {
         entry(caller, present.isEmpty() ? "forward.create" : "forward.change", address)
             .withDetail(describe(target))
             .withChanges(before, target));
-    return new UpsertResult<>(forward.state(), present.isEmpty());
+    store.flush();
+    return new UpsertResult<>(state(address, forward), present.isEmpty());
   }
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public ForwardState get(Caller caller, QueueAddress address) {
-    return store
-        .read(requireOperator(caller, address).id())
-        .orElseThrow(() -> NotFoundException.without("queue", "forward"))
-        .forward()
-        .state();
+    return state(
+        address,
+        store
+            .read(requireOperator(caller, address).id())
+            .orElseThrow(() -> NotFoundException.without("queue", "forward"))
+            .forward());
   }
 
   /**
@@ -91,6 +95,12 @@ public class ForwardAdministration {
     deadLetterGuard.requireForDelay(caller, address, "The deletion of the forward");
     store.delete(forward);
     audit.record(entry(caller, "forward.delete", address));
+  }
+
+  private ForwardState state(QueueAddress source, Forward forward) {
+    return forward
+        .state()
+        .withWarnings(loops.warnings(source.domain(), List.of(source.queue())).get(source.queue()));
   }
 
   private Optional<Forward> lock(QueueEntry source, Precondition precondition) {

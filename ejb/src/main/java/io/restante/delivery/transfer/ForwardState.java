@@ -4,12 +4,14 @@ import io.restante.platform.backoff.Failing;
 import io.restante.platform.precondition.SettingsTag;
 import io.restante.platform.precondition.Tagged;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * A forward as its operator sees it.
  *
  * @param lastAcceptedAt when the target last accepted a message, exact to 10 seconds; or null
  * @param failing null unless the forward backs off
+ * @param warnings null unless the forward is in a loop
  */
 public record ForwardState(
     String peer,
@@ -20,6 +22,7 @@ public record ForwardState(
     Instant createdAt,
     Instant lastAcceptedAt,
     Failing failing,
+    List<String> warnings,
     String etag)
     implements Tagged {
 
@@ -41,6 +44,12 @@ public record ForwardState(
         createdAt,
         lastAcceptedAt,
         failing,
+        null,
         SettingsTag.hash(createdAt, peer, domain, queue, prefix, runsAs));
+  }
+
+  ForwardState withWarnings(List<String> found) {
+    return new ForwardState(
+        peer, domain, queue, prefix, runsAs, createdAt, lastAcceptedAt, failing, found, etag);
   }
 }

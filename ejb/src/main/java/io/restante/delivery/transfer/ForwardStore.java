@@ -90,6 +90,11 @@ public class ForwardStore {
     entities.persist(forward);
   }
 
+  /** Writes the changed forwards, so that SQL in the same transaction reads them. */
+  public void flush() {
+    entities.flush();
+  }
+
   public void delete(Forward locked) {
     entities.remove(locked);
   }

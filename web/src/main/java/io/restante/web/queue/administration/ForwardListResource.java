@@ -1,6 +1,7 @@
 package io.restante.web.queue.administration;
 
 import io.restante.delivery.transfer.ForwardDescription;
+import io.restante.delivery.transfer.ForwardLoops;
 import io.restante.delivery.transfer.ForwardState;
 import io.restante.engine.resource.ResourceLists;
 import io.restante.engine.resource.ResourcePage;
@@ -19,6 +20,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -31,6 +33,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class ForwardListResource {
   @Inject private ResourceLists lists;
   @Inject private ForwardDescription kind;
+  @Inject private ForwardLoops loops;
 
   /** A forward, and the name of its queue. */
   public record ListedForward(
@@ -44,8 +47,9 @@ public class ForwardListResource {
       Instant createdAt,
       Instant lastAcceptedAt,
       Failing failing,
+      List<String> warnings,
       String etag) {
-    private static ListedForward of(ForwardDescription.Item item) {
+    private static ListedForward of(ForwardDescription.Item item, List<String> warnings) {
       ForwardState state = item.state();
       return new ListedForward(
           item.source(),
@@ -58,6 +62,7 @@ public class ForwardListResource {
           state.createdAt(),
           state.lastAcceptedAt(),
           state.failing(),
+          warnings,
           state.etag());
     }
   }
@@ -87,8 +92,11 @@ public class ForwardListResource {
             ResourceQuery.BY_NAME,
             (int) QueryNumbers.parse("limit", limit, 50, 1, 100),
             cursor);
+    ResourcePage<ForwardDescription.Item> found = lists.page(call.caller(), kind, query);
+    Map<String, List<String>> warnings =
+        loops.warnings(call.domain(), found.map(ForwardDescription.Item::source).items());
     ResourcePage<ListedForward> page =
-        lists.page(call.caller(), kind, query).map(ListedForward::of);
+        found.map(item -> ListedForward.of(item, warnings.get(item.source())));
     return new ForwardPage(page.items(), page.total(), page.hasMore(), page.nextCursor());
   }
 }
