@@ -974,6 +974,7 @@ export const T = {
   // pages/principals.js
   principalNoun: ["principal", "principals"],
   principals: "Principals",
+  devicesOfDomain: "Devices of the domain {domain}",
   principalsAre: "Each application, device and operator is a principal. Open one to change or stop its access.",
 
   // pages/queue-dead-letters.js

@@ -19,6 +19,7 @@ const TONES = {
     "PENDING_DEAD_LETTER",
     "RESTORED",
     "NO_CONSUMER",
+    "NO_MAILBOX",
     "WINDOW_FULL",
     "TOPIC_PAUSED",
   ],

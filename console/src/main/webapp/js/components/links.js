@@ -1,4 +1,4 @@
-import { pageLink } from "../address.js";
+import { address, inDomain, pageLink } from "../address.js";
 import { send, withQuery } from "../api.js";
 import { useData } from "../data.js";
 import { NONE } from "../format.js";
@@ -62,18 +62,34 @@ export function messagePath(queue, id) {
 }
 
 /**
- * Returns the id of the principal that an operator has typed, by its id or its name. Returns undefined while the name
- * is looked up, and an id that no principal has if there is no such name.
+ * Returns the id of the principal that an operator has typed, by its id, its name, or its name as a device of the
+ * present domain. Returns undefined while the name is looked up, and an id that no principal has if there is no such
+ * name.
  *
  * @param {string | undefined} typed
  * @returns {string | undefined}
  */
 export function usePrincipalId(typed) {
   const isName = typed !== undefined && !PRINCIPAL_ID.test(typed) && isAdministrator();
-  const { data, outdated, problem } = useData(isName && withQuery("/principals", { prefix: typed, limit: 1 }), {
-    every: Infinity,
-  });
+  const principal = useNamed(isName && "/principals", "principals", typed);
+  const device = useNamed(isName && principal === null && address.value.domain && inDomain("devices"), "devices", typed);
   if (!isName) return typed;
-  if (!problem && (!data || outdated)) return undefined;
-  return data?.principals[0]?.name === typed ? data?.principals[0].principalId : "00000000-0000-0000-0000-000000000001";
+  const found = principal === null ? device : principal;
+  return found === null ? "00000000-0000-0000-0000-000000000001" : found?.principalId;
+}
+
+/**
+ * Returns the item of a list that has a name. Returns null if there is none, and undefined while it is looked up.
+ *
+ * @param {string | false | undefined} list its path, if there is one to ask
+ * @param {string} field
+ * @param {string | undefined} name
+ * @returns {Item | null | undefined}
+ */
+function useNamed(list, field, name) {
+  const { data, outdated, problem } = useData(list && withQuery(list, { prefix: name, limit: 1 }), { every: Infinity });
+  if (!list || problem) return null;
+  if (!data || outdated) return undefined;
+  const first = data[field][0];
+  return first?.name === name ? first : null;
 }

@@ -15,11 +15,10 @@ import { Table } from "./table.js";
  * A list of the API, page by page. The address has the cursors up to the present page.
  *
  * @param {{label: string, path: string | undefined, field: string, columns: Column[], keyOf: (item: Item) => string,
- *     empty: View, noun?: string[], cursor?: string, limit?: number, every?: number, above?: (page: Item) => View,
- *     only?: (item: Item) => boolean}} props `field` has the items, `only` selects among them, `noun` counts them,
- *     and `cursor` names the parameter of the page
+ *     empty: View, noun?: string[], cursor?: string, limit?: number, every?: number, above?: (page: Item) => View}}
+ *     props `field` has the items, `noun` counts them, and `cursor` names the parameter of the page
  */
-export function PagedTable({ path, field, noun, cursor = "cursor", limit = 50, every, above, only, empty, ...table }) {
+export function PagedTable({ path, field, noun, cursor = "cursor", limit = 50, every, above, empty, ...table }) {
   const cursors = address.use().query.getAll(cursor);
   const state = useData(path && withQuery(path, { limit, cursor: cursors.at(-1) }), { every });
   /** @param {string[]} others */
@@ -32,11 +31,7 @@ export function PagedTable({ path, field, noun, cursor = "cursor", limit = 50, e
     <${Loaded} state=${lost ? {} : state}>
       ${(/** @type {Item} */ page) => html`
         ${above?.(page)}
-        <${Table}
-          ...${table}
-          rows=${only ? page[field].filter(only) : page[field]}
-          empty=${page.hasMore ? T.nothingSoFar : empty}
-        />
+        <${Table} ...${table} rows=${page[field]} empty=${page.hasMore ? T.nothingSoFar : empty} />
         <${Pager}
           page=${cursors.length}
           note=${noun && page.total > 0 && counted(page.total, noun)}

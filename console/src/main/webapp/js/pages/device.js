@@ -27,7 +27,7 @@ export function DevicePage({ name }) {
     <${Page}
       title=${name}
       above=${[[T.devices, "devices"]]}
-      badges=${found && html`<${State} of=${principalState(found)} />`}
+      badges=${found && html`<${State} of=${found.mailbox || found.disabledAt ? principalState(found) : "NO_MAILBOX"} />`}
       actions=${found && [eraseDevice(found)]}
     >
       ${found?.erasingSince && html`<${Notice}>${T.erasureRuns}<//>`}

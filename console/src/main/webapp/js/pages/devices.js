@@ -1,7 +1,7 @@
 import { enrolDevice } from "../actions/devices.js";
 import { inDomain } from "../address.js";
 import { withQuery } from "../api.js";
-import { State } from "../components/badge.js";
+import { principalState, State } from "../components/badge.js";
 import { Filters, filterValues } from "../components/filters.js";
 import { DeviceLink, Link, Who } from "../components/links.js";
 import { Page } from "../components/page.js";
@@ -15,14 +15,9 @@ import { DomainWebhookLink } from "./webhook.js";
 /** @import { Field, Item } from "../types.js" */
 
 /** @type {Column[]} */
-const OF_MAILBOX = [
-  {
-    label: T.device,
-    style: "wide",
-    cell: ({ mailbox, erasingSince }) => html`
-      <${Link} to=${`devices/${mailbox}`} text=${mailbox} />${erasingSince && html` <${State} of="ERASING" />`}
-    `,
-  },
+const OF_DEVICE = [
+  { label: T.device, style: "wide", cell: ({ name }) => html`<${Link} to=${`devices/${name}`} text=${name} />` },
+  { label: T.state, cell: ({ state }) => html`<${State} of=${state} />` },
   numberColumn(T.envelopes, "pendingCount"),
   timeColumn(T.lastSeenDevice, "receiverSeenAt"),
   timeColumn(T.enrolled, "createdAt"),
@@ -35,6 +30,7 @@ const OF_PRINCIPAL = [
     style: "wide",
     cell: ({ device }) => (device ? html`<${DeviceLink} of=${device} />` : T.notEnrolled),
   },
+  { label: T.state, cell: (principal) => html`<${State} of=${principalState(principal)} />` },
   { label: T.principal, cell: ({ principalId }) => html`<${Who} id=${principalId} />` },
   textColumn(T.subject, "subject"),
 ];
@@ -46,7 +42,7 @@ export function DevicesPage() {
   if (lists) fields.push({ name: "seenBefore", label: T.notSeenSince, type: "time" });
   if (isAdministrator()) fields.push({ name: "subject", label: T.wholeSubject });
   const { prefix, seenBefore, subject } = filterValues(fields);
-  // This link also reaches a device whose mailbox is hidden or deleted.
+  // This link also reaches a device whose mailbox the operator may not manage.
   const byName =
     prefix &&
     html`<${Link} to=${`devices/${encodeURIComponent(prefix)}`} text=${fill(T.openDevice, { name: prefix })} />`;
@@ -63,11 +59,10 @@ export function DevicesPage() {
   } else if (lists) {
     found = html`<${PagedTable}
       label=${T.devices}
-      path=${inDomain(seenBefore ? "stale-mailboxes" : "mailboxes", { prefix, seenBefore })}
-      field="mailboxes"
-      only=${(/** @type {Item} */ mailbox) => mailbox.enrolled}
-      keyOf=${(/** @type {Item} */ mailbox) => mailbox.mailbox}
-      columns=${OF_MAILBOX}
+      path=${inDomain("devices", { prefix, seenBefore })}
+      field="devices"
+      keyOf=${(/** @type {Item} */ device) => device.name}
+      columns=${OF_DEVICE}
       empty=${html`${T.noDevices} ${byName}`}
     />`;
   } else {

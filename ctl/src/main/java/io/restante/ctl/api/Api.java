@@ -115,17 +115,11 @@ public final class Api implements AutoCloseable {
 
   /** Returns the items of all pages, up to a limit. */
   public List<JsonObject> pages(Supplier<Request> list, String field, int limit) {
-    return pages(list, field, limit, item -> true);
-  }
-
-  /** Returns the items of all pages that pass a filter, up to a limit. */
-  public List<JsonObject> pages(
-      Supplier<Request> list, String field, int limit, Predicate<JsonObject> filter) {
     List<JsonObject> items = new ArrayList<>();
     whilePages(
         list,
         page -> {
-          page.objects(field).stream().filter(filter).forEach(items::add);
+          items.addAll(page.objects(field));
           if (page.flag("hasMore")) {
             terminal.progress("Read " + items.size() + " " + field + ".");
           }
@@ -208,8 +202,8 @@ public final class Api implements AutoCloseable {
         .text("principalId");
   }
 
-  /** Returns the id of a sender of envelopes. Only an administrator may give its name. */
-  public String senderId(String sender) {
+  /** Returns the id of a sender of envelopes. Only an administrator may give a name: that of a principal, or of a device in the domain. */
+  public String senderId(String domain, String sender) {
     if (sender.matches("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32}")) {
       return sender;
     }
@@ -217,7 +211,10 @@ public final class Api implements AutoCloseable {
       throw Failure.invalid(
           "Only administrators can name a sender. For its id, see: restantectl list senders MAILBOX");
     }
-    return principalId(sender);
+    return findPrincipal(Identifiers.require("principal", sender))
+        .or(() -> find(Request.get("/domains/{}/devices/{}", domain, sender)))
+        .map(found -> found.text("principalId"))
+        .orElseGet(() -> principalId(sender));
   }
 
   /** Returns the address that the routes take. That of a principal has its id. */

@@ -130,6 +130,9 @@ final class ListCommand implements Action {
       throw Failure.invalid(
           "Only list devices and list mailboxes take --seen-before, and not with --state.");
     }
+    if (state != null && list.equals("devices")) {
+      throw Failure.invalid("list devices takes no --state. It shows the state of each device.");
+    }
     if (subject != null && !list.equals("principals")) {
       throw Failure.invalid("Only list principals and device show take --subject.");
     }
@@ -225,7 +228,7 @@ final class ListCommand implements Action {
   }
 
   private List<JsonObject> items(String list, Api api, String domain) {
-    String senderId = sender == null ? null : api.senderId(sender);
+    String senderId = sender == null ? null : api.senderId(domain, sender);
     return switch (list) {
       case "domains" -> unfiltered(list, api, Request.get("/domains"));
       case "nodes" -> unfiltered(list, api, Request.get("/admin/nodes"));
@@ -233,9 +236,11 @@ final class ListCommand implements Action {
           unfiltered(list, api, Request.get("/principals/{}/" + list, api.principalId(owner)));
       case "principals" ->
           pages(list, api, () -> Request.get("/principals").query("subject", subject));
-      case "mailboxes" -> pages(list, api, mailboxes(domain));
+      case "mailboxes" -> pages(list, api, byLastUse(mailboxesRoute(), domain));
       case "devices" ->
-          api.pages(filtered(mailboxes(domain)), "mailboxes", limit, each -> each.flag("enrolled"));
+          pages(list, api, byLastUse("/domains/{}/devices", domain)).stream()
+              .map(each -> each.with("mailbox", each.text("name")))
+              .toList();
       case "features" -> unfiltered(list, api, Request.get("/admin/features"));
       case "connections" -> unfiltered(list, api, Request.get("/admin/amqp/connections"));
       case "beans" -> unfiltered(list, api, Request.get("/admin/beans"));
@@ -276,10 +281,13 @@ final class ListCommand implements Action {
     };
   }
 
-  private Supplier<Request> mailboxes(String domain) {
+  private String mailboxesRoute() {
+    return seenBefore == null ? "/domains/{}/mailboxes" : "/domains/{}/stale-mailboxes";
+  }
+
+  private Supplier<Request> byLastUse(String route, String domain) {
     // A cursor is bound to the time, so all pages need the same one.
     Instant before = TimeArguments.past("--seen-before", seenBefore);
-    String route = before == null ? "/domains/{}/mailboxes" : "/domains/{}/stale-mailboxes";
     return () -> Request.get(route, domain).query("seenBefore", before);
   }
 
@@ -339,7 +347,7 @@ final class ListCommand implements Action {
             + " EXPIRED=expiredCount SEEN=receiverSeenAt");
     all.put(
         "devices",
-        "DEVICE=mailbox PENDING=pendingCount SEEN=receiverSeenAt CREATED=createdAt"
+        "DEVICE=name state PENDING=pendingCount SEEN=receiverSeenAt CREATED=createdAt"
             + " ERASING=erasingSince");
     all.put(
         "topics",

@@ -2,6 +2,8 @@ package io.restante.web.mailbox;
 
 import io.restante.engine.resource.ResourceQuery;
 import io.restante.error.ValidationFailedException;
+import io.restante.mailbox.administration.ListedMailbox;
+import io.restante.mailbox.administration.ScannedPage;
 import io.restante.mailbox.administration.StaleMailboxes;
 import io.restante.web.call.Call;
 import io.restante.web.request.QueryNumbers;
@@ -59,7 +61,7 @@ public class StaleMailboxResource {
     if (seenBefore == null) {
       throw new ValidationFailedException("seenBefore", "is required");
     }
-    StaleMailboxes.Page page =
+    ScannedPage<ListedMailbox> page =
         stale.page(call.caller(), query, QueryValues.time("seenBefore", seenBefore));
     return new StalePage(
         page.items().stream().map(MailboxView::listed).toList(),

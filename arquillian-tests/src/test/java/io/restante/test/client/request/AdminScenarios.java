@@ -70,6 +70,9 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(devices.enrol(Enrolment.of(phone)).created()).isTrue();
     assertThat(devices.enrol(List.of(Enrolment.of(phone))).get(0).orThrow().created()).isFalse();
     assertThat(devices.find(phone).orElseThrow().mailbox().address()).isEqualTo(phone);
+    assertThat(devices.list(fixture.domain()))
+        .extracting(each -> each.text("name"))
+        .containsExactly("phone");
     devices.erase(phone);
     assertThat(devices.find(phone).filter(found -> found.erasingSince() == null)).isEmpty();
   }

@@ -11,6 +11,7 @@ import io.restante.mailbox.EnrolmentReceipt;
 import io.restante.mailbox.MailboxAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** The requests for devices. A device is a mailbox, and the principal that receives from it. */
@@ -63,6 +64,18 @@ public final class DeviceRequests {
   /** Returns a device, also while it is being erased. */
   public Optional<DeviceState> find(MailboxAddress device) {
     return transport.find(path(device).get(), DeviceRequests::state);
+  }
+
+  /**
+   * Lists the devices whose mailboxes the caller may manage, each with its {@code name} and {@code
+   * state}. Parameters: {@code prefix}, {@code seenBefore}.
+   */
+  public Listing<JsonObject> list(String domain) {
+    return Listing.of(
+        transport,
+        ResourcePath.path("/domains/{}/devices", domain),
+        "devices",
+        Function.identity());
   }
 
   /**

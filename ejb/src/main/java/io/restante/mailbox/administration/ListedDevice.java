@@ -1,0 +1,28 @@
+package io.restante.mailbox.administration;
+
+import java.time.Instant;
+
+/**
+ * A device in a list.
+ *
+ * @param pendingCount null if its mailbox was deleted
+ * @param receiverSeenAt null if it was never seen, or if its mailbox was deleted
+ * @param erasingSince when its erasure began, or null
+ */
+public record ListedDevice(
+    String name,
+    String principalId,
+    DeviceStatus state,
+    Long pendingCount,
+    Instant receiverSeenAt,
+    Instant createdAt,
+    Instant erasingSince) {
+
+  /** The state of a device. The first one that applies counts. */
+  public enum DeviceStatus {
+    ERASING,
+    DISABLED,
+    NO_MAILBOX,
+    ACTIVE
+  }
+}
