@@ -39,7 +39,7 @@ final class Requests {
       // The ETag replaces the revision, if the server has one.
       api.call(seen.guard(address.put(body(change)).ifRevision(revision)));
     } else {
-      api.call(seen.guard(address.put(body(change))));
+      api.callAndWarn(seen.guard(address.put(body(change))));
     }
   }
 
