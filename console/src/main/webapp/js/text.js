@@ -560,6 +560,23 @@ export const T = {
   failedOutboxEvents: "Failed outbox events",
   noDeadEvents: "No acknowledgement and no webhook call has failed for good.",
 
+  // components/dependents.js
+  deadLetterRouteOf: "The dead-letter route of {owner}",
+  dependentsIncomplete: "The search has reached its limit, so there may be more.",
+  expiryRouteOf: "The expiry route of {owner}",
+  failWithoutPrincipal: "These settings run as the principal, and then fail:",
+  failWithoutResource: "These settings send to it, and then fail:",
+  forwardOfOwner: "The forward of {owner}",
+  furtherLines: "{count} more",
+  grantOfName: "{capability} of {name}",
+  grantsStay: "These grants stay, and apply to a new resource with this name:",
+  hiddenOwner: "a resource that you may not see",
+  inOtherDomain: "{text} in {domain}",
+  pushOfOwner: "The push of {owner}",
+  sendsOfOwner: "The scheduled sends of {owner}",
+  webhookOfOwner: "The webhook of {owner}",
+  wholeDomain: "all mailboxes",
+
   // components/dispatch.js
   dispatchPaused: "The installation is paused since {since}",
   installationIsPaused: "The installation is paused",

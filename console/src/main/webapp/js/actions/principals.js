@@ -1,6 +1,7 @@
 /** The actions for principals, their grants and their tokens. */
 
 import { pageLink } from "../address.js";
+import { Dependents } from "../components/dependents.js";
 import { GrantEditor } from "../components/grant-editor.js";
 import { choicesOf } from "../components/input.js";
 import { Secret } from "../components/secret.js";
@@ -41,8 +42,10 @@ export function disablePrincipal({ principalId, name, disabledAt }) {
       title: fill(T.disableIt, { name }),
       danger: true,
       confirmName: name,
-      describe: () => html`
+      preview: () => ({ method: "GET", path: `/principals/${principalId}/dependents` }),
+      describe: (_, found) => html`
         <p>${T.disableMeans}</p>
+        <${Dependents} of=${found} title=${T.failWithoutPrincipal} />
         <p>${T.disableAlternative}</p>
       `,
       call: () => ({ method: "DELETE", path: `/principals/${principalId}` }),
@@ -61,8 +64,10 @@ export function erasePrincipal({ principalId, name, device, erasingSince }) {
       title: fill(T.eraseIt, { name }),
       danger: true,
       confirmName: name,
-      describe: () => html`
+      preview: () => ({ method: "GET", path: `/principals/${principalId}/dependents` }),
+      describe: (_, found) => html`
         <p>${T.erasePrincipalMeans} ${device && html`<strong>${T.erasesItsMailbox}</strong>`}</p>
+        <${Dependents} of=${found} title=${T.failWithoutPrincipal} />
         <p>${T.erasureLeaves}</p>
       `,
       call: () => ({ method: "DELETE", path: `/principals/${principalId}?erase=true` }),

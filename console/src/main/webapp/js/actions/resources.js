@@ -2,6 +2,7 @@
 
 import { address, inDomain, pageLink } from "../address.js";
 import { withQuery } from "../api.js";
+import { Dependents } from "../components/dependents.js";
 import { counted } from "../format.js";
 import { fill, html } from "../html.js";
 import { isAdministrator, may } from "../session.js";
@@ -141,7 +142,11 @@ export function deleteResource(resource, capability, present, content) {
       confirmName: content ? name : undefined,
       fields: content ? [{ name: "alsoNew", label: T.alsoNew, type: "flag" }] : undefined,
       seen: present,
-      describe: (values) => fill(content ? T.deletesWith : T.deletesEmpty, { name, content: all(values) }),
+      preview: () => ({ method: "GET", path: inDomain("dependents", { resource }) }),
+      describe: (values, found) => html`
+        <p>${fill(content ? T.deletesWith : T.deletesEmpty, { name, content: all(values) })}</p>
+        <${Dependents} of=${found} title=${T.failWithoutResource} />
+      `,
       button: (values) => (content ? fill(T.deleteWith, { content: all(values) }) : T.delete),
       call: ({ alsoNew }) =>
         callOf("DELETE", content ? withQuery(resource, { force: true, ...(!alsoNew && newest) }) : resource),

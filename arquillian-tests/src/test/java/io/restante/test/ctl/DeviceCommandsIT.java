@@ -74,6 +74,27 @@ class DeviceCommandsIT {
         .allMatch(principal -> principal.has("erasingSince"));
   }
 
+  @Test
+  void deletionOfAMailboxNamesWhatFailsAndTheDeviceStaysInTheList() {
+    ctl.ok("device enrol alice");
+    ctl.ok("device enrol bob --submit-to alice");
+    assertThat(ctl.json("list senders bob --sender alice").path("senders")).isEmpty();
+    Map<String, ?> send = Map.of("mailbox", "alice", "body", "eA==");
+    domain
+        .admin()
+        .put(
+            "/domains/" + domain.domain() + "/schedules/nightly",
+            Map.of("at", "2100-01-01T00:00:00Z", "send", send))
+        .expect(201);
+
+    assertThat(ctl.run("delete mailbox alice --yes").expect(0).err())
+        .contains("The schedule of schedules/nightly", "The grant mailbox:submit of device:")
+        .doesNotContain("mailbox:receive");
+
+    assertThat(ctl.json("list devices").findValuesAsText("state"))
+        .containsExactly("NO_MAILBOX", "ACTIVE");
+  }
+
   /** A pause keeps the erasure from finishing. */
   @Test
   void listsShowAnErasureInProgress() {

@@ -94,6 +94,7 @@ public final class AdministrationCalls {
               ADMINISTRATOR,
               "{\"name\":\"{messageId}\",\"kind\":\"DEVICE\"}"),
           new Sample("GET", PRINCIPAL, ADMINISTRATOR, null),
+          new Sample("GET", PRINCIPAL + "/dependents", ADMINISTRATOR, null),
           new Sample("DELETE", PRINCIPAL, ADMINISTRATOR, null),
           new Sample(
               "PUT",

@@ -45,6 +45,11 @@ public final class ApiCalls {
           .flatMap(List::stream)
           .collect(Collectors.toMap(Sample::route, sample -> sample));
 
+  private static final Map<String, String> REQUIRED_QUERIES =
+      Map.of(
+          "/restante/v1/domains/{domain}/stale-mailboxes", "?seenBefore=2999-01-01T00:00:00Z",
+          "/restante/v1/domains/{domain}/dependents", "?resource=mailboxes/any");
+
   private ApiCalls() {}
 
   /** Returns the routes that have a request. */
@@ -68,8 +73,7 @@ public final class ApiCalls {
     if (route.template().contains("{saga}")) {
       client = client.with("If-Match", "\"1\"");
     }
-    String query =
-        route.template().endsWith("/stale-mailboxes") ? "?seenBefore=2999-01-01T00:00:00Z" : "";
+    String query = REQUIRED_QUERIES.getOrDefault(route.template(), "");
     Reply reply =
         client.send(
             route.method(),

@@ -35,6 +35,7 @@ public final class MailboxCalls {
               "{\"envelopes\":[{\"mailbox\":\"{mailbox}\",\"messageId\":\"atomic\",\"body\":\"\"}]}"),
           new Sample("GET", "/restante/v1/domains/{domain}/mailboxes", MANAGE, null),
           new Sample("GET", "/restante/v1/domains/{domain}/stale-mailboxes", MANAGE, null),
+          new Sample("GET", "/restante/v1/domains/{domain}/dependents", MANAGE, null),
           new Sample("GET", DEVICES, MANAGE, null),
           new Sample("POST", DEVICES, ENROL, "{\"items\":[{\"name\":\"{device}\"}]}"),
           new Sample("PUT", DEVICES + "/{device}", ENROL, "{\"submitTo\":[\"team-*\"]}"),

@@ -126,7 +126,9 @@ final class DeleteCommand implements Action {
     Address address = Address.named(Kind.PRINCIPAL, session.domain(), name);
     Session.requireYes(
         yes, "The erasure of " + address + " cannot be undone. An enrolled device loses its mail.");
-    session.api().call(session.api().resolve(address).delete().query("erase", true));
+    Address resolved = session.api().resolve(address);
+    session.api().call(resolved.delete().query("erase", true));
+    DependentWarnings.show(session, resolved);
     session.result(
         JsonObject.of("kind", word).with("name", name).with("deleted", true),
         "Disabled " + address + ". Its erasure continues on the server.");
@@ -142,7 +144,11 @@ final class DeleteCommand implements Action {
 
   private ExitCode thing(Session session, Address address) {
     Session.requireYes(yes, "The deletion of " + address + " cannot be undone.");
-    delete(session.api(), address);
+    Address resolved = session.api().resolve(address);
+    delete(session.api(), resolved);
+    if (address.kind() == Kind.PRINCIPAL || NEWEST.containsKey(address.kind())) {
+      DependentWarnings.show(session, resolved);
+    }
     session.result(
         JsonObject.of("kind", address.kind().word())
             .with("name", address.path())
@@ -152,7 +158,7 @@ final class DeleteCommand implements Action {
   }
 
   private void delete(Api api, Address address) {
-    Request request = api.resolve(address).delete();
+    Request request = address.delete();
     if (address.kind() == Kind.PRINCIPAL || address.kind() == Kind.DOMAIN) {
       api.call(request);
       return;

@@ -2,7 +2,6 @@ package io.restante.access.service;
 
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
-import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
@@ -29,18 +28,9 @@ import java.util.function.Predicate;
 @ApplicationScoped
 public class GrantRevocation {
   private static final int PRINCIPALS_PER_STATEMENT = 1_000;
-  private static final int MAX_LISTED = 100;
   private static final SqlStatement HOLDERS =
       new SqlStatement(
           "SELECT DISTINCT g.principal FROM access_grant g WHERE g.domain = ? ORDER BY g.principal");
-  private static final SqlStatement NAMING =
-      new SqlStatement(
-          """
-          SELECT CONCAT('kept ', g.capability, '=', g.resource, ' of principals/', p.principal_id)
-          FROM access_grant g FORCE INDEX (access_grant_resource)
-          STRAIGHT_JOIN principal p ON p.id = g.principal AND p.disabled_at IS NULL
-          WHERE g.domain IN (?, '*') AND g.resource = ? LIMIT ?
-          """);
 
   @PersistenceContext private EntityManager entities;
   @Inject private PrincipalStore principals;
@@ -74,18 +64,6 @@ public class GrantRevocation {
           AuditEntry.of(callerId, "principal.grants").withDetail("the domain was deleted"));
     }
     return !holders.isEmpty();
-  }
-
-  /** Describes the grants with exactly the name of a resource, for the audit of its deletion. */
-  public List<String> describeKept(Address deleted) {
-    List<String> kept =
-        new ArrayList<>(
-            NAMING.list(
-                entities, ResultRow::text, deleted.domain(), deleted.resource(), MAX_LISTED + 1));
-    if (kept.size() > MAX_LISTED) {
-      kept.set(MAX_LISTED, "kept further grants");
-    }
-    return kept;
   }
 
   private void remove(List<Principal> locked, Predicate<Grant> ends, AuditEntry action) {

@@ -7,6 +7,7 @@ import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.DevicePrincipals;
 import io.restante.access.service.GrantRevocation;
+import io.restante.access.service.KeptGrants;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.prepared.SendReservations;
 import io.restante.engine.resource.ContentDeletion;
@@ -57,6 +58,7 @@ public class MailboxService {
   @Inject private AccessControl access;
   @Inject private DevicePrincipals devices;
   @Inject private GrantRevocation grants;
+  @Inject private KeptGrants keptGrants;
   @Inject private AuditTrail audit;
   @Inject private MailboxDirectory directory;
   @Inject private CommandTransaction transaction;
@@ -151,7 +153,7 @@ public class MailboxService {
     audit.record(
         entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address)
             .withDetail(force ? removed : null)
-            .withChanges(grants.describeKept(address)));
+            .withChanges(keptGrants.describe(address)));
   }
 
   /**

@@ -13,6 +13,8 @@ import io.restante.engine.resource.CursorCodec;
 import io.restante.engine.resource.DomainService;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.erasure.ErasureService;
+import io.restante.monitoring.dependent.DependentService;
+import io.restante.monitoring.dependent.Dependents;
 import io.restante.platform.precondition.Precondition;
 import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
@@ -66,6 +68,7 @@ public class PrincipalResource {
   @Inject private CursorCodec cursors;
   @Inject private ErasureService erasures;
   @Inject private DomainService domains;
+  @Inject private DependentService dependents;
   @Inject private Writes writes;
   @Inject private LongLists lists;
   @Inject private Authentication authentication;
@@ -244,6 +247,16 @@ public class PrincipalResource {
         facts,
         AuthorizationCheck.administrator("principal.subject.remove"),
         () -> principals.removeSubject(facts.caller(), principal, precondition));
+  }
+
+  @GET
+  @Path("{principal}/dependents")
+  @Operation(
+      operationId = "getPrincipalDependents",
+      summary = "Show the routes, forwards, schedules, pushes and webhooks that run as a principal")
+  public Dependents dependents(
+      @PathParam("principal") String principal, @Context HttpServletRequest http) {
+    return dependents.ofPrincipal(RequestFacts.of(http).caller(), principal);
   }
 
   @GET

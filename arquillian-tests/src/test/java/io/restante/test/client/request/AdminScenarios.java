@@ -52,6 +52,9 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
                 .with("resource", "queues/*"));
     principals.putGrants(id, 1, grants);
     assertThat(principals.grants(id).objects("grants")).isEqualTo(grants);
+    assertThat(principals.dependents(id).objects("dependents")).isEmpty();
+    assertThat(client.overview().dependents(fixture.domain(), "queues/none").flag("complete"))
+        .isTrue();
     assertThat(principals.putSubject(id, name).text("subject")).isEqualTo(name);
     assertThat(principals.findBySubject(name).orElseThrow().text("principalId")).isEqualTo(id);
     principals.deleteSubject(id);

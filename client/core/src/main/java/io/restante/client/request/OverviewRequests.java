@@ -28,6 +28,17 @@ public final class OverviewRequests {
   }
 
   /**
+   * Returns the {@code dependents} of a resource: the settings that fail if it is deleted.
+   *
+   * @param resource such as {@code queues/orders}
+   */
+  public JsonObject dependents(String domain, String resource) {
+    return transport
+        .send(Request.get("/domains/{}/dependents", domain).query("resource", resource))
+        .body();
+  }
+
+  /**
    * Counts dead letters by resource and reason. Parameters: {@code of}, {@code reason}, {@code
    * since}.
    */

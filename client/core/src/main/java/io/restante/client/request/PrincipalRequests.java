@@ -98,6 +98,11 @@ public final class PrincipalRequests {
     transport.send(principal(principalId).below("/subject").delete());
   }
 
+  /** Returns the {@code dependents} of a principal: the settings that fail if it is disabled. */
+  public JsonObject dependents(String principalId) {
+    return transport.send(principal(principalId).below("/dependents").get()).body();
+  }
+
   /** Returns the {@code grants} and the {@code policyEpoch} of a principal. */
   public JsonObject grants(String principalId) {
     return transport.send(principal(principalId).below("/grants").get()).body();
