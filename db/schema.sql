@@ -799,6 +799,7 @@ CREATE TABLE `queue_redrive` (
   `stopped` tinyint(1) NOT NULL DEFAULT 0,
   `skipped_for` varchar(1024) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `to_source` tinyint(1) NOT NULL DEFAULT 0,
+  `waiting_for` varchar(32) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`id`),
   UNIQUE KEY `queue_redrive_id` (`redrive_id`),
   KEY `queue_redrive_queue` (`queue_id`),

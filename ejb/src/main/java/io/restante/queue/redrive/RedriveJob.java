@@ -37,9 +37,6 @@ class RedriveJob {
 
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
 
-  /** Marks the entry of {@link #skippedFor} that has the code of the current refusal. */
-  private static final String WAITING = "WAITING_";
-
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
   private long id;
@@ -93,12 +90,13 @@ class RedriveJob {
   private long redriven;
   private long skipped;
 
-  /**
-   * Reasons with their counts. The messages that an earlier build has skipped have none. While the
-   * job is refused, a further entry has the error code, as in {@code WAITING_FORBIDDEN=0}.
-   */
+  /** Reasons with their counts. The messages that an earlier build has skipped have none. */
   @Column(name = "skipped_for")
   private String skippedFor;
+
+  /** The error code of the last refusal. It counts only while the job is postponed. */
+  @Column(name = "waiting_for")
+  private String waitingFor;
 
   @Column(name = "created_at", updatable = false)
   private Instant createdAt;
@@ -259,44 +257,16 @@ class RedriveJob {
   private void skip(String why) {
     Map<String, Long> counts = skipReasons();
     counts.merge(why, 1L, Long::sum);
-    storeReasons(counts);
+    skippedFor = counts.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
     skipped++;
   }
 
   /** Records why the job is postponed. */
   void waitFor(ErrorCode refusal) {
-    Map<String, Long> counts = skipReasons();
-    counts.put(WAITING + refusal, 0L);
-    storeReasons(counts);
-  }
-
-  private RedriveProgress.Wait currentWait() {
-    if (refusedAt == null) {
-      return null;
-    }
-    String code =
-        storedReasons().keySet().stream()
-            .filter(key -> key.startsWith(WAITING))
-            .map(key -> key.substring(WAITING.length()))
-            .findAny()
-            .orElse(null);
-    return new RedriveProgress.Wait(code, refusedAt);
+    waitingFor = refusal.name();
   }
 
   private Map<String, Long> skipReasons() {
-    Map<String, Long> counts = storedReasons();
-    counts.keySet().removeIf(key -> key.startsWith(WAITING));
-    return counts;
-  }
-
-  private void storeReasons(Map<String, Long> counts) {
-    skippedFor =
-        counts.isEmpty()
-            ? null
-            : counts.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
-  }
-
-  private Map<String, Long> storedReasons() {
     Map<String, Long> counts = new TreeMap<>();
     Stream.ofNullable(skippedFor)
         .flatMap(all -> Stream.of(all.split(",", -1)))
@@ -349,7 +319,7 @@ class RedriveJob {
   boolean resume() {
     boolean resumes = refusedAt != null;
     refusedAt = null;
-    storeReasons(skipReasons());
+    waitingFor = null;
     return resumes;
   }
 
@@ -361,21 +331,13 @@ class RedriveJob {
     stopped = true;
     finishedAt = now;
     nextAt = null;
-    resume();
+    refusedAt = null;
     return true;
   }
 
   RedriveProgress progress() {
     return new RedriveProgress(
-        redriveId,
-        options(),
-        redriven,
-        skipped,
-        skipReasons(),
-        createdAt,
-        finishedAt,
-        stopped,
-        currentWait());
+        redriveId, options(), redriven, skipped, skipReasons(), createdAt, finishedAt, stopped, refusedAt == null ? null : new RedriveProgress.Wait(waitingFor, refusedAt));
   }
 
   RedriveOptions options() {
