@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.database.Sql;
+import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
@@ -96,6 +97,23 @@ class UpgradeIT {
     completion.join().expect(503);
 
     assertThat(status().path("complete").asBoolean(true)).isFalse();
+  }
+
+  @Test
+  void newFeatureWaitsForTheEarlierNodeAndThenCompletesTheUpgrade() {
+    String queue = "/domains/" + TestDomain.newDomain().domain() + "/queues/orders";
+    admin.send("PUT", queue, "{}").expect(201);
+    String redrive = queue + "/dead-letters/redrive";
+    String withoutAReason = "{\"max\":1,\"filter\":{\"reason\":\"\"}}";
+
+    admin.send("POST", redrive, "{\"max\":1}").expect(202);
+    assertThat(admin.send("POST", redrive, withoutAReason).expect(503).text("detail"))
+        .contains("needs a complete upgrade");
+
+    Rows.change("UPDATE node SET status = 'STOPPED' WHERE name = 'released'");
+    admin.send("POST", redrive, withoutAReason).expect(202);
+
+    assertThatThrownBy(() -> Rows.change(START)).hasStackTraceContaining("too_old");
   }
 
   private static boolean waitsForTheNodes() {

@@ -113,6 +113,32 @@ public class UpgradeService {
             });
   }
 
+  /**
+   * Guards a new feature whose stored form the earlier build would misread. If all nodes of that
+   * build have stopped, completes the upgrade in the caller's transaction. Call it before any lock.
+   *
+   * @param feature the subject of the refusal's first sentence
+   * @throws RestanteException UNAVAILABLE if a node of an earlier build has not stopped
+   */
+  public void requireComplete(Caller caller, String feature) {
+    if (completion.isComplete()) {
+      return;
+    }
+    lockForCompletion()
+        .ifPresent(
+            upgrade -> {
+              if (!upgrade.withoutAStop().isEmpty()) {
+                throw new RestanteException(
+                    ErrorCode.UNAVAILABLE,
+                    feature
+                        + " needs a complete upgrade. Upgrade or stop the earlier nodes. If they"
+                        + " were killed, an administrator must complete the upgrade.",
+                    RETRY_AFTER);
+              }
+              complete(upgrade, caller.principalId(), "a request has used a new feature");
+            });
+  }
+
   /** Returns the state of the upgrade. Takes no lock. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public UpgradeStatus status(Caller caller) {

@@ -10,6 +10,7 @@ import io.restante.engine.body.MixedVersionGuard;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
+import io.restante.installation.upgrade.UpgradeService;
 import io.restante.platform.database.AfterCommitAction;
 import io.restante.platform.database.MixedVersions;
 import io.restante.platform.precondition.Precondition;
@@ -36,13 +37,10 @@ import java.util.List;
 @Stateless
 public class RedriveJobs {
   private static final int MOVES_MIGRATION = 19;
-
-  /** Builds without this migration cannot read a job with an empty reason. */
-  private static final int EMPTY_REASON_MIGRATION = 54;
-
   private static final int MAX_LISTED_JOBS = 100;
 
   @Inject private QueueStore queues;
+  @Inject private UpgradeService upgrade;
   @Inject private RedriveStore store;
   @Inject private RedriveRunner runner;
   @Inject private AccessControl access;
@@ -106,7 +104,7 @@ public class RedriveJobs {
     }
     long lastParked = store.lastParked(entry.id());
     if ("".equals(options.filter().reason())) {
-      versions.require(EMPTY_REASON_MIGRATION, "Redrive jobs for dead letters without a reason");
+      upgrade.requireComplete(caller, "A redrive of the dead letters without a reason");
     }
     RedriveJob job =
         new RedriveJob(
