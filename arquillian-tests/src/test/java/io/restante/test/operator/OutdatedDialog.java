@@ -15,6 +15,12 @@ enum OutdatedDialog {
   CREATE_QUEUE("resources.createResource", "", "queues", "Create queue: Name=a", "PUT queues/a"),
   CREATE_MAILBOX(
       "resources.createResource", "", "mailboxes", "Create mailbox: Name=a", "PUT mailboxes/a"),
+  CREATE_GROUP(
+      "new-group.createGroup",
+      "PUT topics/a",
+      "topics/a",
+      "Create group: Name=g",
+      "PUT topics/a/groups/g"),
   EDIT_CHANGED(
       "resources.editResource",
       "PUT queues/a",
@@ -348,6 +354,12 @@ enum OutdatedDialog {
       "schedules/a",
       "Edit: Cron=0 0 2 1 * & Preview",
       steps("DELETE schedules/a", Steps.SCHEDULE)),
+  REPLACE_ITEM(
+      "schedules.replaceItem",
+      steps("PUT queues/a", Steps.SCHEDULE),
+      "schedules/a",
+      "Replace item: Item to send, as JSON={'queue':'a','payload':2}",
+      Steps.OTHER_TARGET),
   RUN_SCHEDULE(
       "schedules.scheduleActions",
       steps("PUT queues/a", Steps.SCHEDULE),
