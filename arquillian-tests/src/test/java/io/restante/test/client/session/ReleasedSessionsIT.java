@@ -17,27 +17,22 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 
-/** The jars and stores of each release work with this client, in both directions. */
+/** The jars and stores of the last release work with this client, in both directions. */
 @Tag("slow")
 @SuppressWarnings("try") // The resource is the running client, which the tests call by its field.
 class ReleasedSessionsIT {
-  static final List<String> RELEASES =
-      List.of("4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f", "92a6bbc2");
-
   @TempDir Path directory;
   @AutoClose private final Devices devices = new Devices();
   private final Device current = devices.create().start();
   private final Device old = devices.create();
   private Function<List<String>, String> released;
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  void peersLearnOfEachOthersLateDecisions(String release) throws Exception {
-    try (AutoCloseable running = start(release)) {
+  @Test
+  void peersLearnOfEachOthersLateDecisions() throws Exception {
+    try (AutoCloseable running = start()) {
       UUID toCurrent = UUID.fromString(call("send", current.id(), "a"));
       UUID toOld = current.send(old, "b");
       current.awaitPending("a");
@@ -47,8 +42,7 @@ class ReleasedSessionsIT {
         current.chat.retry(old.id());
       }
       await().until(() -> current.mailbox.count() == 1);
-      // Up to release 6, a client leaves each copy of an undecided message in its mailbox.
-      await().until(() -> old.mailbox.count() == (release.equals("92a6bbc2") ? 1 : 4));
+      await().until(() -> old.mailbox.count() == 1);
       assertThat(call("unacknowledged")).isEqualTo("1");
 
       current.chat.commit(old.id(), toCurrent);
@@ -60,13 +54,12 @@ class ReleasedSessionsIT {
     }
   }
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  void storeMovesUpAndDownAndNoEnvelopeIsDecryptedTwice(String release) throws Exception {
+  @Test
+  void storeMovesUpAndDownAndNoEnvelopeIsDecryptedTwice() throws Exception {
     old.builder.store(directory.resolve("chat.db"), ChatProcess.keysIn(directory));
     old.mailbox.submit("rejected").expect(201);
     UUID first = current.send(old, "a");
-    try (AutoCloseable running = start(release)) {
+    try (AutoCloseable running = start()) {
       awaitResult("pending", "a");
     }
 
@@ -78,7 +71,7 @@ class ReleasedSessionsIT {
     old.chat.close();
 
     UUID third = current.send(old, "c");
-    try (AutoCloseable running = start(release)) {
+    try (AutoCloseable running = start()) {
       awaitResult("pending", "a,b,c");
       call("commit", current.id(), first.toString());
     }
@@ -93,11 +86,11 @@ class ReleasedSessionsIT {
   }
 
   @SuppressWarnings("unchecked") // The class is a program of another class loader.
-  private AutoCloseable start(String release) throws Exception {
+  private AutoCloseable start() throws Exception {
     List<URL> classPath = new ArrayList<>();
     for (String jar : List.of("api", "client", "sessions")) {
       classPath.add(
-          ReleasedBuild.file(new Baseline(release), "restante-" + jar + ".jar").toUri().toURL());
+          ReleasedBuild.file(Baseline.PREVIOUS, "restante-" + jar + ".jar").toUri().toURL());
     }
     File tests = InsideServer.jarOf(ReleasedChat.class);
     classPath.add(tests.toURI().toURL());

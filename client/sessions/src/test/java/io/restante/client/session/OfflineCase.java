@@ -14,7 +14,9 @@ import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -105,6 +107,18 @@ abstract class OfflineCase {
 
   void restart() {
     close();
+    open();
+  }
+
+  /** Continues with a copy of the store and the keys that a released client has written. */
+  void openCopy(Path fixture) throws IOException {
+    close();
+    Files.copy(
+        fixture.resolve(StoreFixture.STORE),
+        directory.resolve("chat.db"),
+        StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(fixture.resolve(StoreFixture.KEYS), directory.resolve(StoreFixture.KEYS));
+    keys = StoreFixture.keysIn(directory);
     open();
   }
 

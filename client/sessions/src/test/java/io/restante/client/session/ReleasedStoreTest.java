@@ -12,10 +12,6 @@ import io.restante.client.session.key.RotationPhase;
 import io.restante.error.ErrorCode;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.MailboxAddress;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,9 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Opens the stores that released clients have written with {@link StoreFixture}. */
 class ReleasedStoreTest extends OfflineCase {
   @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "92a6bbc2"})
+  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f", "92a6bbc2"})
   void readsAllThatAReleasedClientHasStored(String release) throws Exception {
-    openCopy(Path.of("..", "..", "compatibility", release, "client"));
+    openCopy(StoreFixture.folderOf(release));
 
     assertFails(ErrorCode.CONFLICT, () -> store.state().requireOwner(MailboxAddress.of(ALICE)));
     store.state().requireOwner(MailboxAddress.of("owner"));
@@ -63,16 +59,5 @@ class ReleasedStoreTest extends OfflineCase {
     assertThat(List.of(store.sessions().of(ALICE), store.sessions().of(BOB)))
         .extracting(session -> session.bytes()[0], session -> session.isReset())
         .containsExactly(tuple((byte) 4, false), tuple((byte) 1, true));
-  }
-
-  private void openCopy(Path fixture) throws IOException {
-    close();
-    Files.copy(
-        fixture.resolve(StoreFixture.STORE),
-        directory.resolve("chat.db"),
-        StandardCopyOption.REPLACE_EXISTING);
-    Files.copy(fixture.resolve(StoreFixture.KEYS), directory.resolve(StoreFixture.KEYS));
-    keys = StoreFixture.keysIn(directory);
-    open();
   }
 }

@@ -33,6 +33,10 @@ final class StoreFixture {
 
   private StoreFixture() {}
 
+  static Path folderOf(String release) {
+    return Path.of("..", "..", "compatibility", release, "client");
+  }
+
   static StorageKeys keysIn(Path folder) {
     return StorageKeys.pkcs12(folder.resolve(KEYS), "fixture".toCharArray());
   }
