@@ -1,5 +1,7 @@
 package io.restante.test.client.outbox;
 
+import io.restante.test.compatibility.Baseline;
+import io.restante.test.compatibility.ReleasedBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.TestServer;
@@ -22,14 +24,15 @@ record Release(String name) {
       };
 
   Path file(String path) {
-    return Path.of("..", "compatibility", name, path).toAbsolutePath();
+    return new Baseline(name).file(path).toAbsolutePath();
   }
 
   /** Runs a method of {@link ReleasedProgram} with the jars of this release. */
   void run(String method, ApplicationDatabase database, TestDomain domain) throws Exception {
+    Baseline release = new Baseline(name);
     URL[] classPath = {
-      file("jars/restante-api.jar").toUri().toURL(),
-      file("jars/restante-client.jar").toUri().toURL(),
+      ReleasedBuild.file(release, "restante-api.jar").toUri().toURL(),
+      ReleasedBuild.file(release, "restante-client.jar").toUri().toURL(),
       InsideServer.jarOf(ReleasedProgram.class).toURI().toURL()
     };
     try (URLClassLoader loader = new URLClassLoader(classPath, LIBRARIES);

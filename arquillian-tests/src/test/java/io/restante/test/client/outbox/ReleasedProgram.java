@@ -20,8 +20,8 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * A program that a {@link Release} runs with its own jars. So it may use only the oldest released
- * API of the client.
+ * A program that a {@link Release} runs with its own jars. So it may use only the API of the last
+ * release.
  */
 public final class ReleasedProgram implements AutoCloseable {
   static final String PAYLOAD = "{\"text\":\"ü📦 'a' \\\\ \\n\"}";

@@ -4,22 +4,33 @@ import static io.restante.client.outbox.OutboxState.REJECTED;
 import static io.restante.test.client.outbox.Outboxes.awaitTransfers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.restante.client.database.SqliteFile;
 import io.restante.client.outbox.Outbox;
 import io.restante.mailbox.Submission;
+import io.restante.queue.Delivery;
+import io.restante.queue.QueueAddress;
+import io.restante.queue.ReceiveRequest;
+import io.restante.queue.Subqueue;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.proxy.Fault;
+import io.restante.test.queue.RestQueue;
+import io.restante.topic.PublishedEvent;
+import io.restante.topic.TopicAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteDataSource;
 
 /** An outbox in a file, and the limits of requests, which are the same on all databases. */
@@ -51,6 +62,34 @@ class SqliteOutboxIT extends OutboxContract {
         Statement statement = connection.createStatement()) {
       statement.executeUpdate(Files.readString(file));
     }
+  }
+
+  /**
+   * These releases have the tables of release 2. Their fixtures have pending items with the fields
+   * that were added since: from release 5 on a replace key, and from release 6 on {@code wake}.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"448516b9", "915ec8f3", "bc8a6412", "e6e9647f"})
+  @Tag("thorough")
+  void deliversTheItemsOfLaterReleases(String release) throws Exception {
+    restore(new Release(release));
+    createTargets(domain);
+    RestQueue.named(domain, "plain").put(Map.of()).expect(201);
+
+    awaitTransfers(outbox().start());
+
+    QueueAddress plain = new QueueAddress(domain.domain(), "plain");
+    assertThat(client.queues().receive(plain, ReceiveRequest.of(10), Duration.ZERO))
+        .extracting(
+            Delivery::messageId, Delivery::payload, Delivery::contentType, Delivery::subqueue)
+        .containsExactlyInAnyOrder(
+            tuple("bytes", "\"AP8=\"", "image/png", new Subqueue(7, "acme")),
+            tuple("replaceable", "1", null, Subqueue.PLAIN));
+    PublishedEvent event =
+        client.topics().findEvent(new TopicAddress(domain.domain(), "events"), 1).orElseThrow();
+    assertThat(event.payload()).isEqualTo("\"ü\"");
+    assertThat(event.contentType()).startsWith("text/plain");
+    assertThat(domain.mailboxNamed("bob").pendingIds()).containsExactly("quiet");
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.queue.Delivery;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
+import io.restante.test.compatibility.Baseline;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Program;
 import io.restante.test.queue.RestQueue;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The tables of an outbox, between clients of different releases.
  *
  * <p>A fixture is a dump after {@link ReleasedProgram#writeFixture}, with {@code fixture-domain} as
- * the name of its domain. To write the fixtures of a release, add its jars and its name, and run
- * the subclasses with {@code -Drestante.fixtures.write}. This never changes an existing fixture.
+ * the name of its domain. To write the fixtures of a release, add its name, and run the subclasses
+ * with {@code -Drestante.fixtures.write}. This never changes an existing fixture.
  */
 abstract class UpgradeContract extends OutboxCase {
   private static final String FIXTURE_DOMAIN = "fixture-domain";
@@ -90,7 +92,7 @@ abstract class UpgradeContract extends OutboxCase {
   }
 
   @Test
-  void olderClientsStartAfterAScriptThatOnlyAdds() throws Exception {
+  void clientStartsAfterALaterScriptThatOnlyAdds() throws Exception {
     RestQueue plain = RestQueue.named(domain, "plain");
     plain.put(Map.of()).expect(201);
     outbox().start().close();
@@ -102,16 +104,27 @@ abstract class UpgradeContract extends OutboxCase {
     }
     assertThat(database.column("SELECT id FROM restante_note")).containsExactly("1");
 
-    new Release("4842a87").run("send", database, domain);
     Outbox outbox = outbox().start();
     outbox.send(message(plain, "present", 1));
     awaitTransfers(outbox);
-    assertThat(plain.drain()).containsExactly("released", "present");
+    assertThat(plain.drain()).containsExactly("present");
 
     database.execute("INSERT INTO restante_schema VALUES (4)");
     try (Database later = database.open()) {
       assertThatThrownBy(() -> LATER.check(later)).hasMessageEndingWith("Upgrade the client.");
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void clientOfTheLastReleaseSendsWithTheTablesOfThisClient() throws Exception {
+    RestQueue plain = RestQueue.named(domain, "plain");
+    plain.put(Map.of()).expect(201);
+    outbox().start().close();
+
+    new Release(Baseline.PREVIOUS.commit()).run("send", database, domain);
+
+    assertThat(plain.drain()).containsExactly("released");
   }
 
   private void assertMessagesArrived() {
@@ -146,7 +159,7 @@ abstract class UpgradeContract extends OutboxCase {
         .containsExactly(tuple("pending", new byte[] {0, -1}, "image/png", Duration.ofHours(1)));
   }
 
-  private void restore(Release release) throws Exception {
+  final void restore(Release release) throws Exception {
     Path fixture = release.file("client/outbox-" + product() + ".sql");
     Path dump = dumps.resolve("dump.sql");
     if (Boolean.getBoolean("restante.fixtures.write") && Files.notExists(fixture)) {
@@ -162,7 +175,7 @@ abstract class UpgradeContract extends OutboxCase {
     restoreFrom(dump);
   }
 
-  private static void createTargets(TestDomain domain) {
+  static void createTargets(TestDomain domain) {
     RestQueue.named(domain, "ordered").put(Map.of("ordering", "STRICT_PER_KEY")).expect(201);
     RestTopic.named(domain, "events").put(Map.of()).expect(201);
     domain.mailboxNamed("bob").put(Map.of("acknowledgements", "FINALIZED")).expect(201);
