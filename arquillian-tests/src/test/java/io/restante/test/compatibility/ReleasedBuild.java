@@ -25,9 +25,7 @@ public final class ReleasedBuild {
    * not exist if the release has none of this name.
    */
   public static Path file(Baseline release, String name) {
-    return Files.exists(release.file("jars"))
-        ? release.file(name.endsWith(".jar") ? "jars/" + name : name)
-        : built(release).resolve(name);
+    return built(release).resolve(name);
   }
 
   private static synchronized Path built(Baseline release) {

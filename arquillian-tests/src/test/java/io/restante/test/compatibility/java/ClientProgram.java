@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A program that uses only what the client of {@code 4842a87} has. */
+/** A program that uses only what the client of the last release has. */
 public final class ClientProgram implements UnaryOperator<List<String>> {
   /** Takes the endpoint, the token and the domain. Returns what the program has seen. */
   @Override

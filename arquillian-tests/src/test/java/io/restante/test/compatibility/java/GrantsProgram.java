@@ -5,7 +5,7 @@ import io.restante.client.json.JsonObject;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Reads the grants of a principal and stores them again, as the client of {@code 4842a87} can. */
+/** Reads the grants of a principal and stores them again, with the client of the last release. */
 public final class GrantsProgram implements UnaryOperator<List<String>> {
 
   /** Takes the endpoint, the token and the name of the principal. Returns its capabilities. */

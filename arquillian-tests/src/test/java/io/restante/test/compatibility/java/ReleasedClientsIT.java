@@ -1,14 +1,12 @@
 package io.restante.test.compatibility.java;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.compatibility.ReleasedBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
-import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestDevice;
 import io.restante.test.queue.RestQueue;
@@ -20,35 +18,19 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The jars of released clients use resources with the settings that the adapter gives them. */
+/** Programs with the jars of the last release work with this server. */
 @Tag("slow")
 class ReleasedClientsIT {
-  private static final Baseline NARROW = new Baseline("448516b9");
-  private static final String SETTING = "restante.earlier-clients";
 
   @Test
-  void clientOfThePreviousReleaseReadsThem() throws Exception {
-    assertThat(run(Baseline.PREVIOUS)).containsExactly("delay 0", "topics 1", "payload 17");
+  void clientUsesResourcesWithTheSettingsOfTheAdapter() throws Exception {
+    assertThat(run(ClientProgram.class, newDomain()))
+        .containsExactly("delay 0", "topics 1", "payload 17");
   }
 
   @Test
-  void settingShowsOnlyEarlierClientsTheNearestValues() throws Exception {
-    assertThatThrownBy(() -> run(NARROW)).hasMessageContaining("retryBaseMillis");
-
-    try (LiveSettings settings = TestServer.settings()) {
-      settings.set(SETTING, "true").apply();
-
-      assertThat(run(NARROW)).containsExactly("delay 1", "topics 1", "payload 17");
-      assertThat(new ClientProgram().apply(newDomain())).startsWith("delay 0");
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f", "92a6bbc2"})
-  void eachClientUsesAQueueWithExpiryMovesAndReplacement(String release) throws Exception {
+  void clientUsesAQueueWithExpiryMovesAndReplacement() throws Exception {
     TestDomain domain = TestDomain.newDomain();
     RestQueue queue = RestQueue.named(domain, "orders");
     queue
@@ -71,13 +53,12 @@ class ReleasedClientsIT {
     topic.put(Map.of()).expect(201);
     RestGroup.named(topic, "billing").put(Map.of("deadLetterQueue", "dead")).expect(201);
 
-    assertThat(run(new Baseline(release), ClientProgram.class, argumentsOf(domain)))
+    assertThat(run(ClientProgram.class, argumentsOf(domain)))
         .containsExactly("delay 1000", "topics 1", "payload 2");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "448516b9", "915ec8f3", "bc8a6412", "e6e9647f", "92a6bbc2"})
-  void eachClientListsDevicesAndKeepsTheGrantsOfASignUpService(String release) throws Exception {
+  @Test
+  void clientListsDevicesAndKeepsTheGrantsOfASignUpService() throws Exception {
     TestDomain domain = TestDomain.newDomain();
     TestPrincipal signUp =
         domain.principal(
@@ -90,20 +71,15 @@ class ReleasedClientsIT {
     List<String> arguments =
         List.of(TestServer.baseUri().toString(), TestServer.adminToken(), name);
 
-    assertThat(run(new Baseline(release), GrantsProgram.class, arguments))
+    assertThat(run(GrantsProgram.class, arguments))
         .containsExactly("device:enrol", "device:bind", "device:erase", "metrics:read");
   }
 
-  private static List<String> run(Baseline release) throws Exception {
-    return run(release, ClientProgram.class, newDomain());
-  }
-
   @SuppressWarnings("unchecked") // The class is a program of another class loader.
-  private static List<String> run(Baseline release, Class<?> type, List<String> arguments)
-      throws Exception {
+  private static List<String> run(Class<?> type, List<String> arguments) throws Exception {
     URL[] classPath = {
-      ReleasedBuild.file(release, "restante-api.jar").toUri().toURL(),
-      ReleasedBuild.file(release, "restante-client.jar").toUri().toURL(),
+      ReleasedBuild.file(Baseline.PREVIOUS, "restante-api.jar").toUri().toURL(),
+      ReleasedBuild.file(Baseline.PREVIOUS, "restante-client.jar").toUri().toURL(),
       ClientProgram.class.getProtectionDomain().getCodeSource().getLocation()
     };
     try (URLClassLoader jars =

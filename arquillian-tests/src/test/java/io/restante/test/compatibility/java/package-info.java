@@ -1,2 +1,2 @@
-/** Applications that were compiled against the jars of a release, on the present server. */
+/** Programs that run with the jars of the last release, on this server. */
 package io.restante.test.compatibility.java;
