@@ -14,7 +14,6 @@ import io.restante.server.Unlimited;
 import io.restante.server.WildFlyHome;
 import io.restante.server.WildFlyServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,19 +73,7 @@ public final class Servers implements AutoCloseable {
         directory.resolve("earlier"),
         Path.of(System.getProperty("bench.earlier")),
         System.getProperty("bench.earlier-url", ""),
-        node -> options.apply(modules.isEmpty() ? node : withModules(node, Path.of(modules))));
-  }
-
-  /** Only the adapter of release 4 lacks local transactions. That release needs its own pool. */
-  private static WildFlyServer.Builder withModules(WildFlyServer.Builder node, Path modules) {
-    try {
-      Path descriptor = modules.resolve("io/restante/jms/main/adapter/META-INF/ra.xml");
-      return Files.readString(descriptor).contains("localTransactions")
-          ? node.modules(modules)
-          : node.modules(modules).alsoConfiguredBy("earlier-pool");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+        node -> options.apply(modules.isEmpty() ? node : node.modules(Path.of(modules))));
   }
 
   private WildFlyServer start(String node, String base, int port) {
