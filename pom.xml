@@ -871,8 +871,8 @@
               </annotationProcessorPaths>
             </configuration>
           </plugin>
-          <!-- Fails if a program that uses the jars of a release would not link or compile. The last release was
-               compared with its predecessors, so it stands for all. The differences are in target/japicmp. -->
+          <!-- Fails if a program that uses the jars of the last release would not link or compile. The
+               differences are in target/japicmp. -->
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>

@@ -28,12 +28,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * For the same answers, a command has the output and the exit code of release 4. A table may have
- * further columns on its right.
+ * For the same answers, a command has the output and the exit code of the last release. A table may
+ * have further columns on its right.
  */
 class ReleasedOutputTest {
 
-  private static final Path RECORDING = Path.of("../compatibility/915ec8f3/restantectl.json");
+  private static final Path RECORDING = Path.of("../compatibility/interfaces/restantectl.json");
   private static final Set<String> WIDER =
       Set.of(
           "list mailboxes",

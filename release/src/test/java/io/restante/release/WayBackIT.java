@@ -32,8 +32,7 @@ class WayBackIT {
     page = Page.read("install.md");
     machine = DebianMachine.boot(directory);
     try {
-      install(
-          zip, earlier, Release.PROJECT.resolve("compatibility/" + commit + "/application.war"));
+      install(zip, earlier, Release.PROJECT.resolve("compatibility/interfaces/application.war"));
       serve(earlier, "restantectl create queue orders; restantectl send orders '\"lamp\"'");
 
       machine.run("VERSION=" + Release.VERSION + "\n" + page.script("Upgrade"));

@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The directory of a release in {@code compatibility/}, which has the name of its commit. */
+/** The stored data of a release, in the directory of {@code compatibility/} with its commit. */
 public record Baseline(String commit) {
   public static final Path ROOT = Path.of("..", "compatibility");
+
+  /** The interfaces of the last release. */
+  public static final Path INTERFACES = ROOT.resolve("interfaces");
+
   public static final Baseline FORMAT_1 = new Baseline("453e5d3");
 
-  /** The earliest release whose nodes must run beside those of this build. */
+  /** The first release with the current format of the database. */
   public static final Baseline FORMAT_2 = new Baseline("4842a87");
 
   /** The latest release. */
@@ -27,7 +31,7 @@ public record Baseline(String commit) {
   public static List<Baseline> all() throws IOException {
     try (Stream<Path> entries = Files.list(ROOT)) {
       return entries
-          .filter(Files::isDirectory)
+          .filter(entry -> Files.isDirectory(entry) && !entry.equals(INTERFACES))
           .map(directory -> directory.getFileName().toString())
           .sorted()
           .map(Baseline::new)

@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Finds each name of the releases in the sources of the product. Comments do not count. */
+/** Finds each name of the last release in the sources of the product. Comments do not count. */
 class ReleasedNamesTest {
   private static final Path SCRIPTS = Path.of("../jms-config/src/main/cli");
   private static final Path ZIP = Path.of("../release/src/main/zip");
@@ -69,19 +69,14 @@ class ReleasedNamesTest {
     }
   }
 
-  static List<Baseline> baselines() throws IOException {
-    return Baseline.all();
-  }
-
-  @ParameterizedTest
-  @MethodSource("baselines")
-  void eachReleasedNameIsThere(Baseline baseline) throws IOException {
-    List<String> names = Files.readAllLines(baseline.file("names.txt"));
+  @Test
+  void eachReleasedNameIsThere() throws IOException {
+    List<String> names = Files.readAllLines(Baseline.INTERFACES.resolve("names.txt"));
 
     assertThat(names)
         .hasSizeGreaterThan(100)
         .filteredOn(line -> !isThere(line))
-        .containsExactlyInAnyOrderElementsOf(baseline.exceptions("name"));
+        .containsExactlyInAnyOrderElementsOf(Baseline.PREVIOUS.exceptions("name"));
   }
 
   @ParameterizedTest

@@ -1,4 +1,5 @@
 /**
- * Tests that programs and data of the releases keep working. See {@code compatibility/README.md}.
+ * Tests that programs of the last release keep working, and that the data of each release open. See
+ * {@code compatibility/README.md}.
  */
 package io.restante.test.compatibility;

@@ -2,7 +2,6 @@ package io.restante.test.jms;
 
 import static io.restante.test.jms.ReleasedApplicationsIT.ANSWERS;
 import static io.restante.test.jms.ReleasedApplicationsIT.ARCHIVE;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.compatibility.ReleasedBuild;
@@ -21,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Writes the application archive of a baseline, and its answers on the EAR, the adapter and the
- * driver of that release. It is no test, and runs only by its name: see {@code
+ * Replaces the application archive of the last release, and its answers on the EAR, the adapter and
+ * the driver of that release. It is no test, and runs only by its name: see {@code
  * compatibility/README.md}.
  */
 class RecordApplication {
@@ -31,18 +30,16 @@ class RecordApplication {
   void write(@TempDir Path modules, @TempDir Path scratch)
       throws IOException, InterruptedException {
     Baseline release = Baseline.toRecord();
-    assertThat(release.file(ANSWERS)).as("a baseline is never changed").doesNotExist();
     ShrinkWrap.create(WebArchive.class)
         .addPackage(CaseServlet.class.getPackage())
         .addAsWebInfResource(new File("../example/src/main/webapp/WEB-INF/jboss-ejb3.xml"))
         .setManifest(new StringAsset("Dependencies: io.restante.jms\n"))
         .as(ZipExporter.class)
-        .exportTo(release.file(ARCHIVE).toFile(), true);
+        .exportTo(ARCHIVE.toFile(), true);
     Path ear = Files.copy(ReleasedBuild.ear(release), scratch.resolve("restante.ear"));
     try (OwnServer own = ReleasedModulesIT.serverOf(release, modules).ear(0, ear).start();
         Management server = own.management(0)) {
-      Files.write(
-          release.file(ANSWERS), ReleasedApplicationsIT.answers(release, server, own.rootUri(0)));
+      Files.write(ANSWERS, ReleasedApplicationsIT.answers(server, own.rootUri(0)));
     }
   }
 }

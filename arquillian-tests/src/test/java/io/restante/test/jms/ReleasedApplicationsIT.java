@@ -9,33 +9,32 @@ import io.restante.test.harness.TestServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-/** The application archive of each release answers on this build as it did on the release. */
+/** The applications of the last release answer on this build as they did on that release. */
 @Tag("slow")
 class ReleasedApplicationsIT {
-  static final String ARCHIVE = "application.war";
-  static final String ANSWERS = "application.txt";
+  static final Path ARCHIVE = Baseline.INTERFACES.resolve("application.war");
+  static final Path ANSWERS = Baseline.INTERFACES.resolve("application.txt");
 
-  @ParameterizedTest
-  @MethodSource("io.restante.test.jms.ReleasedModulesIT#releases")
-  void onlyTheListedCorrectionsDiffer(Baseline release) throws IOException {
-    List<String> recorded = Files.readAllLines(release.file(ANSWERS));
+  @Test
+  void onlyTheListedCorrectionsDiffer() throws IOException {
+    List<String> recorded = Files.readAllLines(ANSWERS);
 
-    assertThat(answers(release, TestServer.management(), TestServer.rootUri()))
+    assertThat(answers(TestServer.management(), TestServer.rootUri()))
         .hasSameSizeAs(recorded)
         .filteredOn(answer -> !recorded.contains(answer))
-        .containsExactlyInAnyOrderElementsOf(release.exceptions("application"));
+        .containsExactlyInAnyOrderElementsOf(Baseline.PREVIOUS.exceptions("application"));
   }
 
-  /** Deploys the archive of a release, and returns a line for each of its cases. */
-  static List<String> answers(Baseline release, Management server, URI root) {
-    server.deploy(ShrinkWrap.createFromZipFile(WebArchive.class, release.file(ARCHIVE).toFile()));
+  /** Deploys the recorded archive, and returns a line for each of its cases. */
+  static List<String> answers(Management server, URI root) {
+    server.deploy(ShrinkWrap.createFromZipFile(WebArchive.class, ARCHIVE.toFile()));
     try {
       RestClient servlet = RestClient.at(root.resolve("/application"));
       return servlet
@@ -46,7 +45,7 @@ class ReleasedApplicationsIT {
           .map(name -> name + ": " + servlet.get("/" + name).expect(200).text())
           .toList();
     } finally {
-      server.remove(ARCHIVE);
+      server.remove(ARCHIVE.getFileName().toString());
     }
   }
 }

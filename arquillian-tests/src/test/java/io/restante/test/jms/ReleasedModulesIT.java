@@ -20,11 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedModulesIT {
   private static final Baseline WITH_ONE_POOL = new Baseline("915ec8f3");
 
-  static Stream<Baseline> releases() throws IOException {
-    return Baseline.all().stream()
-        .filter(release -> Files.exists(release.file(ReleasedApplicationsIT.ARCHIVE)));
-  }
-
   @Test
   void nodeNeedsTheModulesAndTheScriptsOfThisRelease(@TempDir Path modules) throws IOException {
     try (OwnServer own = serverOf(Baseline.PREVIOUS, modules).build()) {
