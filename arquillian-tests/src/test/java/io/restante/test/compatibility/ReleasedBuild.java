@@ -4,6 +4,8 @@ import io.restante.test.harness.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Assumptions;
 public final class ReleasedBuild {
   private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
   private static final Duration LIMIT = Duration.ofMinutes(10);
+  private static final Set<Baseline> LINKED = new HashSet<>();
 
   private ReleasedBuild() {}
 
@@ -21,8 +24,8 @@ public final class ReleasedBuild {
   }
 
   /**
-   * Returns the path of a jar such as {@code restante-api.jar}, or of {@code ra.xml}. The file does
-   * not exist if the release has none of this name.
+   * Returns the path of a file of the last release, such as {@code restante-api.jar} or {@code
+   * ra.xml}. The file does not exist if the release has none of this name.
    */
   public static Path file(Baseline release, String name) {
     return built(release).resolve(name);
@@ -30,10 +33,12 @@ public final class ReleasedBuild {
 
   private static synchronized Path built(Baseline release) {
     Path folder = REPOSITORY.resolve(".ci/target/released/" + release.commit());
-    if (!Files.exists(folder)) {
+    // An existing link may lead to the build of an earlier version of the script.
+    if (!LINKED.contains(release)) {
       String script = REPOSITORY.resolve(".ci/released-jars").toString();
       String output = Program.of(script, release.commit()).limit(LIMIT).run();
       Assumptions.assumeTrue(Files.exists(folder), output);
+      LINKED.add(release);
     }
     return folder;
   }

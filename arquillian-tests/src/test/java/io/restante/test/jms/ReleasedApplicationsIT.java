@@ -1,11 +1,15 @@
 package io.restante.test.jms;
 
+import static io.restante.test.harness.Program.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.compatibility.Baseline;
+import io.restante.test.compatibility.ReleasedBuild;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
+import io.restante.test.queue.RestQueue;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -30,6 +34,27 @@ class ReleasedApplicationsIT {
         .hasSameSizeAs(recorded)
         .filteredOn(answer -> !recorded.contains(answer))
         .containsExactlyInAnyOrderElementsOf(Baseline.PREVIOUS.exceptions("application"));
+  }
+
+  @Test
+  void exampleBooksAndConfirmsAnOrder() {
+    File archive = ReleasedBuild.file(Baseline.PREVIOUS, "example.war").toFile();
+    RestClient example = RestClient.at(TestServer.rootUri().resolve("/example"));
+    RestQueue confirmations = RestQueue.named(RestClient.admin(), "main", "confirmations");
+    TestServer.management().deploy(ShrinkWrap.createFromZipFile(WebArchive.class, archive));
+    try {
+      example.post("/orders/shelf", null).expect(204);
+
+      patiently()
+          .untilAsserted(
+              () ->
+                  assertThat(RestQueue.deliveries(confirmations.receive()))
+                      .extracting(confirmation -> confirmation.payload().asText())
+                      .contains("Booked: shelf"));
+      assertThat(example.get("/bookings").text()).contains(" shelf\n");
+    } finally {
+      TestServer.management().remove("example.war");
+    }
   }
 
   /** Deploys the recorded archive, and returns a line for each of its cases. */
