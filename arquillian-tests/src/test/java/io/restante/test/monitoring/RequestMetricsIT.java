@@ -109,9 +109,7 @@ class RequestMetricsIT {
 
   @Test
   void eachMetricHasAHelpTextAndIsInTheManual() throws IOException {
-    String manual =
-        Files.readString(Path.of("../docs/operations/metrics.md"))
-            + Files.readString(Path.of("../UPGRADING.md"));
+    String manual = Files.readString(Path.of("../docs/operations/metrics.md"));
     List<String> helps =
         Scrape.fresh().text().lines().filter(line -> line.startsWith("# HELP restante_")).toList();
 
