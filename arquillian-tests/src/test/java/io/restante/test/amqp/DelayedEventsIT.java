@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.identifier.JmsNames;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
-import io.restante.test.harness.Reply;
-import io.restante.test.harness.RestClient;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import jakarta.jms.JMSContext;
@@ -48,19 +46,8 @@ class DelayedEventsIT {
     assertThat(waiting.counter("storedMessages")).isOne();
   }
 
-  /** The request is that of {@code restantectl.json} in the baseline of release 4. */
   @Test
-  void earlierRestantectlFindsNoQueueToPrune() {
-    RestQueue.named(domain, "orders").put(Map.of()).expect(201);
-    RestClient earlier = domain.admin().without("Content-Type");
-    String list = "/domains/" + domain.domain() + "/queues?limit=100";
-
-    Reply page = earlier.get(list).expect(200);
-
-    assertThat(page.text()).contains("orders").doesNotContain(waiting.name());
-    assertThat(page.text("total")).isEqualTo("1");
-    assertThat(earlier.get(list + "&prefix=restante").text()).contains(waiting.name());
-    assertThat(earlier.with("User-Agent", "curl").get(list).text()).contains(waiting.name());
+  void queueWithAnEventIsNotDeleted() {
     domain.admin().delete(waiting.path()).expect(409);
   }
 

@@ -36,13 +36,6 @@ public record ListFromClause(String sql, List<Object> parameters) {
         parameters);
   }
 
-  /** Returns the rows without that of a name, which may be null. */
-  ListFromClause without(String name) {
-    return name == null
-        ? this
-        : new ListFromClause(sql + " AND r.name <> ?", List.of(parametersAnd(name)));
-  }
-
   /** Returns the parameters, followed by those of the rest of the statement. */
   public Object[] parametersAnd(Object... more) {
     return Stream.concat(parameters.stream(), Stream.of(more)).toArray();

@@ -44,16 +44,6 @@ public class ResourceLists {
    * @throws RestanteException CURSOR_INVALID or CURSOR_EXPIRED
    */
   public <T> ResourcePage<T> page(Caller caller, ListedKind<T> kind, ResourceQuery query) {
-    return page(caller, kind, query, null);
-  }
-
-  /**
-   * Returns a page of the list without one resource.
-   *
-   * @param hidden its name, or null
-   */
-  public <T> ResourcePage<T> page(
-      Caller caller, ListedKind<T> kind, ResourceQuery query, String hidden) {
     String number = number(kind, query.sort());
     String collection = kind.collection();
     GrantedPatterns granted = access.patterns(caller, kind.readers(), query.domain(), collection);
@@ -63,7 +53,7 @@ public class ResourceLists {
             ? SortPosition.BEFORE_ALL
             : SortPosition.parse(cursors.decryptText(list, query.cursor()));
     ListFromClause rows =
-        ListFromClause.of(kind, domains.requireId(query.domain()), granted, query).without(hidden);
+        ListFromClause.of(kind, domains.requireId(query.domain()), granted, query);
 
     long total =
         new SqlStatement("SELECT COUNT(*)" + rows.sql())

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -251,10 +250,5 @@ public final class Json {
    */
   private static Reader utf8Reader(InputStream stream) {
     return new InputStreamReader(stream, StandardCharsets.UTF_8.newDecoder());
-  }
-
-  /** Returns the tree of an answer that this node has written. */
-  public static JsonNode tree(byte[] json) throws IOException {
-    return MAPPER.readTree(new String(json, StandardCharsets.UTF_8));
   }
 }

@@ -1,20 +1,15 @@
 package io.restante.web.queue;
 
 import io.restante.engine.resource.ResourceLists;
-import io.restante.identifier.JmsNames;
 import io.restante.queue.administration.QueueDescription;
 import io.restante.web.call.Call;
-import io.restante.web.compatibility.EarlierClients;
-import io.restante.web.compatibility.HasSettings;
 import io.restante.web.request.ListParameters;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -24,7 +19,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Queues")
-@HasSettings
 public class QueueListResource {
   @Inject private ResourceLists lists;
   @Inject private QueueDescription kind;
@@ -36,11 +30,7 @@ public class QueueListResource {
       description =
           "`sort` is `name`, `storedMessages`, `inFlightMessages`, `deadLetterMessages`,"
               + " `oldestSeconds`, `sentPerMinute` or `finishedPerMinute`.")
-  public QueueView.Page list(
-      @BeanParam Call call,
-      @BeanParam ListParameters parameters,
-      @Context HttpServletRequest request) {
-    String hidden = EarlierClients.mayPrune(request) ? JmsNames.DELAYED_EVENTS : null;
-    return QueueView.Page.of(lists.page(call.caller(), kind, parameters.of(call.domain()), hidden));
+  public QueueView.Page list(@BeanParam Call call, @BeanParam ListParameters parameters) {
+    return QueueView.Page.of(lists.page(call.caller(), kind, parameters.of(call.domain())));
   }
 }

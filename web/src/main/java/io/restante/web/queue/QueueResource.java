@@ -14,7 +14,6 @@ import io.restante.queue.QueueState;
 import io.restante.queue.administration.QueueAdministration;
 import io.restante.queue.diagnosis.FailingSenders;
 import io.restante.web.call.QueueCall;
-import io.restante.web.compatibility.HasSettings;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -48,7 +47,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Queues")
-@HasSettings
 public class QueueResource {
   @Inject private QueueAdministration queues;
   @Inject private FailingSenders senders;

@@ -3,7 +3,6 @@ package io.restante.web.topic;
 import io.restante.engine.resource.ResourceLists;
 import io.restante.topic.administration.TopicDescription;
 import io.restante.web.call.Call;
-import io.restante.web.compatibility.HasSettings;
 import io.restante.web.request.ListParameters;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,7 +19,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Topics")
-@HasSettings
 public class TopicListResource {
   @Inject private ResourceLists lists;
   @Inject private TopicDescription kind;

@@ -12,7 +12,6 @@ import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicState;
 import io.restante.topic.administration.TopicAdministration;
 import io.restante.web.call.TopicCall;
-import io.restante.web.compatibility.HasSettings;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -47,7 +46,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Topics")
-@HasSettings
 public class TopicResource {
   @Inject private TopicAdministration topics;
   @Inject private Writes writes;

@@ -2,7 +2,6 @@ package io.restante.web.topic.group;
 
 import io.restante.topic.group.administration.GroupAdministration;
 import io.restante.web.call.TopicCall;
-import io.restante.web.compatibility.HasSettings;
 import io.restante.web.request.ListParameters;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,7 +18,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Consumer groups")
-@HasSettings
 public class GroupListResource {
   @Inject private GroupAdministration groups;
 

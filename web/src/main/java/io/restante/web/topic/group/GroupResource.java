@@ -18,7 +18,6 @@ import io.restante.topic.group.administration.GroupSeek;
 import io.restante.topic.group.administration.ReplaySelection;
 import io.restante.topic.group.administration.Replayed;
 import io.restante.web.call.GroupCall;
-import io.restante.web.compatibility.HasSettings;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
@@ -52,7 +51,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @ApplicationScoped
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Consumer groups")
-@HasSettings
 public class GroupResource {
   @Inject private GroupAdministration groups;
   @Inject private ClusterConsumers consumers;

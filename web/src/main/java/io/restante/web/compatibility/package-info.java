@@ -1,2 +1,0 @@
-/** The answers for clients of earlier releases. */
-package io.restante.web.compatibility;
