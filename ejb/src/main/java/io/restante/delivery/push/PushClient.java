@@ -47,7 +47,6 @@ class PushClient {
   @Resource private ManagedThreadFactory threadFactory;
 
   private WebhookGuard guard;
-  private boolean countsGatewayErrors;
   private ScheduledThreadPoolExecutor alarms;
   private CheckedAddressClient http;
   private volatile DeliveryJson json;
@@ -68,7 +67,6 @@ class PushClient {
   void create() {
     LiveConfig<Allowed> allowed =
         new LiveConfig<>(() -> new Allowed(AllowedHosts.read(settings, HOSTS)), ticker::nanos);
-    countsGatewayErrors = settings.flag("restante.push.gateway-errors-count", false);
     guard = new WebhookGuard(() -> allowed.get().hosts(), InetAddress::getAllByName);
     alarms =
         new ScheduledThreadPoolExecutor(
@@ -96,11 +94,6 @@ class PushClient {
     closed = true;
     http.close();
     alarms.shutdownNow();
-  }
-
-  /** Returns true if the answers 502, 504 and 410 always cost an attempt. */
-  boolean countsGatewayErrors() {
-    return countsGatewayErrors;
   }
 
   void requireAllowed(WebhookUrl url) {

@@ -250,10 +250,7 @@ final class PushWorker {
       String id = node.ids().of(confirmed.source(), message);
       answer = node.client().call(new PushCall(confirmed, target, message, id), deadline);
     }
-    OutageRules.Verdict verdict =
-        node.client().countsGatewayErrors()
-            ? rules.judgeCountingGateways(call, answer, node.clock().instant())
-            : rules.judge(call, answer, node.clock().instant());
+    OutageRules.Verdict verdict = rules.judge(call, answer, node.clock().instant());
     node.client().count(verdict.result());
     try {
       report(confirmed, verdict.report());

@@ -15,7 +15,6 @@ final class FakeEndpoint extends PushClient {
   private final BlockingTasks threads;
   private final List<Call> calls = new ArrayList<>();
   private Consumer<Call> handler = call -> {};
-  private boolean countsGatewayErrors;
 
   /** A call that has reached an endpoint. */
   record Call(
@@ -34,16 +33,6 @@ final class FakeEndpoint extends PushClient {
     void fail(HttpFailure failure) {
       result.complete(new CheckedAddressClient.Result(0, null, failure));
     }
-  }
-
-  /** Lets 502, 504 and 410 cost an attempt, as the setting does. */
-  void countGatewayErrors() {
-    countsGatewayErrors = true;
-  }
-
-  @Override
-  boolean countsGatewayErrors() {
-    return countsGatewayErrors;
   }
 
   FakeEndpoint(BlockingTasks threads) {

@@ -35,17 +35,6 @@ class PushWorkerOutagesTest extends PushWorkerCase {
     assertThat(secondsUntil(() -> source.in(ACKED).contains(good))).isLessThan(45);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {502, 504, 410})
-  void settingLetsTheErrorsOfGatewaysUseUpAttempts(int status) {
-    endpoint.countGatewayErrors();
-    endpoint.answering(status);
-
-    start(3, 4);
-
-    assertThat(secondsUntil(() -> source.in(DEAD_LETTERED).size() == 3)).isLessThan(60);
-  }
-
   @Test
   void messagesThatFailWhileAnotherPassesUseUpTheirAttempts() {
     endpoint.handling(call -> call.answer(call.messageId().equals("m30") ? 204 : 500));

@@ -102,17 +102,6 @@ public final class OutageRules {
     };
   }
 
-  /**
-   * Judges a call, and lets 502, 504 and 410 cost an attempt as in {@code 448516b9}. Such an answer
-   * then says nothing about the endpoint.
-   */
-  public Verdict judgeCountingGateways(Call call, CallResult result, Instant now) {
-    return result.outcome() == CallResult.Outcome.NACKED
-            && CallFailureCause.of(result.code()) == CallFailureCause.GATEWAY
-        ? new Verdict(result, SendReport.UNDECIDED)
-        : judge(call, result, now);
-  }
-
   private Verdict passed(Call call, Verdict verdict, Instant now) {
     history.passed(call.message(), call.number());
     inARow.clear();
