@@ -133,8 +133,7 @@ class ForwardBatches {
       settled.add(new SettleBatchCommand.Item(sendable.get(i).message(), answer.get(i)));
     }
     count(commands.settle(new SettleBatchCommand(before.entry(), settled), before.lease()));
-    SendReport report = SendResult.report(answer);
-    return peers.config().waitsLong() ? report.keeping(SendReport.ALL_FAILURES) : report;
+    return SendResult.report(answer);
   }
 
   /**

@@ -14,10 +14,8 @@ import java.util.TreeMap;
  * @param peers the other installations by their names; {@code restante.peers}
  * @param doubtAfter the age from which a message is not sent a second time; {@code
  *     restante.transfer.doubt-after}
- * @param waitsLong whether the waits after refused batches grow to five minutes, as in {@code
- *     448516b9}
  */
-record TransferConfig(Map<String, PeerConfig> peers, Duration doubtAfter, boolean waitsLong) {
+record TransferConfig(Map<String, PeerConfig> peers, Duration doubtAfter) {
   private static final String PEERS = "restante.peers";
 
   static TransferConfig read(SettingsReader settings) {
@@ -35,7 +33,6 @@ record TransferConfig(Map<String, PeerConfig> peers, Duration doubtAfter, boolea
             "restante.transfer.doubt-after",
             Duration.ofDays(25),
             Duration.ofSeconds(30),
-            Duration.ofDays(3650)),
-        settings.flag("restante.transfer.long-waits-after-refusals", false));
+            Duration.ofDays(3650)));
   }
 }
