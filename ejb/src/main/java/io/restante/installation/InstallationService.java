@@ -11,7 +11,6 @@ import io.restante.error.RestanteException;
 import io.restante.monitoring.sample.Sampler;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
-import io.restante.platform.config.SettingsReader;
 import io.restante.platform.database.AfterCommitAction;
 import io.restante.platform.database.MixedVersions;
 import io.restante.platform.dispatch.DispatchGate;
@@ -43,8 +42,6 @@ public class InstallationService {
   /** The migration that nodes need to obey a pause. */
   private static final int MIGRATION = 17;
 
-  static final String RESUME_SETTING = "restante.resume-after-restore";
-
   @Inject private InstallationStore store;
   @Inject private DispatchGate gate;
   @Inject private ConsistencyTransaction resources;
@@ -53,7 +50,6 @@ public class InstallationService {
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private ChangeLog changes;
-  @Inject private SettingsReader settings;
   @Inject private Clock clock;
 
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
@@ -108,21 +104,16 @@ public class InstallationService {
    * Raises all sequences, as {@link ConsistencyTransaction#restored} says, and ends the state
    * RESTORED in the same transaction.
    *
-   * @param resumes whether the state becomes RUNNING. If false, RESTORED becomes PAUSED. If null,
-   *     {@code restante.resume-after-restore} decides for RESTORED, and the other states stay
+   * @param resumes whether the state becomes RUNNING. If false, RESTORED becomes PAUSED, and the
+   *     other states stay
    */
-  public Map<ResourceKind, Integer> restored(Caller caller, long skipped, Boolean resumes) {
+  public Map<ResourceKind, Integer> restored(Caller caller, long skipped, boolean resumes) {
     Map<ResourceKind, Integer> raised = resources.restored(caller, skipped);
     sampler.forgetGrowth();
     changes.record(Change.ALL);
     InstallationRow row =
         store.lock(clock.instant()).nextBeat().aboveLostBeats(store.databaseTime());
-    boolean runs =
-        switch (row.dispatch()) {
-          case RUNNING -> true;
-          case RESTORED -> resumes == null ? settings.flag(RESUME_SETTING, false) : resumes;
-          case PAUSED -> Boolean.TRUE.equals(resumes);
-        };
+    boolean runs = resumes || row.dispatch() == DispatchState.RUNNING;
     change(row, runs ? DispatchState.RUNNING : DispatchState.PAUSED, caller.principalId());
     return raised;
   }

@@ -45,8 +45,6 @@ public class RestoreDetector {
   /** Reads the settings and the file. A wrong setting stops the deployment. */
   public synchronized void configure() {
     startedRestored = settings.flag(SETTING, false);
-    // A wrong value must not show first in the middle of a restore.
-    settings.flag(InstallationService.RESUME_SETTING, false);
     file = new BeatFile(Path.of(System.getProperty("jboss.server.data.dir"), "restante-beat"));
     last = file.read();
     meters.gauge(

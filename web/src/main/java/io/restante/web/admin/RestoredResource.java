@@ -46,8 +46,7 @@ public class RestoredResource {
    * The request after a restore.
    *
    * @param skip how far to raise each sequence. The default is 1,000,000
-   * @param resume whether the dispatch state becomes RUNNING. If it is absent, {@code
-   *     restante.resume-after-restore} decides for the state RESTORED
+   * @param resume whether the dispatch state becomes RUNNING. The default is false
    */
   @Schema(name = "RestoreRequest")
   public record Restored(Long skip, Boolean resume) {}
@@ -87,7 +86,7 @@ public class RestoredResource {
         AuthorizationCheck.administrator("database.restored"),
         () -> {
           Map<ResourceKind, Integer> raised =
-              installation.restored(facts.caller(), skip, request.resume());
+              installation.restored(facts.caller(), skip, Boolean.TRUE.equals(request.resume()));
           return Responses.json(
               200,
               new Raised(
