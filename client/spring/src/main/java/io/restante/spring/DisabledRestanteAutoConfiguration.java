@@ -22,7 +22,7 @@ public final class DisabledRestanteAutoConfiguration {
   RestanteTemplate restanteTemplate(Environment environment) {
     Refusing refusing = new Refusing();
     return new RestanteTemplate(
-        refusing, refusing, environment, new Traces(ObservationRegistry.NOOP), false);
+        refusing, refusing, environment, new Traces(ObservationRegistry.NOOP));
   }
 
   private static final class Refusing implements Sender, PayloadMapper {

@@ -54,8 +54,7 @@ import org.springframework.util.StringUtils;
 @ConditionalOnBooleanProperty(name = "restante.enabled", matchIfMissing = true)
 @EnableConfigurationProperties({
   RestanteAutoConfiguration.Settings.class,
-  RestanteAutoConfiguration.ListenerSettings.class,
-  RestanteAutoConfiguration.TemplateSettings.class
+  RestanteAutoConfiguration.ListenerSettings.class
 })
 public final class RestanteAutoConfiguration {
   private static final String DECLARATIONS = "restanteDeclarations";
@@ -74,9 +73,6 @@ public final class RestanteAutoConfiguration {
       @DefaultValue("true") boolean autoStartup,
       @DefaultValue("30s") Duration shutdownTimeout,
       @DefaultValue("false") boolean createResources) {}
-
-  @ConfigurationProperties("restante.template")
-  record TemplateSettings(@DefaultValue("false") boolean bytesAsJson) {}
 
   @Bean
   @ConditionalOnMissingBean
@@ -139,12 +135,8 @@ public final class RestanteAutoConfiguration {
   @Bean
   @DependsOn(DECLARATIONS)
   RestanteTemplate restanteTemplate(
-      Sender sender,
-      PayloadMapper mapper,
-      Environment environment,
-      Traces traces,
-      TemplateSettings settings) {
-    return new RestanteTemplate(sender, mapper, environment, traces, settings.bytesAsJson());
+      Sender sender, PayloadMapper mapper, Environment environment, Traces traces) {
+    return new RestanteTemplate(sender, mapper, environment, traces);
   }
 
   @Bean

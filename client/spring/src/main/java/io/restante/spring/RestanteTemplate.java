@@ -17,8 +17,7 @@ import org.springframework.core.env.Environment;
  * transaction if there is one. Without the outbox, a call returns when the server has the item.
  *
  * <p>A payload of the type {@code String} is JSON text, and a {@code byte[]} is sent as bytes. The
- * application's mapper writes all others. With {@code restante.template.bytes-as-json}, the mapper
- * also writes a {@code byte[]}.
+ * application's mapper writes all others.
  *
  * <p>The methods that take a name use the domain {@code restante.domain}. {@link #send} uses the
  * domain of its address.
@@ -33,19 +32,12 @@ public final class RestanteTemplate {
   private final PayloadMapper json;
   private final Environment environment;
   private final Traces traces;
-  private final boolean bytesAsJson;
 
-  RestanteTemplate(
-      Sender sender,
-      PayloadMapper json,
-      Environment environment,
-      Traces traces,
-      boolean bytesAsJson) {
+  RestanteTemplate(Sender sender, PayloadMapper json, Environment environment, Traces traces) {
     this.sender = sender;
     this.json = json;
     this.environment = environment;
     this.traces = traces;
-    this.bytesAsJson = bytesAsJson;
   }
 
   /** Sends a message to a queue in the domain {@code restante.domain}. */
@@ -118,12 +110,12 @@ public final class RestanteTemplate {
     return sender.once(scope == null || scope.isEmpty() ? scope : prefix + scope, id);
   }
 
-  private String typeOf(Object payload) {
-    return payload instanceof byte[] && !bytesAsJson ? BYTES : null;
+  private static String typeOf(Object payload) {
+    return payload instanceof byte[] ? BYTES : null;
   }
 
   private String text(Object payload) {
-    if (payload instanceof byte[] bytes && !bytesAsJson) {
+    if (payload instanceof byte[] bytes) {
       return Payloads.ofBytes(BYTES, bytes);
     }
     return payload instanceof String text ? text : json.write(payload);
