@@ -84,9 +84,6 @@ class EmptyInstallationIT {
         .contains("payload: 1", "aGk=")
         .doesNotContain("administrator-");
     String bare = ctl.ok("export --without-items");
-    assertThat(ctl.ok("export --version-1"))
-        .contains("version: 1", "nightly:")
-        .doesNotContain("payload:", "push:");
     empty();
 
     assertThat(ctl.reading(bare).run("apply -").expect(2).err()).contains("has 3 errors");

@@ -27,8 +27,6 @@ import picocli.CommandLine.Option;
       "  restantectl export --domain shop > shop.yaml"
     })
 final class ExportCommand implements Action {
-  private static final String VERSION = "RESTANTE_EXPORT_VERSION";
-
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
@@ -53,12 +51,6 @@ final class ExportCommand implements Action {
   @Option(names = "--without-items", description = "Leave out the content that schedules send.")
   boolean withoutItems;
 
-  @Option(
-      names = "--version-1",
-      description =
-          "Write version: 1, without pushes and items. RESTANTE_EXPORT_VERSION=1 does the same.")
-  boolean firstVersion;
-
   @Override
   public ExitCode run(Session session) {
     Terminal terminal = session.terminal();
@@ -75,9 +67,9 @@ final class ExportCommand implements Action {
         .chosenDomain()
         .filter(domain -> !visible)
         .ifPresent(domain -> requireAllVisible(session, domain));
+    Export.Parts parts = new Export.Parts(!withoutItems, Omitted.parse(without));
     Map<String, Object> document =
-        Export.document(
-            session.api(), terminal, session.chosenDomain().orElse(null), parts(terminal));
+        Export.document(session.api(), terminal, session.chosenDomain().orElse(null), parts);
     List<String> lines =
         session.json() ? List.of(Json.write(document)) : YamlWriter.lines(document);
     if (file == null) {
@@ -90,15 +82,6 @@ final class ExportCommand implements Action {
       terminal.note("The export is too large for apply. Split it, or export each --domain.");
     }
     return ExitCode.OK;
-  }
-
-  private Export.Parts parts(Terminal terminal) {
-    String version = terminal.variable(VERSION).orElse("2").strip();
-    if (!version.matches("[12]")) {
-      throw Failure.invalid(VERSION + " must be 1 or 2.");
-    }
-    boolean isFirst = firstVersion || version.equals("1");
-    return new Export.Parts(!isFirst && !withoutItems, !isFirst, Omitted.parse(without));
   }
 
   private static void requireAllVisible(Session session, String domain) {

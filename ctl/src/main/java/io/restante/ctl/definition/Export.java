@@ -54,8 +54,8 @@ public final class Export {
             .collect(Collectors.groupingBy(Export::section));
   }
 
-  /** The parts that an export may lack: the items of schedules, the pushes, and whole kinds. */
-  public record Parts(boolean items, boolean pushes, Omitted omitted) {}
+  /** The parts that an export may lack: the items of schedules, and whole kinds. */
+  public record Parts(boolean items, Omitted omitted) {}
 
   /**
    * Returns the document as plain values.
@@ -79,23 +79,16 @@ public final class Export {
                         "The item of %s is left out. %s".formatted(thing.address(), why)));
       }
     }
-    Export export =
-        new Export(
-            things.stream()
-                .filter(thing -> parts.pushes() || thing.address().kind() != Kind.PUSH)
-                .toList(),
-            parts.omitted());
+    Export export = new Export(things, parts.omitted());
     boolean seesPushes = domain == null || Visibility.showsPushes(api, domain);
-    if (parts.pushes() && !seesPushes) {
+    if (!seesPushes) {
       terminal.note("Pushes may be left out, because you lack queue:manage on queues/*.");
     }
     boolean hasPushes = things.stream().anyMatch(thing -> thing.address().kind() == Kind.PUSH);
     Map<String, Object> document = new LinkedHashMap<>();
     document.put(
         "version",
-        parts.pushes() && seesPushes && hasPushes
-            ? DefinitionReader.WITH_PUSHES
-            : DefinitionReader.VERSION);
+        seesPushes && hasPushes ? DefinitionReader.WITH_PUSHES : DefinitionReader.VERSION);
     document.put("domains", export.members(new Section(Kind.DOMAIN, List.of())));
     if (domain == null && !parts.omitted().kinds().contains(Kind.PRINCIPAL)) {
       document.put("principals", export.members(Section.PRINCIPALS));
