@@ -894,6 +894,8 @@
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                 <excludes>
                   <exclude>io.restante.shaded</exclude>
+                  <!-- The accepted breaks against the last release. -->
+                  <exclude>io.restante.error.ErrorCode#CALLBACK_REFUSED</exclude>
                 </excludes>
               </parameter>
             </configuration>

@@ -103,14 +103,7 @@ public enum ErrorCode {
   /** A stored record cannot be decrypted, or its content does not match its checksum. */
   STORAGE_DAMAGED(500, false, false),
   /** An internal error. The server's log has the cause, with the id of the request. */
-  INTERNAL(500, true, false),
-  /**
-   * The name of {@link #WEBHOOK_REFUSED} on the deprecated route {@code …/wake}.
-   *
-   * @deprecated Register webhooks with the route {@code …/webhook}.
-   */
-  @Deprecated
-  CALLBACK_REFUSED(400, false, false);
+  INTERNAL(500, true, false);
 
   private final int status;
   private final boolean retryable;

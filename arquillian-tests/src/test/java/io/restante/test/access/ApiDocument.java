@@ -5,7 +5,6 @@ import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.route.Route;
 import java.net.URI;
-import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -36,18 +35,5 @@ public final class ApiDocument {
                         method ->
                             routes.add(new Route(method.toUpperCase(Locale.ROOT), path.getKey()))));
     return routes;
-  }
-
-  /** Returns the routes that are not deprecated. */
-  public static List<Route> currentRoutes() {
-    JsonNode paths = read().path("paths");
-    return routes().stream()
-        .filter(
-            route ->
-                !paths
-                    .path(route.template())
-                    .path(route.method().toLowerCase(Locale.ROOT))
-                    .has("deprecated"))
-        .toList();
   }
 }

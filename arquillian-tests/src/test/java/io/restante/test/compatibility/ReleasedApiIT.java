@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.access.ApiDocument;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,12 @@ class ReleasedApiIT {
 
   @Test
   void documentOffersAllThatTheReleaseOfferedAndRequiresNoMore() throws IOException {
-    assertThat(ApiFacts.breaks(released(), ApiDocument.read()))
+    List<String> patterns = Baseline.PREVIOUS.exceptions("api-pattern");
+    List<String> breaks = ApiFacts.breaks(released(), ApiDocument.read());
+
+    assertThat(patterns).allMatch(pattern -> breaks.stream().anyMatch(b -> b.matches(pattern)));
+    assertThat(breaks)
+        .filteredOn(found -> patterns.stream().noneMatch(found::matches))
         .containsExactlyInAnyOrderElementsOf(Baseline.PREVIOUS.exceptions("api"));
   }
 

@@ -43,7 +43,6 @@ class WriteRoutesIT {
           "POST .*/(discards|drain|silent-acknowledgements)",
               "Only a receiver needs them. receive acknowledges.",
           "PUT .*/(records|sagas)/[^/]+", "Records and sagas are the state of applications.",
-          ".*/wake", "The former name of the routes for webhooks.",
           "POST .*/operator/sign-in", "Only a browser can sign in at an identity provider.");
 
   private final TestDomain domain = TestDomain.newDomain();

@@ -39,9 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SettingListsTest {
   private static final Path CONSOLE = Path.of("../console/src/main/webapp/js/actions/kinds.js");
 
-  /** A former name, and two fields that control a request, but are not stored. */
-  private static final Set<String> NO_SETTINGS =
-      Set.of("sealed", "expectedGeneration", "newSecret");
+  /** Two fields that control a request, but are not stored. */
+  private static final Set<String> NO_SETTINGS = Set.of("expectedGeneration", "newSecret");
 
   @ParameterizedTest
   @CsvSource({

@@ -81,7 +81,6 @@ public final class AdministrationCalls {
           new Sample("POST", COMMITS + "/{commit}/abort", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/audit", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/encryption", ADMINISTRATOR, null),
-          new Sample("GET", "/restante/v1/admin/sealing", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/admin/outbox", ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/outbox/{event}/retry", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/domains", ADMINISTRATOR, null),

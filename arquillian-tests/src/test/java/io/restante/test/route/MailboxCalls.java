@@ -17,7 +17,6 @@ public final class MailboxCalls {
   private static final String QUARANTINE = MAILBOX + "/quarantine";
   private static final String WEBHOOK = MAILBOX + "/webhook";
   static final String DOMAIN_WEBHOOK = "/restante/v1/domains/{domain}/webhook";
-  private static final String WAKE = MAILBOX + "/wake";
   private static final String TARGET = "{\"url\":\"http://127.0.0.1:9/\"}";
   private static final String IDENTITY = "{\"sender\":\"{sender}\",\"messageId\":\"{messageId}\"";
 
@@ -64,9 +63,6 @@ public final class MailboxCalls {
           new Sample("PUT", DOMAIN_WEBHOOK, ADMIN, TARGET),
           new Sample("GET", DOMAIN_WEBHOOK, ADMIN, null),
           new Sample("DELETE", DOMAIN_WEBHOOK, ADMIN, null),
-          new Sample("PUT", WAKE, RECEIVE, TARGET),
-          new Sample("GET", WAKE, RECEIVE, null),
-          new Sample("DELETE", WAKE, RECEIVE, null),
           new Sample("GET", MAILBOX + "/events", RECEIVE, null),
           new Sample("POST", MAILBOX + "/envelopes/{sequence}/quarantine", ADMIN, null),
           new Sample("GET", MAILBOX + "/senders", MANAGE, null),
@@ -97,11 +93,8 @@ public final class MailboxCalls {
     if (!route.equals(new Route("DELETE", MAILBOX))) {
       mailbox.submit("mail").expect(201);
     }
-    if (List.of(WEBHOOK, WAKE).contains(route.template()) && !route.method().equals("PUT")) {
-      mailbox
-          .caller()
-          .put(mailbox.path() + route.template().substring(MAILBOX.length()), TARGET)
-          .expect(201);
+    if (route.template().equals(WEBHOOK) && !route.method().equals("PUT")) {
+      mailbox.caller().put(mailbox.path() + "/webhook", TARGET).expect(201);
     }
     if (route.template().contains("quarantine")) {
       StoredBodies.of(mailbox).flip(1, 20);

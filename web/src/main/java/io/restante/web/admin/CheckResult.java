@@ -11,11 +11,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record CheckResult(
     long checked, List<Finding> inconsistent, String nextCursor, boolean hasMore) {
 
-  @Schema(deprecated = true, description = "The same as `inconsistent`, for mailboxes and queues")
-  public List<Finding> getDrifted() {
-    return inconsistent;
-  }
-
   /** An inconsistent resource of one of the kinds. */
   @Schema(
       name = "Inconsistency",

@@ -25,11 +25,6 @@ public record CheckView(
         batch.hasMore());
   }
 
-  @Schema(deprecated = true, description = "The same as `inconsistent`")
-  public List<Inconsistent> getDrifted() {
-    return inconsistent;
-  }
-
   /**
    * A mailbox whose counters do not match its rows, or did not match when it was marked.
    *
@@ -71,11 +66,6 @@ public record CheckView(
           rows.nextSequence() - 1,
           found.misplaced(),
           found.inconsistentSince());
-    }
-
-    @Schema(deprecated = true, description = "The same as `inconsistentSince`")
-    public Instant getDriftedAt() {
-      return inconsistentSince;
     }
   }
 

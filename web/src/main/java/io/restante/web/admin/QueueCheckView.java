@@ -27,11 +27,6 @@ public record QueueCheckView(
         batch.hasMore());
   }
 
-  @Schema(deprecated = true, description = "The same as `inconsistent`")
-  public List<Found> getDrifted() {
-    return inconsistent;
-  }
-
   /**
    * A queue whose counters do not match its rows, or did not match when it was marked, or that has
    * missing bodies.
@@ -64,11 +59,6 @@ public record QueueCheckView(
           found.misplaced(),
           found.inconsistentSince());
     }
-
-    @Schema(deprecated = true, description = "The same as `inconsistentSince`")
-    public Instant getDriftedAt() {
-      return inconsistentSince;
-    }
   }
 
   /** The counters of a queue, and the next numbers that it assigns. */
@@ -93,16 +83,6 @@ public record QueueCheckView(
           counters.deadLetterBytes(),
           totals.nextSequence(),
           totals.nextFence());
-    }
-
-    @Schema(deprecated = true, description = "The same as `nextSequence`")
-    public long getNextParkedSequence() {
-      return nextSequence;
-    }
-
-    @Schema(deprecated = true, description = "The same as `nextSequence`")
-    public long getNextReadySequence() {
-      return nextSequence;
     }
   }
 

@@ -87,9 +87,4 @@ public record RetentionChangeView(
     return new Gone(
         change.remove().without(change.removed()), change.shorten().without(change.shortened()));
   }
-
-  @Schema(deprecated = true, description = "The same as `alreadyGone`")
-  public Gone getGoneMeanwhile() {
-    return alreadyGone;
-  }
 }

@@ -4,7 +4,6 @@ import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.Retention;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The settings of a mailbox to create or change. An absent field keeps its value, or gets the
@@ -18,15 +17,8 @@ public record MailboxRequest(
     Integer maxEnvelopeBytes,
     Acknowledgements acknowledgements,
     Boolean encrypted,
-    @Schema(deprecated = true, description = "The same as `encrypted`") Boolean sealed,
     Long maxPendingCountPerSender,
     Long maxPendingBytesPerSender) {
-  public MailboxRequest {
-    if (encrypted != null && sealed != null && !encrypted.equals(sealed)) {
-      throw new ValidationFailedException("sealed", "must be absent, or the same as encrypted");
-    }
-  }
-
   public MailboxSettings applyTo(MailboxSettings present) {
     Retention wanted = or(retention, present.retention());
     if (wanted == Retention.UNTIL_FINALIZED && defaultTtlSeconds != null) {
@@ -42,7 +34,7 @@ public record MailboxRequest(
         or(maxPendingBytes, present.maxPendingBytes()),
         or(maxEnvelopeBytes, present.maxEnvelopeBytes()),
         or(acknowledgements, present.acknowledgements()),
-        or(or(encrypted, sealed), present.encrypted()),
+        or(encrypted, present.encrypted()),
         or(maxPendingCountPerSender, present.maxPendingCountPerSender()),
         or(maxPendingBytesPerSender, present.maxPendingBytesPerSender()));
   }

@@ -92,11 +92,6 @@ public record MailboxView(
         SettingsTag.of(state));
   }
 
-  @Schema(deprecated = true, description = "The same as `encrypted`")
-  public boolean isSealed() {
-    return encrypted;
-  }
-
   /** A page of the mailboxes of a domain. */
   @Schema(name = "MailboxPage")
   public record Page(List<MailboxView> mailboxes, long total, boolean hasMore, String nextCursor) {

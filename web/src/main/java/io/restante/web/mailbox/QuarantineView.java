@@ -35,11 +35,6 @@ public record QuarantineView(
         envelope.quarantinedAt());
   }
 
-  @Schema(deprecated = true, description = "The same as `encryptionKey`")
-  public Long getSealingKey() {
-    return encryptionKey;
-  }
-
   /** A page of quarantined envelopes. {@code nextCursor} is present on the last page, too. */
   @Schema(name = "QuarantinePage")
   public record Page(List<QuarantineView> envelopes, String nextCursor, boolean hasMore) {

@@ -97,11 +97,6 @@ public record QueueView(
         .build();
   }
 
-  @Schema(deprecated = true, description = "The same as `inconsistent`")
-  public boolean isDrifted() {
-    return inconsistent;
-  }
-
   /** A page of the queues of a domain. */
   @Schema(name = "QueuePage")
   public record Page(List<QueueView> queues, long total, boolean hasMore, String nextCursor) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import io.restante.record.service.RecordChange;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.scheduling.saga.SagaRequest;
+import io.restante.web.mailbox.MailboxRequest;
 import io.restante.web.saga.SagaMember;
 import io.restante.web.topic.cloudevents.StructuredForm;
 import jakarta.ws.rs.POST;
@@ -67,6 +68,20 @@ class FingerprintsTest {
     assertThat(FormerFingerprint.of(saga(field)))
         .isNotEqualTo(FormerFingerprint.of(saga("")))
         .isNotEqualTo(Json.fingerprint(saga("")));
+  }
+
+  /** The fixtures have these fields only beside {@code sealed}, which is refused. */
+  @Test
+  void settingsOfAMailboxKeepTheirFingerprint() {
+    String all =
+        """
+        {"acknowledgements":"FINALIZED","defaultTtlSeconds":86400,"encrypted":false,\
+        "maxEnvelopeBytes":900,"maxPendingBytes":90000,"maxPendingBytesPerSender":9000,\
+        "maxPendingCount":7,"maxPendingCountPerSender":5,"retention":"TIMED"}""";
+
+    Object request = Json.read(new ByteArrayInputStream(all.getBytes(UTF_8)), MailboxRequest.class);
+
+    assertThat(Json.fingerprint(request)).isEqualTo(hashOf(all));
   }
 
   /** A method such as {@code isPlain()} is a field of the hash, too. */

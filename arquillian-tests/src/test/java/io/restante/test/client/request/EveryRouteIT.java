@@ -55,7 +55,7 @@ record EveryRouteIT(TestDomain fixture) {
   }
 
   private static List<String> documentedRoutes() {
-    return ApiDocument.currentRoutes().stream()
+    return ApiDocument.routes().stream()
         .map(route -> route.toString().replaceAll("\\{\\w+}", "{}"))
         // This route is for Prometheus, and has no JSON.
         .filter(route -> !route.equals("GET /restante/v1/metrics"))
