@@ -1,6 +1,5 @@
 package io.restante.access.audit;
 
-import io.restante.platform.config.FormerNames;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -53,7 +52,7 @@ public class AuditReader {
     if (wanted.action() != null && wanted.action().endsWith("*")) {
       filters.add(is.like(record.get("action"), wanted.action().replace('*', '%')));
     } else if (wanted.action() != null) {
-      filters.add(record.get("action").in(FormerNames.all(wanted.action())));
+      filters.add(record.get("action").in(FormerActions.storedNames(wanted.action())));
     }
     equal(filters, is, record, "domain", wanted.domain());
     equal(filters, is, record, "resource", wanted.resource());

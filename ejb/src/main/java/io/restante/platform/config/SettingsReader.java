@@ -6,11 +6,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
-import org.jboss.logging.Logger;
 
 /**
  * Reads the settings {@code restante.*} by MicroProfile Config: from system properties, environment
@@ -19,9 +16,6 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class SettingsReader {
-  private static final Logger LOG = Logger.getLogger("io.restante.config.Settings");
-
-  private final Set<String> loggedFormerNames = ConcurrentHashMap.newKeySet();
   private Config config;
 
   /** For the container. */
@@ -32,21 +26,11 @@ public class SettingsReader {
     this.config = config;
   }
 
-  /** Returns the value of a setting. If it has none, returns the value under its former name. */
+  /**
+   * Returns the value of a setting. Ignores {@code RESTANTE_AMQP_PORT=tcp://…}, which Kubernetes
+   * sets for a Service {@code restante-amqp}.
+   */
   public Optional<String> text(String key) {
-    return value(key).or(() -> FormerNames.of(key).flatMap(former -> formerValue(former, key)));
-  }
-
-  private Optional<String> formerValue(String former, String key) {
-    Optional<String> value = value(former);
-    if (value.isPresent() && loggedFormerNames.add(former)) {
-      LOG.warnf("The setting %s is deprecated, and still works. Its name is now %s.", former, key);
-    }
-    return value;
-  }
-
-  /** For a Service {@code restante-amqp}, Kubernetes sets {@code RESTANTE_AMQP_PORT=tcp://…}. */
-  private Optional<String> value(String key) {
     return config
         .getOptionalValue(key, String.class)
         .map(String::strip)

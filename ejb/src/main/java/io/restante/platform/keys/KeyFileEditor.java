@@ -119,7 +119,7 @@ public final class KeyFileEditor {
   private static KeyPurpose purpose(List<String> arguments) {
     String name = arguments.get(2);
     return Arrays.stream(KeyPurpose.values())
-        .filter(purpose -> purpose.names().contains(name))
+        .filter(purpose -> purpose.field().equals(name))
         .findFirst()
         .orElseThrow(
             () -> new IllegalArgumentException("Keys are for encryption or hashing, not " + name));

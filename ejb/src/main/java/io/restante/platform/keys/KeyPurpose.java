@@ -3,7 +3,6 @@ package io.restante.platform.keys;
 import com.google.crypto.tink.Parameters;
 import com.google.crypto.tink.aead.PredefinedAeadParameters;
 import com.google.crypto.tink.prf.PredefinedPrfParameters;
-import io.restante.platform.config.FormerNames;
 import java.util.List;
 
 /** The purpose of a keyset. */
@@ -26,9 +25,9 @@ enum KeyPurpose {
     return field;
   }
 
-  /** Returns the name of {@link #field}, and then the one that format 1 had for it. */
+  /** Returns the names that a key file can have: {@link #field}, and then that of format 1. */
   List<String> names() {
-    return FormerNames.all(field);
+    return this == ENCRYPTION ? List.of(field, "sealing") : List.of(field);
   }
 
   Parameters parameters() {

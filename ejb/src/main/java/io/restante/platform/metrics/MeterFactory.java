@@ -3,7 +3,6 @@ package io.restante.platform.metrics;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,7 +10,6 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
-import io.restante.platform.config.FormerNames;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
@@ -59,31 +57,19 @@ public class MeterFactory {
     registry = new CompositeMeterRegistry().add(published.registry()).add(scraped);
   }
 
-  /** Returns a counter. Its former name has the same value. */
   public Counter counter(MetricDefinition metric, String... labels) {
-    Counter counter =
-        Counter.builder(metric.name())
-            .description(metric.help())
-            .tags(tags(labels))
-            .register(registry);
-    FormerNames.of(metric.name())
-        .ifPresent(
-            former ->
-                FunctionCounter.builder(
-                        former, scraped.counter(metric.name(), tags(labels)), Counter::count)
-                    .description(metric.help())
-                    .tags(tags(labels))
-                    .register(registry));
-    return counter;
+    return Counter.builder(metric.name())
+        .description(metric.help())
+        .tags(tags(labels))
+        .register(registry);
   }
 
-  /**
-   * Registers a gauge, also under its former name. A scrape asks for the value: it must not wait.
-   */
+  /** Registers a gauge. A scrape asks for the value: it must not wait. */
   public void gauge(MetricDefinition metric, Supplier<Number> value, String... labels) {
-    for (String name : FormerNames.all(metric.name())) {
-      Gauge.builder(name, value).description(metric.help()).tags(tags(labels)).register(registry);
-    }
+    Gauge.builder(metric.name(), value)
+        .description(metric.help())
+        .tags(tags(labels))
+        .register(registry);
   }
 
   /** Returns a gauge whose labels change while the node runs. */

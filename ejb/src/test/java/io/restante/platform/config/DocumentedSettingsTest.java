@@ -32,8 +32,6 @@ class DocumentedSettingsTest {
     }
 
     read.removeAll(OTHER_NAMES);
-    // UPGRADING.md has the former names.
-    read.removeAll(read.stream().flatMap(name -> FormerNames.of(name).stream()).toList());
     read.removeAll(found("jms-(?:queue|topic)=(restante\\.[a-z.]+)", SCRIPTS, ".cli"));
 
     Set<String> documented = found("`(restante\\.[a-z0-9.-]+)[`=<]", DOCUMENT, ".md");

@@ -109,11 +109,11 @@ class KeyFileEditorTest {
   }
 
   @Test
-  void fileAndCommandOfFormat1CallEncryptionSealing() throws IOException {
+  void fileOfFormat1CallsEncryptionSealing() throws IOException {
     long old = KeyRing.at(file).primaryEncryptionKey();
     Files.writeString(file, Files.readString(file).replace("\"encryption\"", "\"sealing\""));
 
-    run(0, "add", "sealing");
+    run(0, "add", "encryption");
 
     assertThat(KeyRing.at(file).encryptionKeys()).hasSize(2).startsWith(old);
   }
