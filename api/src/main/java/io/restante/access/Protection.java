@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
  *     element
  * @param headers up to 32 names of headers. Their case makes no difference
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record Protection(List<String> fields, List<String> headers) {
   /** The segment of a pointer that matches each element or field. */
   public static final String ANY = "*";

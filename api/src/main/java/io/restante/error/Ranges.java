@@ -6,11 +6,11 @@ import java.util.function.Supplier;
  * The checks of the ranges of values. A later server may allow more than this release does. So the
  * Java client does not check the values of an answer.
  *
- * @deprecated This class is only for Restante's own records and client. It keeps working, but
- *     {@link #unchecked} turns their validation off. Applications create values with their
- *     constructors and builders.
+ * <p>This class is internal. It is public only because Restante's records and client are in other
+ * packages. Applications create values with their constructors and builders.
+ *
+ * @hidden
  */
-@Deprecated(since = "0.6.0")
 public final class Ranges {
   private static final ThreadLocal<Boolean> UNCHECKED = new ThreadLocal<>();
 

@@ -25,7 +25,6 @@ import io.restante.error.Ranges;
  * @param maxPendingBytesPerSender the greatest total size of their bodies, up to 1 TiB. Null and 0
  *     are as in {@code maxPendingCountPerSender}
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record MailboxSettings(
     Retention retention,
     Long defaultTtlSeconds,

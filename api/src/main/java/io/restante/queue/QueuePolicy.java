@@ -61,7 +61,6 @@ import java.util.random.RandomGenerator;
  *     joins its key when it is due, and a message without a key waits for no other. It requires
  *     {@link QueueOrdering#STRICT_PER_KEY}. Null and false are as in {@code lastValue}
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record QueuePolicy(
     int maxAttempts,
     long maxStoredMessages,

@@ -14,7 +14,6 @@ import java.util.random.RandomGenerator;
  * @param jitter whether the delay is random. In the Java client, null if the value of the server is
  *     newer than the client
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record RetryPolicy(long baseMillis, long maxMillis, double factor, RetryJitter jitter) {
   /** The policy if none is given. */
   public static final RetryPolicy DEFAULT = new RetryPolicy(1_000, 300_000, 2, RetryJitter.NONE);

@@ -11,7 +11,6 @@ import java.util.Objects;
  * @param priority 0 to 9. The most urgent is 9
  * @param fairnessKey an identifier, such as the name of a tenant, or null. It is stored unencrypted
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record Subqueue(int priority, String fairnessKey) {
   /** The most urgent priority. The least urgent is 0. */
   public static final int HIGHEST_PRIORITY = 9;

@@ -14,7 +14,6 @@ import java.util.Objects;
  * @param spreadSeconds the limit of a fixed delay of all occurrences, 0 to 3,600
  * @param overlap the rule for a queue whose last message is not finished
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record SchedulePolicy(
     Integer catchUp,
     Integer graceSeconds,

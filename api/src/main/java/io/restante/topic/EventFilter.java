@@ -20,7 +20,6 @@ import java.util.stream.Stream;
  *     null for none. These patterns may have any characters
  * @param selector a message selector of JMS that an event must also match, or null for none
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record EventFilter(
     List<String> types, List<String> keys, Map<String, List<String>> headers, String selector) {
   /** Selects all events. */

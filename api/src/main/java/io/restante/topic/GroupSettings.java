@@ -26,7 +26,6 @@ import java.util.Objects;
  * @param deadLetterQueue the queue of the same domain to which dead letters are moved. A group
  *     without one has null. In a request, an empty name removes the setting, and null keeps it
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record GroupSettings(
     EventFilter filter,
     QueueOrdering ordering,

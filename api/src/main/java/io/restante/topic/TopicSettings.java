@@ -25,7 +25,6 @@ import java.util.List;
  * @param filterHeaders the names of up to 8 headers that are also stored unencrypted, so that
  *     groups can filter by them
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public record TopicSettings(
     long maxEvents,
     long maxBytes,

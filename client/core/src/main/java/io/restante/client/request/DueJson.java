@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The JSON forms of schedules and sagas, and of the items that they send. */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 final class DueJson {
   private DueJson() {}
 

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * The JSON forms of messages, events and envelopes. An item is the content together with the name
  * of its target, as a batch has it.
  */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 public final class ItemJson {
   private ItemJson() {}
 

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The JSON forms of the settings of resources. */
-@SuppressWarnings("deprecation") // Ranges is deprecated only for applications.
 final class SettingsJson {
   private SettingsJson() {}
 
