@@ -896,6 +896,10 @@
                   <exclude>io.restante.shaded</exclude>
                   <!-- The accepted breaks against the last release. -->
                   <exclude>io.restante.error.ErrorCode#CALLBACK_REFUSED</exclude>
+                  <exclude>io.restante.mailbox.MailboxSettings#sealed()</exclude>
+                  <exclude>io.restante.queue.QueueState#drifted()</exclude>
+                  <exclude>io.restante.queue.QueuePolicy#delay(int)</exclude>
+                  <exclude>io.restante.queue.QueuePolicy#drawDelay(*,*)</exclude>
                 </excludes>
               </parameter>
             </configuration>

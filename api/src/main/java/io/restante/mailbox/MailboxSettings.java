@@ -112,16 +112,6 @@ public record MailboxSettings(
         true);
   }
 
-  /**
-   * Returns whether Restante encrypts the bodies that it stores.
-   *
-   * @deprecated Use {@link #encrypted()}.
-   */
-  @Deprecated
-  public boolean sealed() {
-    return encrypted;
-  }
-
   private static void require(String field, long value, long min, long max) {
     if (value < min || value > max) {
       Ranges.exceeded(field, "must be " + min + " to " + max);

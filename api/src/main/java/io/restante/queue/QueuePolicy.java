@@ -6,7 +6,6 @@ import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 
 /**
  * The limits of a queue, and its rules for order and retries.
@@ -437,28 +436,6 @@ public record QueuePolicy(
     // The constructor has checked the values, unless they are those of a later server.
     return Ranges.unchecked(
         () -> new RetryPolicy(retryBaseMillis, retryMaxMillis, retryFactor, retryJitter));
-  }
-
-  /**
-   * Returns the delay after a failed attempt, without jitter.
-   *
-   * @deprecated Use {@link RetryPolicy#delay} of {@link #retry()}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Duration delay(int attempts) {
-    return retry().delay(attempts);
-  }
-
-  /**
-   * Returns the delay after a failed attempt, with jitter.
-   *
-   * @deprecated Use {@link RetryPolicy#randomDelay} of {@link #retry()}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Duration drawDelay(int attempts, RandomGenerator random) {
-    return retry().randomDelay(attempts, random);
   }
 
   /** Collects the components of a policy. {@link QueuePolicy} describes each of them. */

@@ -80,14 +80,4 @@ public record QueueState(
         protection,
         expiredMessages);
   }
-
-  /**
-   * Returns whether the counters do not match the messages.
-   *
-   * @deprecated Use {@link #inconsistent()}.
-   */
-  @Deprecated
-  public boolean drifted() {
-    return inconsistent;
-  }
 }
