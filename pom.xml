@@ -900,6 +900,35 @@
                   <exclude>io.restante.queue.QueueState#drifted()</exclude>
                   <exclude>io.restante.queue.QueuePolicy#delay(int)</exclude>
                   <exclude>io.restante.queue.QueuePolicy#drawDelay(*,*)</exclude>
+                  <!-- Constructors, by the number of their parameters. -->
+                  <exclude>io.restante.client.worker.WorkerContext#*WorkerContext(*,*,*,*)</exclude>
+                  <exclude>io.restante.due.SendItem$ToMailbox#*ToMailbox(*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.due.SendItem$ToQueue#*ToQueue(*,*,*,*,*)</exclude>
+                  <exclude>io.restante.due.SendItem$ToTopic#*ToTopic(*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.inbox.InboxPurgeReport#*InboxPurgeReport(*,*,*)</exclude>
+                  <exclude>io.restante.jms.spi.BeanState#*BeanState(*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.mailbox.MailboxState#*MailboxState(*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.Delivery#*Delivery(*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.Delivery#*Delivery(*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.Delivery#*Delivery(*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.EnqueueReceipt#*EnqueueReceipt(*,*,*)</exclude>
+                  <exclude>io.restante.queue.EnqueueReceipt#*EnqueueReceipt(*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.OutgoingMessage#*OutgoingMessage(*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.OutgoingMessage#*OutgoingMessage(*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.OutgoingMessage#*OutgoingMessage(*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.QueuePolicy#*QueuePolicy(*,*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.QueuePolicy#*QueuePolicy(*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.QueuePolicy#*QueuePolicy(*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.QueuePolicy#*QueuePolicy(*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.QueueState#*QueueState(*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.QueueState#*QueueState(*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.QueueState#*QueueState(*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.ReceiveRequest#*ReceiveRequest(*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.ReceiveRequest#*ReceiveRequest(*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.topic.GroupState#*GroupState(*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.topic.PublishedEvent#*PublishedEvent(*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.topic.PublishedEvent#*PublishedEvent(*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.topic.TopicState#*TopicState(*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
                 </excludes>
               </parameter>
             </configuration>

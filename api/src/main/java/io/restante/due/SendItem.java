@@ -41,19 +41,9 @@ public sealed interface SendItem {
       String contentType,
       Subqueue subqueue)
       implements SendItem {
-    /** Creates a message with the default priority and without a fairness key. */
-    public ToQueue(
-        String queue,
-        String payload,
-        Map<String, String> headers,
-        String orderingKey,
-        String contentType) {
-      this(queue, payload, headers, orderingKey, contentType, null);
-    }
-
     /** Creates a message with a JSON payload. */
     public ToQueue(String queue, String payload, Map<String, String> headers, String orderingKey) {
-      this(queue, payload, headers, orderingKey, null);
+      this(queue, payload, headers, orderingKey, null, null);
     }
 
     /**
@@ -94,17 +84,6 @@ public sealed interface SendItem {
       String acknowledgeTo,
       Boolean wake)
       implements SendItem {
-    /** Creates an envelope that wakes its recipient. */
-    public ToMailbox(
-        String mailbox,
-        byte[] body,
-        int protocolVersion,
-        String contentType,
-        Long ttlSeconds,
-        String acknowledgeTo) {
-      this(mailbox, body, protocolVersion, contentType, ttlSeconds, acknowledgeTo, null);
-    }
-
     /**
      * @throws ValidationFailedException if the name is not valid
      */
@@ -141,17 +120,6 @@ public sealed interface SendItem {
       EventDetails details,
       String contentType)
       implements SendItem {
-    /** Creates an event with a JSON payload. */
-    public ToTopic(
-        String topic,
-        String type,
-        String key,
-        String payload,
-        Map<String, String> headers,
-        EventDetails details) {
-      this(topic, type, key, payload, headers, details, null);
-    }
-
     /**
      * @throws ValidationFailedException if the name, the headers or the details are not valid
      */

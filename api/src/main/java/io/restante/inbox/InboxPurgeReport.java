@@ -8,15 +8,4 @@ package io.restante.inbox;
  * @param incomplete open messages with failures
  * @param dead dead messages
  */
-public record InboxPurgeReport(int completed, int abandoned, int incomplete, int dead) {
-  /**
-   * Creates a report without abandoned messages.
-   *
-   * @deprecated Use the constructor with {@code abandoned}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public InboxPurgeReport(int completed, int incomplete, int dead) {
-    this(completed, 0, incomplete, dead);
-  }
-}
+public record InboxPurgeReport(int completed, int abandoned, int incomplete, int dead) {}

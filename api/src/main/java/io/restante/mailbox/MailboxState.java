@@ -24,16 +24,4 @@ public record MailboxState(
     long quarantinedCount,
     Instant createdAt,
     long expiredCount,
-    Instant receiverSeenAt) {
-
-  /** Creates the state of a mailbox without expired envelopes, whose receiver was not seen. */
-  public MailboxState(
-      MailboxAddress address,
-      MailboxSettings settings,
-      long pendingCount,
-      long pendingBytes,
-      long quarantinedCount,
-      Instant createdAt) {
-    this(address, settings, pendingCount, pendingBytes, quarantinedCount, createdAt, 0, null);
-  }
-}
+    Instant receiverSeenAt) {}

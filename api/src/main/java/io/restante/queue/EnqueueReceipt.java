@@ -18,21 +18,4 @@ public record EnqueueReceipt(
     MessageState state,
     Instant enqueuedAt,
     boolean duplicate,
-    List<String> replaced) {
-  /** Creates the receipt of a message that has replaced none. */
-  public EnqueueReceipt(
-      String messageId, MessageState state, Instant enqueuedAt, boolean duplicate) {
-    this(messageId, state, enqueuedAt, duplicate, List.of());
-  }
-
-  /**
-   * Creates the receipt of a message that is no duplicate.
-   *
-   * @deprecated Use the constructor with {@code duplicate}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public EnqueueReceipt(String messageId, MessageState state, Instant enqueuedAt) {
-    this(messageId, state, enqueuedAt, false);
-  }
-}
+    List<String> replaced) {}

@@ -99,57 +99,6 @@ public record OutgoingMessage(
         null);
   }
 
-  /** Creates a message with the default priority and without a fairness key. */
-  public OutgoingMessage(
-      QueueAddress queue,
-      String messageId,
-      String payload,
-      Map<String, String> headers,
-      String orderingKey,
-      Instant notBefore,
-      Instant expiresAt,
-      MessageOrigin origin,
-      String contentType,
-      AmqpForm amqp) {
-    this(
-        queue,
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        contentType,
-        amqp,
-        null);
-  }
-
-  /** Creates a message with a JSON payload. */
-  public OutgoingMessage(
-      QueueAddress queue,
-      String messageId,
-      String payload,
-      Map<String, String> headers,
-      String orderingKey,
-      Instant notBefore,
-      Instant expiresAt,
-      MessageOrigin origin) {
-    this(queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, origin, null, null);
-  }
-
-  /** Creates a message without an origin. */
-  public OutgoingMessage(
-      QueueAddress queue,
-      String messageId,
-      String payload,
-      Map<String, String> headers,
-      String orderingKey,
-      Instant notBefore,
-      Instant expiresAt) {
-    this(queue, messageId, payload, headers, orderingKey, notBefore, expiresAt, null);
-  }
-
   /** Returns a message with only an id and a JSON payload. */
   public static OutgoingMessage of(QueueAddress queue, String messageId, String payload) {
     return builder(queue, messageId, payload).build();

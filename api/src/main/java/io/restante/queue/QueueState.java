@@ -27,42 +27,6 @@ public record QueueState(
     QueueBacklog backlog,
     Protection protection,
     long expiredMessages) {
-  /** Creates the state of a queue in which no message has expired. */
-  public QueueState(
-      QueueAddress address,
-      QueuePolicy policy,
-      boolean paused,
-      boolean inconsistent,
-      QueueCounters counters,
-      Instant createdAt,
-      QueueBacklog backlog,
-      Protection protection) {
-    this(address, policy, paused, inconsistent, counters, createdAt, backlog, protection, 0);
-  }
-
-  /** Creates the state of a queue without protected parts. */
-  public QueueState(
-      QueueAddress address,
-      QueuePolicy policy,
-      boolean paused,
-      boolean inconsistent,
-      QueueCounters counters,
-      Instant createdAt,
-      QueueBacklog backlog) {
-    this(address, policy, paused, inconsistent, counters, createdAt, backlog, Protection.NONE);
-  }
-
-  /** Creates a state whose backlog is unknown. */
-  public QueueState(
-      QueueAddress address,
-      QueuePolicy policy,
-      boolean paused,
-      boolean inconsistent,
-      QueueCounters counters,
-      Instant createdAt) {
-    this(address, policy, paused, inconsistent, counters, createdAt, QueueBacklog.UNKNOWN);
-  }
-
   /** Returns this state with the age of the oldest ready message. */
   public QueueState withOldestSeconds(Long seconds) {
     return new QueueState(

@@ -73,26 +73,9 @@ public record ReceiveRequest(
     }
   }
 
-  /** Creates a request without a selector. */
-  public ReceiveRequest(
-      String requestId,
-      int maxMessages,
-      int maxBytes,
-      Duration lease,
-      boolean defaultLease,
-      boolean complete) {
-    this(requestId, maxMessages, maxBytes, lease, defaultLease, complete, false, null, null);
-  }
-
-  /** Creates a request that accepts content without its protected parts. */
-  public ReceiveRequest(
-      String requestId, int maxMessages, int maxBytes, Duration lease, boolean defaultLease) {
-    this(requestId, maxMessages, maxBytes, lease, defaultLease, false);
-  }
-
   /** Creates a request. If the lease is null, it is the default. */
   public ReceiveRequest(String requestId, int maxMessages, int maxBytes, Duration lease) {
-    this(requestId, maxMessages, maxBytes, lease, false);
+    this(requestId, maxMessages, maxBytes, lease, false, false, false, null, null);
   }
 
   /** Returns this request with {@link #complete()} set or cleared. */

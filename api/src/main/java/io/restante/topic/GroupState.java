@@ -36,36 +36,6 @@ public record GroupState(
     Instant createdAt,
     Integer neededBytes) {
 
-  /** Creates a state without the size of the next event. */
-  public GroupState(
-      GroupAddress address,
-      GroupSettings settings,
-      boolean paused,
-      boolean inconsistent,
-      long generation,
-      long checkpoint,
-      long issued,
-      long unfinished,
-      long deadLetters,
-      Lag lag,
-      Idle idle,
-      Instant createdAt) {
-    this(
-        address,
-        settings,
-        paused,
-        inconsistent,
-        generation,
-        checkpoint,
-        issued,
-        unfinished,
-        deadLetters,
-        lag,
-        idle,
-        createdAt,
-        null);
-  }
-
   /**
    * The events above the checkpoint of a group.
    *

@@ -42,61 +42,6 @@ public record PublishedEvent(
     String contentType,
     AmqpForm amqp) {
 
-  /** Creates an event with a JSON payload. */
-  public PublishedEvent(
-      long position,
-      long sequence,
-      String eventId,
-      String type,
-      String key,
-      String payload,
-      Map<String, String> headers,
-      EventDetails details,
-      Instant publishedAt,
-      String originalForm,
-      Protection redacted) {
-    this(
-        position,
-        sequence,
-        eventId,
-        type,
-        key,
-        payload,
-        headers,
-        details,
-        publishedAt,
-        originalForm,
-        redacted,
-        null,
-        null);
-  }
-
-  /** Creates an event whose content is complete. */
-  public PublishedEvent(
-      long position,
-      long sequence,
-      String eventId,
-      String type,
-      String key,
-      String payload,
-      Map<String, String> headers,
-      EventDetails details,
-      Instant publishedAt,
-      String originalForm) {
-    this(
-        position,
-        sequence,
-        eventId,
-        type,
-        key,
-        payload,
-        headers,
-        details,
-        publishedAt,
-        originalForm,
-        null);
-  }
-
   /** Creates an event that is no CloudEvent. */
   public PublishedEvent(
       long position,
@@ -108,7 +53,7 @@ public record PublishedEvent(
       Map<String, String> headers,
       EventDetails details,
       Instant publishedAt) {
-    this(position, sequence, eventId, type, key, payload, headers, details, publishedAt, null);
+    this(position, sequence, eventId, type, key, payload, headers, details, publishedAt, null, null, null, null);
   }
 
   /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */

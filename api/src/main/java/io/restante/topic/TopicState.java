@@ -40,39 +40,4 @@ public record TopicState(
     long groups,
     NeededBy neededBy,
     Instant createdAt,
-    Protection protection) {
-
-  /** Creates the state of a topic without protected parts. */
-  public TopicState(
-      TopicAddress address,
-      TopicSettings settings,
-      boolean paused,
-      boolean inconsistent,
-      long generation,
-      long firstPosition,
-      long lastPosition,
-      long storedEvents,
-      long storedBytes,
-      long latestEvents,
-      long latestBytes,
-      long groups,
-      NeededBy neededBy,
-      Instant createdAt) {
-    this(
-        address,
-        settings,
-        paused,
-        inconsistent,
-        generation,
-        firstPosition,
-        lastPosition,
-        storedEvents,
-        storedBytes,
-        latestEvents,
-        latestBytes,
-        groups,
-        neededBy,
-        createdAt,
-        Protection.NONE);
-  }
-}
+    Protection protection) {}

@@ -70,13 +70,12 @@ class OutgoingMessageTest {
     QueueAddress queue = new QueueAddress("main", "orders");
 
     assertThatThrownBy(
-            () -> new OutgoingMessage(queue, "m1", "1", Map.of("h", "a\ud800"), null, null, null))
+            () -> OutgoingMessage.builder(queue, "m1", "1").headers(Map.of("h", "a\ud800")).build())
         .isInstanceOf(ValidationFailedException.class)
         .hasMessageStartingWith("headers.h ");
   }
 
   private static OutgoingMessage message(Instant notBefore, Instant expiresAt) {
-    return new OutgoingMessage(
-        new QueueAddress("main", "orders"), "m1", "1", null, null, notBefore, expiresAt);
+    return OutgoingMessage.builder(new QueueAddress("main", "orders"), "m1", "1").notBefore(notBefore).expiresAt(expiresAt).build();
   }
 }

@@ -11,23 +11,13 @@ public final class Policies {
   }
 
   public static QueuePolicy with(int attempts, RetryJitter jitter, Long deadLetters, long stored) {
-    QueuePolicy d = QueuePolicy.DEFAULT;
-    return new QueuePolicy(
-        attempts,
-        stored,
-        d.maxStoredBytes(),
-        d.maxInFlightMessages(),
-        d.maxInFlightBytes(),
-        d.maxLeaseSeconds(),
-        d.retryBaseMillis(),
-        d.retryMaxMillis(),
-        d.retryFactor(),
-        jitter,
-        deadLetters,
-        null,
-        d.ordering(),
-        d.parkedHead(),
-        d.payloadLimitBytes());
+    RetryPolicy d = RetryPolicy.DEFAULT;
+    return QueuePolicy.builder()
+        .maxAttempts(attempts)
+        .maxStoredMessages(stored)
+        .retry(new RetryPolicy(d.baseMillis(), d.maxMillis(), d.factor(), jitter))
+        .maxDeadLetterMessages(deadLetters)
+        .build();
   }
 
   /** Returns the default policy with other limits in bytes. */
@@ -39,21 +29,11 @@ public final class Policies {
   /** Returns a policy with other limits in bytes. */
   public static QueuePolicy ofBytes(
       QueuePolicy d, long stored, long inFlight, Long deadLetters, int payloadLimit) {
-    return new QueuePolicy(
-        d.maxAttempts(),
-        d.maxStoredMessages(),
-        stored,
-        d.maxInFlightMessages(),
-        inFlight,
-        d.maxLeaseSeconds(),
-        d.retryBaseMillis(),
-        d.retryMaxMillis(),
-        d.retryFactor(),
-        d.retryJitter(),
-        d.maxDeadLetterMessages(),
-        deadLetters,
-        d.ordering(),
-        d.parkedHead(),
-        payloadLimit);
+    return d.toBuilder()
+        .maxStoredBytes(stored)
+        .maxInFlightBytes(inFlight)
+        .maxDeadLetterBytes(deadLetters)
+        .payloadLimitBytes(payloadLimit)
+        .build();
   }
 }

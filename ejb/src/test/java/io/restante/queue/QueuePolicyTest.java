@@ -133,43 +133,13 @@ class QueuePolicyTest {
   }
 
   private static QueuePolicy policy(long baseMillis, long maxMillis, double factor) {
-    QueuePolicy d = QueuePolicy.DEFAULT;
-    return new QueuePolicy(
-        d.maxAttempts(),
-        d.maxStoredMessages(),
-        d.maxStoredBytes(),
-        d.maxInFlightMessages(),
-        d.maxInFlightBytes(),
-        d.maxLeaseSeconds(),
-        baseMillis,
-        maxMillis,
-        factor,
-        d.retryJitter(),
-        null,
-        null,
-        d.ordering(),
-        d.parkedHead(),
-        d.payloadLimitBytes());
+    return QueuePolicy.builder()
+        .retry(new RetryPolicy(baseMillis, maxMillis, factor, RetryJitter.NONE))
+        .build();
   }
 
   private static QueuePolicy ordered(QueueOrdering ordering, ParkedHead parkedHead) {
-    QueuePolicy d = QueuePolicy.DEFAULT;
-    return new QueuePolicy(
-        d.maxAttempts(),
-        d.maxStoredMessages(),
-        d.maxStoredBytes(),
-        d.maxInFlightMessages(),
-        d.maxInFlightBytes(),
-        d.maxLeaseSeconds(),
-        d.retryBaseMillis(),
-        d.retryMaxMillis(),
-        d.retryFactor(),
-        d.retryJitter(),
-        null,
-        null,
-        ordering,
-        parkedHead,
-        d.payloadLimitBytes());
+    return QueuePolicy.builder().ordering(ordering).parkedHead(parkedHead).build();
   }
 
   @Test
@@ -192,7 +162,15 @@ class QueuePolicyTest {
             ParkedHead.BLOCK,
             12,
             13,
-            14.0);
+            14.0,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
 
     assertThat(all.toBuilder().build()).isEqualTo(all);
   }
@@ -216,7 +194,17 @@ class QueuePolicyTest {
                 null,
                 QueueOrdering.COMPETING,
                 ParkedHead.CONTINUE,
-                256 << 10));
+                256 << 10,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
     requireRefused("maxAttempts", () -> QueuePolicy.builder().maxAttempts(0).build());
   }
 }

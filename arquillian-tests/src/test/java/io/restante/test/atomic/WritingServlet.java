@@ -23,7 +23,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A servlet that writes to resources in one transaction, in the order of its parameters. It answers
@@ -91,8 +90,7 @@ public class WritingServlet extends HttpServlet {
       case "queue" ->
           queues.enqueue(
               caller,
-              new OutgoingMessage(
-                  new QueueAddress(domain, name), id, "{}", Map.of(), null, null, null));
+              OutgoingMessage.of(new QueueAddress(domain, name), id, "{}"));
       default -> throw new IllegalArgumentException(kind);
     }
   }

@@ -15,7 +15,6 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.UserTransaction;
-import java.util.Map;
 
 /** A servlet that submits an envelope and sends a message in one transaction. */
 @WebServlet("/send")
@@ -44,14 +43,7 @@ public class BothKindsServlet extends HttpServlet {
               new MailboxAddress(domain, request.getParameter("mailbox")), id, new byte[1]));
       queues.enqueue(
           caller,
-          new OutgoingMessage(
-              new QueueAddress(domain, request.getParameter("queue")),
-              id,
-              "{}",
-              Map.of(),
-              null,
-              null,
-              null));
+          OutgoingMessage.of(new QueueAddress(domain, request.getParameter("queue")), id, "{}"));
       transaction.commit();
     } catch (Exception e) {
       throw new ServletException(e);

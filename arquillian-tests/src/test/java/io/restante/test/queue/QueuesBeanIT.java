@@ -159,7 +159,7 @@ class QueuesBeanIT {
     String other = enqueued();
     String id = id();
     queues.enqueue(
-        producer(), new OutgoingMessage(queue, id, "1", Map.of("region", "eu"), null, null, null));
+        producer(), OutgoingMessage.builder(queue, id, "1").headers(Map.of("region", "eu")).build());
     ReceiveRequest european = ReceiveRequest.of(10).withSelector("region = 'eu'");
     transaction.begin();
     assertThat(queues.receive(consumer(), queue, european))
@@ -195,7 +195,7 @@ class QueuesBeanIT {
     String payload = "{\"b\":[1.50,null,\"\\u00e9\"],\"a\":12345678901234567890}";
     queues.enqueue(
         producer(),
-        new OutgoingMessage(queue, id(), payload, Map.of("h1", "v 1"), null, null, null));
+        OutgoingMessage.builder(queue, id(), payload).headers(Map.of("h1", "v 1")).build());
 
     Delivery delivery = receive(1).get(0);
 
@@ -209,13 +209,13 @@ class QueuesBeanIT {
             () ->
                 queues.enqueue(
                     producer(),
-                    new OutgoingMessage(queue, id(), "{not json", null, null, null, null)))
+                    OutgoingMessage.of(queue, id(), "{not json")))
         .isInstanceOf(ValidationFailedException.class);
     assertRefused(
         ErrorCode.FORBIDDEN,
         () ->
             queues.enqueue(
-                consumer(), new OutgoingMessage(queue, id(), "1", null, null, null, null)));
+                consumer(), OutgoingMessage.of(queue, id(), "1")));
     assertRefused(
         ErrorCode.FORBIDDEN,
         () -> queues.receive(producer(), queue, new ReceiveRequest(null, 1, 1, LEASE)));
@@ -228,7 +228,7 @@ class QueuesBeanIT {
     assertThat(first.duplicate()).isFalse();
 
     assertThat(queues.enqueue(producer(), message(id, "1")))
-        .isEqualTo(new EnqueueReceipt(id, MessageState.READY, first.enqueuedAt(), true));
+        .isEqualTo(new EnqueueReceipt(id, MessageState.READY, first.enqueuedAt(), true, List.of()));
     assertRefused(ErrorCode.CONFLICT, () -> queues.enqueue(producer(), message(id, "2")));
     assertRefused(ErrorCode.CONFLICT, () -> queues.enqueue(otherProducer(), message(id, "1")));
 
@@ -324,7 +324,7 @@ class QueuesBeanIT {
   }
 
   private OutgoingMessage message(String id, String payload) {
-    return new OutgoingMessage(queue, id, payload, Map.of(), null, null, null);
+    return OutgoingMessage.of(queue, id, payload);
   }
 
   private static String id() {

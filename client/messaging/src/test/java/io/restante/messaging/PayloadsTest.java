@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.client.worker.ReceivedEvent;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.queue.Delivery;
+import io.restante.queue.Subqueue;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.EventDetails;
 import io.restante.topic.PublishedEvent;
@@ -31,7 +32,7 @@ class PayloadsTest {
   private static ReceivedMessage message(String contentType, String payload) {
     return new ReceivedMessage(
         new Delivery(
-            "m", payload, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, contentType, null),
+            "m", payload, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, contentType, null, Subqueue.PLAIN),
         () -> true);
   }
 

@@ -8,6 +8,7 @@ import io.restante.client.worker.ReceivedEvent;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.queue.Delivery;
+import io.restante.queue.Subqueue;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.EventDetails;
 import io.restante.topic.PublishedEvent;
@@ -84,7 +85,7 @@ class ListenerMethodTest {
     return Incoming.of(
         new ReceivedMessage(
             new Delivery(
-                "m", payload, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, contentType, null),
+                "m", payload, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, contentType, null, Subqueue.PLAIN),
             () -> true));
   }
 

@@ -11,6 +11,7 @@ import io.restante.client.worker.Batch;
 import io.restante.client.worker.BatchHandler;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.queue.Delivery;
+import io.restante.queue.Subqueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -318,7 +319,7 @@ class OnceInListenersTest {
   private static Incoming message(String order) {
     return Incoming.of(
         new ReceivedMessage(
-            new Delivery("m", order, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1),
+            new Delivery("m", order, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, null, null, Subqueue.PLAIN),
             () -> Shipping.leased));
   }
 

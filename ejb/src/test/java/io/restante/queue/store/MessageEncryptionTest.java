@@ -51,8 +51,7 @@ class MessageEncryptionTest {
   void timesDoNotChangeTheDigest() {
     OutgoingMessage first = message("m", "1", Map.of("a", "1", "b", "2"), "k");
     OutgoingMessage later =
-        new OutgoingMessage(
-            QUEUE, "m", "1", Map.of("b", "2", "a", "1"), "k", Instant.EPOCH, Instant.EPOCH);
+        OutgoingMessage.builder(QUEUE, "m", "1").headers(Map.of("b", "2", "a", "1")).orderingKey("k").notBefore(Instant.EPOCH).expiresAt(Instant.EPOCH).build();
 
     assertThat(digest(1, "p", later).recognizes(digest(1, "p", first).toBytes())).isTrue();
     assertThat(digest(1, "p", first).toBytes()).hasSize(12);
@@ -80,6 +79,6 @@ class MessageEncryptionTest {
 
   private static OutgoingMessage message(
       String id, String payload, Map<String, String> headers, String orderingKey) {
-    return new OutgoingMessage(QUEUE, id, payload, headers, orderingKey, null, null);
+    return OutgoingMessage.builder(QUEUE, id, payload).headers(headers).orderingKey(orderingKey).build();
   }
 }

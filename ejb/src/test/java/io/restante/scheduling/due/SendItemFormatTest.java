@@ -29,10 +29,10 @@ class SendItemFormatTest {
         new SendItem.ToQueue("q", "1", Map.of(), null, null, new Subqueue(4, "f")),
         stored("queue\nq\n\n4\nf", BODY));
     requireBytes(
-        new SendItem.ToTopic("t", "type", null, "1", Map.of(), EventDetails.NONE),
+        new SendItem.ToTopic("t", "type", null, "1", Map.of(), EventDetails.NONE, null),
         stored("topic\nt\ntype\n\n1\n\n", BODY));
     requireBytes(
-        new SendItem.ToMailbox("m", new byte[] {'b'}, 1, "text/plain", null, null),
+        new SendItem.ToMailbox("m", new byte[] {'b'}, 1, "text/plain", null, null, null),
         stored("mailbox\nm\n1\ntext/plain\n\n", "b"));
   }
 

@@ -19,6 +19,7 @@ import io.restante.queue.QueuePolicy;
 import io.restante.queue.QueueState;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.RetryJitter;
+import io.restante.queue.RetryPolicy;
 import io.restante.queue.Settlement;
 import io.restante.test.fixture.TestDomain;
 import io.restante.topic.GroupAddress;
@@ -45,22 +46,20 @@ public record QueueScenarios(RestanteClient client, TestDomain fixture) {
     QueueRequests queues = client.queues();
     QueueAddress queue = new QueueAddress(fixture.domain(), "managed");
     QueuePolicy policy =
-        new QueuePolicy(
-            2,
-            30,
-            40_000,
-            5,
-            6_000,
-            70,
-            800,
-            900,
-            1.5,
-            RetryJitter.NONE,
-            10L,
-            11_000L,
-            QueueOrdering.STRICT_PER_KEY,
-            ParkedHead.BLOCK,
-            1_200);
+        QueuePolicy.builder()
+            .maxAttempts(2)
+            .maxStoredMessages(30)
+            .maxStoredBytes(40_000)
+            .maxInFlightMessages(5)
+            .maxInFlightBytes(6_000)
+            .maxLeaseSeconds(70)
+            .retry(new RetryPolicy(800, 900, 1.5, RetryJitter.NONE))
+            .maxDeadLetterMessages(10L)
+            .maxDeadLetterBytes(11_000L)
+            .ordering(QueueOrdering.STRICT_PER_KEY)
+            .parkedHead(ParkedHead.BLOCK)
+            .payloadLimitBytes(1_200)
+            .build();
     assertThat(queues.put(queue, policy).policy()).isEqualTo(policy);
     assertThat(queues.pause(queue).paused()).isTrue();
     assertThat(queues.list(fixture.domain()).where("state", "PAUSED"))

@@ -73,7 +73,7 @@ class TextAndBytesIT extends WorkerCase {
     ScheduleAddress schedule = new ScheduleAddress(domain.domain(), "yearly");
     for (SendItem item :
         List.of(
-            new SendItem.ToQueue(queue.name(), payload, null, null, "text/xml"),
+            new SendItem.ToQueue(queue.name(), payload, null, null, "text/xml", null),
             new SendItem.ToTopic(
                 topic.name(), "t", null, payload, null, EventDetails.NONE, "text/xml"))) {
       client

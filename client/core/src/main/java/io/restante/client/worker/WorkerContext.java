@@ -23,11 +23,6 @@ public record WorkerContext(
     PayloadMapper mapper) {
   private static final System.Logger LOG = System.getLogger(Worker.class.getName());
 
-  /** Creates the context of a client without a mapper. */
-  public WorkerContext(Transport transport, Listeners listeners, Started started, String resource) {
-    this(transport, listeners, started, resource, PayloadMapper.none());
-  }
-
   String threadName(String role) {
     return "restante-" + role + ':' + LogNames.of(resource);
   }

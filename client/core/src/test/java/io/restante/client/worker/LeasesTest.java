@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.concurrent.Deadline;
 import io.restante.client.lifecycle.Started;
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.monitor.Listeners;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class LeasesTest {
   private final Leases leases =
       new Leases(
-          new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders"), 1, null);
+          new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders", PayloadMapper.none()), 1, null);
 
   @Test
   void aFailedAcknowledgementDoesNotWaitForABusyHandler() throws InterruptedException {

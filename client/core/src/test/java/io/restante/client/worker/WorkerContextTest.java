@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.lifecycle.Started;
+import io.restante.client.mapper.PayloadMapper;
 import io.restante.client.monitor.Listeners;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +21,7 @@ class WorkerContextTest {
     Logger logger = Logger.getLogger(Worker.class.getName());
     logger.addHandler(output);
 
-    new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders")
+    new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders", PayloadMapper.none())
         .handlerFailed(
             "order-17", 3, new IOException("secret", new IllegalStateException("secret")));
 

@@ -21,18 +21,4 @@ public record BeanState(
     String lastError,
     Instant lastErrorAt,
     int stuckDeliveries,
-    String lastCommit) {
-
-  /** The constructor of {@code 915ec8f3}. */
-  public BeanState(
-      String application,
-      String bean,
-      Place place,
-      String source,
-      int slots,
-      int slotsInUse,
-      String lastError,
-      Instant lastErrorAt) {
-    this(application, bean, place, source, slots, slotsInUse, lastError, lastErrorAt, 0, null);
-  }
-}
+    String lastCommit) {}
