@@ -41,7 +41,7 @@ public final class Faults {
       IF %6$s AND flagged("batch %1$d")
           AND Thread.currentThread().getName().startsWith("restante-pipeline-")
           AND incrementCounter("faults %1$d") <= %7$d
-      DO System.setProperty("restante.faults", "%1$d"); %8$s; throw new java.sql.SQLException("injected", "%9$s", %10$d)
+      DO System.setProperty("restante.test.faults", "%1$d"); %8$s; throw new java.sql.SQLException("injected", "%9$s", %10$d)
       ENDRULE
       """;
 
@@ -136,7 +136,7 @@ public final class Faults {
                 "read-resource", "core-service", "platform-mbean", "type", "runtime"));
     return properties
         .get("system-properties")
-        .get("restante.faults")
+        .get("restante.test.faults")
         .asString("")
         .equals(Integer.toString(number));
   }

@@ -2,8 +2,6 @@ package io.restante.ctl.terminal;
 
 import io.restante.identifier.Spelling;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 
 /** Prepares texts for people. */
 public final class Texts {
@@ -34,11 +32,6 @@ public final class Texts {
     return Spelling.meant(word, known)
         .map(other -> "Did you mean " + other + "?")
         .orElseGet(() -> "Use one of these: " + String.join(", ", known) + ".");
-  }
-
-  /** Returns the most similar of some words, however different it is. */
-  public static String nearest(String word, Collection<String> known) {
-    return Collections.min(known, Comparator.comparingInt(other -> Spelling.distance(word, other)));
   }
 
   /** Returns a number with its noun: {@code 1 change}, {@code 2 changes}. */

@@ -2,12 +2,8 @@ package io.restante.ctl.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,26 +23,17 @@ class NameCheckTest {
             "Restante has no variable RESTANTE_PUSH_ALOWED_HOSTS. The nearest one is RESTANTE_PUSH_ALLOWED_HOSTS.");
   }
 
-  /** If this fails, add the new setting to {@code variables.txt}. */
   @Test
-  void knowsEachSettingOfTheManual() throws IOException {
-    String manual =
-        Files.readString(Path.of("../docs/operations/configuration.md"))
-            + Files.readString(Path.of("../release/src/main/zip/deploy/environment.example"));
-    List<String> names =
-        Pattern.compile("(?<=\\n\\| `)restante\\.[^`]+|RESTANTE_\\w*[A-Z]\\b")
-            .matcher(manual)
-            .results()
-            .map(
-                name ->
-                    name.group()
-                        .replaceAll("<\\w+>", "read")
-                        .replaceAll("\\W", "_")
-                        .toUpperCase(Locale.ROOT))
-            .toList();
+  void findsSystemPropertiesInTheOptionsOfTheJvm() {
+    Findings findings = new Findings();
+    String options = "-Xmx1g -Drestante.start-restored=true '-Drestante.keys.fle=a b'";
 
-    assertThat(names).hasSizeGreaterThan(100);
-    assertThat(warnings(names.stream().distinct())).isEmpty();
+    NameCheck.run(new Variables(Map.of("RESTANTE_JAVA_OPTS", options)), findings);
+
+    assertThat(findings.all())
+        .extracting(finding -> finding.text("detail"))
+        .containsExactly(
+            "Restante has no setting restante.keys.fle. The nearest one is restante.keys.file.");
   }
 
   private static List<String> warnings(Stream<String> names) {

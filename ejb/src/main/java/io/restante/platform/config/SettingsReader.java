@@ -1,13 +1,18 @@
 package io.restante.platform.config;
 
 import io.restante.identifier.Quantities;
+import io.restante.identifier.SettingNames;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 
 /**
  * Reads the settings {@code restante.*} by MicroProfile Config: from system properties, environment
@@ -16,6 +21,8 @@ import org.eclipse.microprofile.config.Config;
  */
 @ApplicationScoped
 public class SettingsReader {
+  private static final Logger LOG = Logger.getLogger("io.restante.config.Settings");
+
   private Config config;
 
   /** For the container. */
@@ -24,6 +31,13 @@ public class SettingsReader {
   @Inject
   public SettingsReader(Config config) {
     this.config = config;
+  }
+
+  /** Runs before the first read, so the log has the warnings also if a missing setting follows. */
+  @PostConstruct
+  void warnOfUnknownNames() {
+    Stream<String> names = StreamSupport.stream(config.getPropertyNames().spliterator(), false);
+    SettingNames.warnings(names, System.getenv()).forEach(LOG::warn);
   }
 
   /**
