@@ -6,7 +6,6 @@ import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.platform.database.MixedVersions;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
 @Stateless
 public class FeatureService {
   @Inject private FeatureStore store;
-  @Inject private MixedVersions versions;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -53,7 +51,6 @@ public class FeatureService {
             .filter(each -> each.label().equals(name))
             .findAny()
             .orElseThrow(NotFoundException::new);
-    versions.require(feature.migration(), "The feature " + name);
     if (store.enable(feature, clock.instant())) {
       audit.record(AuditEntry.of(caller.principalId(), "feature.enable").withDetail(name));
     }

@@ -12,7 +12,6 @@ import io.restante.monitoring.sample.Sampler;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
 import io.restante.platform.database.AfterCommitAction;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.dispatch.DispatchState;
 import jakarta.annotation.Resource;
@@ -39,14 +38,11 @@ import org.jboss.logging.Logger;
 public class InstallationService {
   private static final Logger LOG = Logger.getLogger(InstallationService.class);
 
-  /** The migration that nodes need to obey a pause. */
-  private static final int MIGRATION = 17;
 
   @Inject private InstallationStore store;
   @Inject private DispatchGate gate;
   @Inject private ConsistencyTransaction resources;
   @Inject private Sampler sampler;
-  @Inject private MixedVersions versions;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private ChangeLog changes;
@@ -67,20 +63,13 @@ public class InstallationService {
     return store.status(store.read().orElseThrow(), clock.instant());
   }
 
-  /**
-   * Pauses a running installation. Has no effect in the other states.
-   *
-   * @throws RestanteException UNAVAILABLE if a node runs that would ignore the pause
-   */
+  /** Pauses a running installation. Has no effect in the other states. */
   public void pause(Caller caller) {
     access.requireAdministrator(caller, "dispatch.pause");
     InstallationRow row = store.lock(clock.instant());
-    if (row.dispatch() == DispatchState.RUNNING) {
-      versions.require(MIGRATION, "A pause of the installation");
-      change(row, DispatchState.PAUSED, caller.principalId());
-    } else {
-      change(row, row.dispatch(), caller.principalId());
-    }
+    DispatchState state = row.dispatch();
+    change(
+        row, state == DispatchState.RUNNING ? DispatchState.PAUSED : state, caller.principalId());
   }
 
   /**

@@ -10,7 +10,6 @@ import io.restante.engine.resource.HolderStore;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.time.Deadline;
 import io.restante.queue.QueueAddress;
@@ -23,7 +22,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -43,9 +41,6 @@ import org.jboss.logging.Logger;
 public class LeaseHolders {
   private static final Logger LOG = Logger.getLogger(LeaseHolders.class);
 
-  /** An earlier build would show the id of a holder as that of a principal. */
-  private static final int MIGRATION = 30;
-
   /** Longer than each lease of an application. After this time, none is left of an earlier run. */
   private static final Duration MAX_LEASE_DURATION = Duration.ofSeconds(61);
 
@@ -55,7 +50,6 @@ public class LeaseHolders {
 
   @Inject private HolderStore store;
   @Inject private ThisNode node;
-  @Inject private MixedVersions versions;
   @Inject private QueueDirectory queueDirectory;
   @Inject private GroupDirectory groupDirectory;
   @Inject private DeadHolders dead;
@@ -89,11 +83,6 @@ public class LeaseHolders {
       stored.put(id, true);
     }
     return id;
-  }
-
-  /** Returns a holder for the next lease, unless a node runs that does not know holders. */
-  public Optional<String> ifUsable(String holder) {
-    return versions.allHave(MIGRATION) ? Optional.ofNullable(holder) : Optional.empty();
   }
 
   /** Ends the leases of the earlier runs on this server, unless this is done. */

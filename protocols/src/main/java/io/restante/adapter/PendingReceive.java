@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
  * One request of a JMS consumer or MDB for messages. The first completion of its result counts.
@@ -45,7 +44,7 @@ final class PendingReceive implements WaitingClient {
 
   final CompletableFuture<List<LeasedDelivery>> result = new CompletableFuture<>();
   private final LeaseOwner source;
-  private final Supplier<Optional<String>> holder;
+  private final String holder;
   private final int messages;
   private final boolean isResumable;
   private State state = State.READING;
@@ -53,8 +52,7 @@ final class PendingReceive implements WaitingClient {
   /** Null until the request has found nothing. */
   private volatile Runnable endOfWait;
 
-  PendingReceive(
-      LeaseOwner source, Supplier<Optional<String>> holder, int messages, boolean isResumable) {
+  PendingReceive(LeaseOwner source, String holder, int messages, boolean isResumable) {
     this.source = source;
     this.holder = holder;
     this.messages = messages;
@@ -136,7 +134,7 @@ final class PendingReceive implements WaitingClient {
 
   @Override
   public Optional<String> holder() {
-    return holder.get();
+    return Optional.ofNullable(holder);
   }
 
   @Override

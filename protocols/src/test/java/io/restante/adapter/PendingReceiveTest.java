@@ -7,7 +7,6 @@ import io.restante.access.Caller;
 import io.restante.amqp.ManualThreads;
 import io.restante.protocol.lease.LeaseOwner;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +17,7 @@ class PendingReceiveTest {
   private static final Duration CALL = Duration.ofSeconds(10);
 
   private final ManualThreads threads = new ManualThreads();
-  private final PendingReceive receive = new PendingReceive(new Owner(), Optional::empty, 1, true);
+  private final PendingReceive receive = new PendingReceive(new Owner(), null, 1, true);
   private boolean waitHasEnded;
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.access.DeviceSubjects;
 import io.restante.test.amqp.SocketPeer;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
@@ -103,23 +102,6 @@ class DeviceLoginsIT {
         List.of("a/restante-device:", "/restante-device:b", subject("a") + "/restante-device:b")) {
       Refusals.requireInvalid(bind(principal, subject), "subject");
     }
-  }
-
-  @Test
-  void subjectOfADeviceIsRefusedWhileAnEarlierBuildRuns() {
-    TestPrincipal principal = domain.principal();
-    String device = "/domains/" + domain.domain() + "/devices/phone";
-    Map<String, String> enrolment = Map.of("subject", subject("phone"));
-
-    EarlierBuild.during(
-        () -> {
-          bind(principal, subject("phone")).expect(503);
-          domain.admin().put(device, enrolment).expect(503);
-          bind(principal, user).expect(200);
-        });
-
-    domain.admin().put(device, enrolment).expect(201);
-    domain.mailboxNamed("phone").as(RestClient.as(valid("phone"))).pull("").expect(200);
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
@@ -210,20 +209,6 @@ class EnrolmentIT {
               assertThat(enrolAll(items).findValuesAsText("status")).containsOnly("200");
               assertThat(statements() - before).isLessThan(100);
             });
-  }
-
-  @Test
-  @Tag("slow")
-  void newGrantsAreRefusedWhileAnEarlierBuildRuns() throws Exception {
-    String grants = "/principals/" + domain.principal().id() + "/grants";
-    RestClient admin = domain.admin().with("If-Match", "\"2\"");
-    EarlierBuild.during(
-        () -> {
-          for (String capability : List.of("device:enrol", "device:bind", "device:erase")) {
-            Map<String, ?> body = Map.of("grants", List.of(domain.grant(capability, "*")));
-            Refusals.require(admin.put(grants, body), 503, "UNAVAILABLE");
-          }
-        });
   }
 
   private RestDevice device(String name) {

@@ -179,35 +179,6 @@ class PauseIT {
     }
   }
 
-  @Test
-  @Tag("slow")
-  void pauseIsRefusedWhileAnEarlierBuildRuns() {
-    Rows.change(
-        "INSERT INTO node (name, instance, encryption_key, seen_at)"
-            + " SELECT 'released', 'i1', encryption_key, seen_at + INTERVAL 1 HOUR FROM node WHERE name = ?",
-        TestServer.process().node());
-    try {
-      awaitPauseStatus(503);
-
-      Refusals.require(admin.post("/admin/dispatch/pause", null), 503, "UNAVAILABLE");
-      assertThat(Dispatch.state(admin)).isEqualTo("RUNNING");
-    } finally {
-      Rows.change("DELETE FROM node WHERE name = 'released'");
-      awaitPauseStatus(204);
-    }
-  }
-
-  private void awaitPauseStatus(int status) {
-    await()
-        .atMost(LIMIT)
-        .until(
-            () -> {
-              Timers.trigger("report that this node runs");
-              Dispatch.resume(admin);
-              return admin.post("/admin/dispatch/pause", null).status() == status;
-            });
-  }
-
   private static void awaitEvent(RestMailbox mailbox, String stateAndAttempts) {
     await()
         .atMost(LIMIT)

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
@@ -16,11 +15,9 @@ import io.restante.test.topic.RestTopic;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,48 +120,6 @@ record WideIdsIT(TestDomain domain) {
         .endsWith("' '");
     assertThat(Refusals.requireInvalid(queue.enqueue("é"), "messageId").text("detail"))
         .endsWith("U+00E9");
-  }
-
-  @Test
-  @Tag("slow")
-  void newFormsAreRefusedWhileAnEarlierBuildRuns() {
-    RestQueue queue = RestQueue.in(domain, Map.of());
-    RestTopic topic = RestTopic.in(domain, Map.of());
-    String base = "/domains/" + domain.domain();
-    String deep = "{\"messageId\":\"deep\",\"payload\":" + "[".repeat(17) + "]".repeat(17) + "}";
-    Map<String, ?> daily =
-        Map.of("cron", "@daily", "send", Map.of("queue", queue.name(), "payload", 1));
-    Map<String, ?> text = Map.of("contentType", "text/plain", "payload", "lamp");
-    Map<String, ?> textItem =
-        Map.of("queue", queue.name(), "contentType", "text/plain", "payload", "");
-    List<Supplier<Reply>> requests =
-        List.of(
-            () -> queue.enqueue("a/b"),
-            () -> queue.caller().post(queue.path() + "/messages", deep),
-            () -> topic.publish("e", Map.of("key", "a/b")),
-            () -> queue.enqueue("text", text),
-            () -> topic.publish("text", text),
-            () ->
-                domain
-                    .admin()
-                    .put(base + "/schedules/text", Map.of("every", "PT24H", "send", textItem)),
-            () -> domain.mailbox().submit("a/b"),
-            () ->
-                domain
-                    .admin()
-                    .put(
-                        RestCollection.in(domain, Map.of()).path() + "/records/a%2Fb",
-                        Map.of("value", 1)),
-            () -> RestGroup.named(topic, "g").put(Map.of("filter", Map.of("keys", List.of("a/*")))),
-            () -> domain.admin().put(base + "/schedules/s", daily));
-
-    EarlierBuild.during(
-        () -> {
-          requests.forEach(request -> Refusals.require(request.get(), 503, "UNAVAILABLE"));
-          queue.enqueue("a.b", Map.of("contentType", "application/json")).expect(201);
-        });
-
-    requests.forEach(request -> request.get().expect(201));
   }
 
   private static String encode(String id) {

@@ -2,7 +2,6 @@ package io.restante.test.jms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.queue.RestQueue;
@@ -45,17 +44,6 @@ class JmsPoliciesIT {
   }
 
   @Test
-  void newValuesWaitUntilNoEarlierBuildRuns() {
-    RestTopic topic = RestTopic.in(domain, Map.of());
-    EarlierBuild.during(
-        () -> {
-          RestQueue.named(domain, "orders").put(Map.of("retryBaseMillis", 0)).expect(503);
-          RestGroup.named(topic, "billing").put(Map.of("retryBaseMillis", 0)).expect(503);
-          topic.put(Map.of("whenFull", "DROP_FINISHED")).expect(503);
-        });
-  }
-
-  @Test
   void temporaryGroupIsDeletedWhenItsTimeIsOver() {
     RestTopic topic = RestTopic.in(domain, Map.of());
     RestGroup abandoned = RestGroup.of(topic, Map.of());
@@ -69,21 +57,6 @@ class JmsPoliciesIT {
 
     Application.patiently().until(() -> abandoned.get().status() == 404);
     extended.get().expect(200);
-  }
-
-  @Test
-  void selectorsAndLargeMessagesWaitUntilNoEarlierBuildRuns() {
-    RestQueue queue = RestQueue.in(domain, Map.of());
-    RestTopic topic = RestTopic.in(domain, Map.of());
-    EarlierBuild.during(
-        () -> {
-          queue.receive(Map.of("selector", "TRUE")).expect(503);
-          RestGroup.named(topic, "billing")
-              .put(Map.of("filter", Map.of("selector", "TRUE")))
-              .expect(503);
-          queue.put(Map.of("payloadLimitBytes", 2 << 20)).expect(503);
-          topic.put(Map.of("payloadLimitBytes", 2 << 20)).expect(503);
-        });
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.restante.client.RestanteClient;
 import io.restante.client.error.RequestRejectedException;
 import io.restante.client.request.MailStreamEnd;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
@@ -225,17 +224,6 @@ class MailStreamIT {
               () -> mailboxes.stream(address, true, first -> mailbox.delete(true).status() == 204))
           .isInstanceOf(RequestRejectedException.class);
     }
-  }
-
-  @Test
-  @Tag("slow")
-  void contentIsRefusedWhileAnEarlierBuildRuns() {
-    EarlierBuild.during(
-        () -> {
-          Refusals.require(
-              receiver.client().get(mailbox.path() + "/events?content=true"), 503, "UNAVAILABLE");
-          open("replace=true");
-        });
   }
 
   private void requestContent(RawHttp connection) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.ResourceRows;
 import io.restante.test.encryption.StoredBodies;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
@@ -105,17 +104,6 @@ record SharesIT(TestDomain domain, TestPrincipal sender) {
 
     mailbox.submit("c").expect(201);
     mailbox.requireConsistent();
-  }
-
-  @Test
-  void shareIsRefusedWhileANodeWouldIgnoreIt() {
-    RestMailbox mailbox = domain.mailbox();
-
-    EarlierBuild.during(
-        () -> {
-          assertThat(mailbox.put(Map.of(COUNT, 1)).code()).isEqualTo("UNAVAILABLE");
-          mailbox.put(Map.of(COUNT, 0, "maxPendingCount", 5)).expect(200);
-        });
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
@@ -73,12 +72,6 @@ class MetricsRouteIT {
     Refusals.require(put(domain.grant("metrics:read", "*")), 400, "VALIDATION_FAILED");
     Refusals.require(
         put(new TestDomain.Grant("*", "metrics:read", "queues/*")), 400, "VALIDATION_FAILED");
-  }
-
-  @Test
-  @Tag("slow")
-  void grantIsRefusedWhileAnEarlierBuildRuns() throws Exception {
-    EarlierBuild.during(() -> Refusals.require(put(GRANT), 503, "UNAVAILABLE"));
   }
 
   @ParameterizedTest

@@ -4,7 +4,6 @@ import static io.restante.test.jms.Application.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.contract.OwnResources;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.queue.RestQueue;
 import java.util.Map;
@@ -49,12 +48,7 @@ record RetryQueueIT(TestDomain domain, RestQueue orders, RestQueue retry) {
   }
 
   @Test
-  void settingWaitsUntilNoEarlierBuildRuns() {
+  void settingHasAMaximum() {
     assertThat(orders.put(Map.of("maxMoves", 1_001)).expect(400).text()).contains("0 to 1000");
-    EarlierBuild.during(
-        () -> {
-          orders.put(Map.of("maxMoves", 2)).expect(503);
-          orders.put(Map.of("maxMoves", 0)).expect(200);
-        });
   }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.commit.Steps;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.ctl.Ctl;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
@@ -106,7 +105,6 @@ record ReturnToSourceIT(TestDomain domain, RestQueue source, RestQueue dead) {
     dead.startRedrive(Map.of("max", 1, "toSource", true, "to", source.name())).expect(400);
     dead.startRedrive(Map.of("max", 1, "toSource", true, "filter", Map.of("reason", "X")))
         .expect(400);
-    EarlierBuild.during(() -> dead.startRedrive(ALL).expect(503));
   }
 
   @Test

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.RestResource;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
-import io.restante.test.harness.RestClient;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
 import io.restante.test.topic.RestTopic;
@@ -182,29 +180,5 @@ class ProtectedWritesIT {
     } finally {
       vault.admin.delete(forward);
     }
-  }
-
-  @Test
-  @Tag("slow")
-  void nothingIsStoredThatAnEarlierBuildWouldIgnore() {
-    RestQueue queue = RestQueue.in(vault.domain, Map.of());
-    TestPrincipal principal = vault.domain.principal();
-    String grants = "/principals/" + principal.id() + "/grants";
-    RestClient admin =
-        vault.admin.with(
-            "If-Match", '"' + vault.admin.get(grants).json().path("policyEpoch").asText() + '"');
-
-    EarlierBuild.during(
-        () -> {
-          Refusals.require(queue.put(Vault.PROTECTED), 503, "UNAVAILABLE");
-          Refusals.require(
-              queue.startRedrive(Map.of("max", 1, "includePending", true)), 503, "UNAVAILABLE");
-          for (String capability : List.of("queue:read", "protected:read", "protected:write")) {
-            Refusals.require(
-                admin.put(grants, Map.of("grants", List.of(vault.domain.grant(capability, "*")))),
-                503,
-                "UNAVAILABLE");
-          }
-        });
   }
 }

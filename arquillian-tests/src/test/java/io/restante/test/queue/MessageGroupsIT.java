@@ -4,7 +4,6 @@ import static io.restante.test.jms.Application.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.commit.Steps;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.StoppedClock;
@@ -211,7 +210,7 @@ class MessageGroupsIT {
   }
 
   @Test
-  void settingNeedsStrictOrderAnEmptyQueueAndNoEarlierBuild() {
+  void settingNeedsStrictOrderAndAnEmptyQueue() {
     StoppedClock.release();
     assertThat(queue.get().text("messageGroups")).isEqualTo("true");
     assertThat(queue.put(Map.of("ordering", "COMPETING")).expect(400).text("detail"))
@@ -220,14 +219,6 @@ class MessageGroupsIT {
     assertThat(queue.put(Map.of("messageGroups", false)).expect(409).text("detail"))
         .contains("messageGroups");
     queue.put(GROUPS).expect(200);
-
-    RestQueue other = RestQueue.in(domain, Map.of("ordering", "STRICT_PER_KEY"));
-    EarlierBuild.during(
-        () -> {
-          other.put(Map.of("messageGroups", true)).expect(503);
-          RestQueue.named(domain, "new").put(GROUPS).expect(503);
-          other.put(Map.of("messageGroups", false)).expect(200);
-        });
   }
 
   private static Reply forward(RestQueue from, RestQueue to) {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.commit.Steps;
 import io.restante.test.contract.OwnResources;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
-import io.restante.test.group.RestGroup;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RowsRead;
 import io.restante.test.jms.Application;
@@ -129,33 +127,6 @@ record ReplaceIT(TestDomain domain, RestQueue queue) {
             queue.as(domain.principalWith("queue:enqueue")).enqueue("more", KEY).expect(429).text())
         .contains("other senders");
     assertThat(replaced(queue.enqueue("all", KEY))).hasSize(100);
-  }
-
-  @Test
-  @Tag("slow")
-  void featuresWaitUntilNoEarlierBuildRuns(RestGroup group) {
-    EarlierBuild.during(
-        () -> {
-          queue.enqueue("m", KEY).expect(503);
-          group.put(Map.of("deadLetterQueue", "dead")).expect(503);
-          Map.of(
-                  "defaultTtlSeconds",
-                  1,
-                  "onExpiry",
-                  "PARK",
-                  "deadLetterQueue",
-                  "dead",
-                  "expiryQueue",
-                  "late",
-                  "maxReplaceDelaySeconds",
-                  1,
-                  "lastValue",
-                  true)
-              .forEach((name, value) -> queue.put(Map.of(name, value)).expect(503));
-          queue
-              .put(Map.of("onExpiry", "DELETE", "deadLetterQueue", "", "lastValue", false))
-              .expect(200);
-        });
   }
 
   /** Both queues exist at once, because they share the depth of the tables' trees. */

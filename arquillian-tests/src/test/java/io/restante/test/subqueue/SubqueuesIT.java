@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.contract.ResourceRows;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.queue.RestQueue;
@@ -237,23 +236,6 @@ record SubqueuesIT(TestDomain domain, RestQueue queue) {
     queue.enqueue("new").expect(201);
 
     assertThat(queue.get().json().path("oldestSeconds").asLong()).isGreaterThanOrEqualTo(3_600);
-  }
-
-  @Test
-  @Tag("slow")
-  void fieldsAndLimitsAreRefusedWhileAnEarlierBuildRuns() {
-    EarlierBuild.during(
-        () -> {
-          Refusals.require(queue.enqueue("m", URGENT), 503, "UNAVAILABLE");
-          Refusals.require(queue.put(Map.of("maxInFlightPerKey", 1)), 503, "UNAVAILABLE");
-          Refusals.require(
-              RestQueue.named(domain, "new").put(Map.of("maxLeasesPerSecond", 1)),
-              503,
-              "UNAVAILABLE");
-          assertThat(queue.put(Map.of("maxAttempts", 2)).expect(200).text("maxInFlightPerKey"))
-              .isEqualTo("0");
-          queue.enqueue("m", Map.of("priority", 4)).expect(201);
-        });
   }
 
   private List<String> waitingReceive(Runnable cause) {

@@ -7,7 +7,6 @@ import io.restante.client.RestanteClient;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.test.encryption.StoredBodies;
-import io.restante.test.fixture.EarlierBuild;
 import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
@@ -162,16 +161,5 @@ class DelayedWebhookIT extends WakeUpCase {
     Refusals.requireInvalid(mailbox.submit("m1", BODY, Map.of("wake", "never")), "wake");
 
     assertThat(domain.admin().get(webhook).text("delaySeconds")).isEqualTo("300");
-  }
-
-  @Test
-  void newFormsAreRefusedWhileAnEarlierBuildRuns() {
-    EarlierBuild.during(
-        () -> {
-          Refusals.require(register(webhook, 5), 503, "UNAVAILABLE");
-          Refusals.require(register(domainWebhook, 0), 503, "UNAVAILABLE");
-          Refusals.require(mailbox.submit("m1", BODY, SILENT), 503, "UNAVAILABLE");
-          register(webhook, 0).expect(200);
-        });
   }
 }

@@ -2,7 +2,6 @@ package io.restante.access.service;
 
 import io.restante.access.DeviceSubjects;
 import io.restante.access.jwt.JwtVerifier;
-import io.restante.platform.database.MixedVersions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -10,13 +9,10 @@ import jakarta.inject.Inject;
 @ApplicationScoped
 class DeviceSubjectCheck {
   @Inject private JwtVerifier verifier;
-  @Inject private MixedVersions versions;
 
-  /** An earlier build would let a plain {@code sub} match the subject of a device. */
   void require(String subject) {
     if (DeviceSubjects.isOfDevice(subject) && verifier.hasDeviceClaim()) {
       DeviceSubjects.requireWellFormed(subject);
-      versions.require(PrincipalService.DEVICES_MIGRATION, "Subjects with a device");
     }
   }
 }

@@ -12,7 +12,6 @@ import io.restante.identifier.Identifiers;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
 import io.restante.platform.database.BoundedSweep;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.precondition.Precondition;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -22,17 +21,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Lets administrators manage principals. Each change and its audit record share a transaction. */
 @Stateless
 public class PrincipalService {
   static final int MAX_GRANTS = 1_000;
-  private static final int CAPABILITIES_MIGRATION = 19;
-  static final int DEVICES_MIGRATION = 38;
-  private static final int METRICS_MIGRATION = 40;
-  private static final Set<Capability> OF_DEVICES =
-      Set.of(Capability.DEVICE_ENROL, Capability.DEVICE_BIND, Capability.DEVICE_ERASE);
   private static final int MAX_LABEL = 128;
 
   @Inject private PrincipalStore store;
@@ -40,7 +33,6 @@ public class PrincipalService {
   @Inject private DeviceStore devices;
   @Inject private LastAdministratorGuard lastAdministrator;
   @Inject private AccessControl access;
-  @Inject private MixedVersions versions;
   @Inject private DeviceSubjectCheck deviceSubjects;
   @Inject private AuditTrail audit;
   @Inject private ChangeLog changes;
@@ -205,14 +197,6 @@ public class PrincipalService {
             .distinct()
             .map(Capability::text)
             .toList();
-    if (!ofProtected.isEmpty()
-        || grants.stream().anyMatch(grant -> grant.capability() == Capability.QUEUE_READ)) {
-      versions.require(
-          CAPABILITIES_MIGRATION, "Grants of queue:read, protected:read and protected:write");
-    }
-    if (grants.stream().map(Grant::capability).anyMatch(OF_DEVICES::contains)) {
-      versions.require(DEVICES_MIGRATION, "Grants of device:enrol, device:bind and device:erase");
-    }
     grants.stream()
         .filter(grant -> grant.capability() == Capability.METRICS_READ)
         .forEach(this::checkMetricsGrant);
@@ -237,7 +221,6 @@ public class PrincipalService {
           "grants",
           "must give metrics:read on the domain * (restantectl: --all-domains) and the resource *, because the metrics cover all domains");
     }
-    versions.require(METRICS_MIGRATION, "Grants of metrics:read");
   }
 
   /**

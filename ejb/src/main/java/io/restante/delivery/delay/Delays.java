@@ -4,7 +4,6 @@ import io.restante.access.Caller;
 import io.restante.engine.body.AmqpBodies;
 import io.restante.engine.body.AmqpMessage;
 import io.restante.engine.body.MessageBody;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.identifier.JmsNames;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
@@ -35,7 +34,6 @@ public class Delays {
 
   @Inject private TopicCommands topics;
   @Inject private QueueAdministration queues;
-  @Inject private MixedVersionGuard wide;
 
   /**
    * Returns the message that the caller must send. Creates its queue if that is missing, and takes
@@ -49,7 +47,6 @@ public class Delays {
   public OutgoingMessage messageFor(
       Caller caller, OutgoingEvent event, Instant due, Instant expiresAt) {
     topics.requireAcceptable(caller, event);
-    wide.requireAllOfJms("Delivery delays in topics");
     QueueAddress queue = DelayedEvent.queueOf(event.topic().domain());
     queues.ensureOwn(caller, queue, POLICY);
     MessageBody body =

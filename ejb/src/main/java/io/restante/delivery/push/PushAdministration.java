@@ -12,7 +12,6 @@ import io.restante.engine.resource.UpsertResult;
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.keys.KeyRing;
 import io.restante.platform.list.ListChunks;
 import io.restante.platform.precondition.Precondition;
@@ -44,7 +43,6 @@ public class PushAdministration {
   @Inject private QueueDeadLetterGuard deadLetterGuard;
   @Inject private DomainService domains;
   @Inject private AuditTrail audit;
-  @Inject private MixedVersions versions;
   @Inject private KeyRing keys;
   @Inject private Clock clock;
 
@@ -82,9 +80,6 @@ public class PushAdministration {
   public UpsertResult<PushState> put(
       Caller caller, Address address, PushRequest wanted, Precondition precondition) {
     requireSetter(caller, address);
-    if (wanted.headers() != null && !wanted.headers().isEmpty()) {
-      versions.require(WebhookIds.MIGRATION, "Headers of a push");
-    }
     ResourceId source = sources.of(address).lock();
     Optional<Push> present = lock(source, precondition);
     Push push = present.orElseGet(() -> new Push(source, clock.instant()));

@@ -110,14 +110,11 @@ public class PushStore {
   }
 
   /**
-   * Returns the time of {@link WebhookIds}, if there is one.
-   *
-   * @param begin whether to store it if there is none. This locks only the row of the installation
+   * Returns the time of {@link WebhookIds}, and stores it if there is none. Locks only the row of
+   * the installation.
    */
-  public Optional<Instant> callIdsSince(boolean begin) {
-    if (begin) {
-      BEGIN_CALL_IDS.execute(entities, clock.instant().truncatedTo(ChronoUnit.MILLIS));
-    }
+  public Optional<Instant> callIdsSince() {
+    BEGIN_CALL_IDS.execute(entities, clock.instant().truncatedTo(ChronoUnit.MILLIS));
     return CALL_IDS.list(entities, ResultRow::instant).stream().findFirst();
   }
 

@@ -1,7 +1,6 @@
 package io.restante.delivery.push;
 
 import io.restante.identifier.Address;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.keys.KeyRing;
 import io.restante.platform.keys.Sha256;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,21 +18,18 @@ import java.util.HexFormat;
  */
 @ApplicationScoped
 class WebhookIds {
-  /** The migration of the first build that knows this time. */
-  static final int MIGRATION = 25;
 
   private static final int ID_BYTES = 16;
 
   @Inject private PushStore store;
-  @Inject private MixedVersions versions;
 
   /** Null while it is not known. It never changes afterwards. */
   private volatile Instant since;
 
-  /** Reads the time, or stores it if no earlier build runs. To be called after each receive. */
+  /** Reads the time, or stores it if there is none. To be called after each receive. */
   void readUnlessKnown() {
     if (since == null) {
-      store.callIdsSince(versions.allHave(MIGRATION)).ifPresent(time -> since = time);
+      store.callIdsSince().ifPresent(time -> since = time);
     }
   }
 

@@ -6,7 +6,6 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.AuthorizationCheck;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
@@ -36,7 +35,6 @@ public class WebhookService {
   @Inject private WebhookStore store;
   @Inject private MailboxWebhooks mailboxes;
   @Inject private DomainService domains;
-  @Inject private MixedVersionGuard versions;
   @Inject private WebhookCalls calls;
   @Inject private AccessControl access;
   @Inject private AuditTrail audit;
@@ -73,9 +71,6 @@ public class WebhookService {
   public UpsertResult<RegisteredWebhook> put(
       Caller caller, MailboxAddress address, WebhookDefinition wanted, Precondition precondition) {
     requireReceiver(caller, address);
-    if (wanted.delaySeconds() > 0) {
-      versions.requireWakeUps("Webhooks with delaySeconds");
-    }
     long mailboxId = mailboxes.set(address, true);
     UpsertResult<RegisteredWebhook> result =
         register(caller, WebhookScope.MAILBOX, mailboxId, wanted, precondition);
@@ -118,7 +113,6 @@ public class WebhookService {
   public UpsertResult<RegisteredWebhook> putForDomain(
       Caller caller, String domain, WebhookDefinition wanted, Precondition precondition) {
     long domainId = requireAdministrator(caller, domain);
-    versions.requireWakeUps("The webhook of a domain");
     UpsertResult<RegisteredWebhook> result =
         register(caller, WebhookScope.DOMAIN, domainId, wanted, precondition);
     audit.record(entry(caller, "webhook.register", domain));

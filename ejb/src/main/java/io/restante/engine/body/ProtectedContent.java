@@ -8,7 +8,6 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Address;
-import io.restante.platform.database.MixedVersions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -18,11 +17,9 @@ import jakarta.inject.Inject;
  */
 @ApplicationScoped
 public class ProtectedContent {
-  private static final int MIGRATION = 19;
   private static final String HAS_PARTS = "The resource has protected fields or headers.";
 
   @Inject private AccessControl access;
-  @Inject private MixedVersions versions;
 
   /** Returns the parts that a caller must not get: all protected ones, or none. */
   public Protection hiddenFrom(Caller caller, Address resource, Protection protection) {
@@ -107,8 +104,7 @@ public class ProtectedContent {
    * Returns the protection of a resource after a request.
    *
    * @param wanted null to keep the present one
-   * @throws RestanteException FORBIDDEN if the caller would uncover parts that it may not read;
-   *     UNAVAILABLE if a node would ignore the protection
+   * @throws RestanteException FORBIDDEN if the caller would uncover parts that it may not read
    */
   public Protection change(Caller caller, Address resource, Protection present, Protection wanted) {
     if (wanted == null) {
@@ -120,9 +116,6 @@ public class ProtectedContent {
           Capability.PROTECTED_READ,
           resource,
           "The request removes a protected field or header.");
-    }
-    if (!present.includes(wanted)) {
-      versions.require(MIGRATION, "Protected fields and headers");
     }
     return wanted;
   }

@@ -4,7 +4,6 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
@@ -32,7 +31,6 @@ public class DeadLetterRouting {
   @Inject private DeadLetterTargets targets;
   @Inject private QueueOutlets.Reader outlets;
   @Inject private AccessControl access;
-  @Inject private MixedVersionGuard wide;
 
   /**
    * A queue or a group that has dead letters.
@@ -153,7 +151,6 @@ public class DeadLetterRouting {
           setting, "must be another queue, and not this queue itself");
     }
     Identifiers.requireNewName(setting, target.queue());
-    wide.requireExpiryAndReplacement("deadLetterQueue and expiryQueue");
     String why = setting + " moves messages in your name.";
     needs(source, target)
         .forEach(need -> access.requireAlso(caller, need.capability(), need.on(), why));

@@ -53,7 +53,7 @@ public record PublisherIdentity(String clientId, String connectionId) {
         .orElseThrow();
   }
 
-  /** Returns true if a selector reads the marks. Earlier builds would take them for NULL. */
+  /** Returns true if a selector reads the marks. */
   public static boolean isNamedIn(String selector) {
     return selector != null && ANNOTATIONS.keySet().stream().anyMatch(selector::contains);
   }

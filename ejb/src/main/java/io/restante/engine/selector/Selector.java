@@ -14,9 +14,6 @@ public final class Selector {
   /** The most characters of a selector. */
   public static final int MAX_LENGTH = 16_384;
 
-  /** Builds before migration 034 read no longer one. */
-  public static final int FORMER_MAX_LENGTH = 1_024;
-
   /** A receive searches for this long, even if its wait is shorter. So it misses no message. */
   public static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
 

@@ -9,7 +9,6 @@ import io.restante.access.service.PrincipalService;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.device.DeviceService;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.precondition.Precondition;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
@@ -17,13 +16,11 @@ import jakarta.inject.Inject;
 /** Begins erasures. A request locks and disables the principal, and a task does the rest. */
 @Stateless
 public class ErasureService {
-  private static final int MIGRATION = 39;
 
   @Inject private ErasureStore store;
   @Inject private PrincipalService principals;
   @Inject private DeviceService devices;
   @Inject private AccessControl access;
-  @Inject private MixedVersions versions;
   @Inject private AuditTrail audit;
 
   /** Begins to erase an enrolled device with its mailbox. */
@@ -31,7 +28,7 @@ public class ErasureService {
     access.require(caller, Capability.DEVICE_ERASE, device);
     devices.require(precondition, device);
     String principalId = store.principalOf(device).orElseThrow(NotFoundException::new);
-    if (begin(principalId)) {
+    if (principals.beginErasure(principalId)) {
       recordErasure(caller, device, principalId);
     }
   }
@@ -42,17 +39,11 @@ public class ErasureService {
    */
   public void erasePrincipal(Caller caller, String principalId) {
     access.requireAdministrator(caller, "principal.erase");
-    if (begin(principalId)) {
+    if (principals.beginErasure(principalId)) {
       audit.record(
           AuditEntry.of(caller.principalId(), "principal.erase").on("principals/" + principalId));
       store.deviceOf(principalId).ifPresent(device -> recordErasure(caller, device, principalId));
     }
-  }
-
-  /** Returns false if the erasure has begun before. */
-  private boolean begin(String principalId) {
-    versions.require(MIGRATION, "Erasure");
-    return principals.beginErasure(principalId);
   }
 
   private void recordErasure(Caller caller, MailboxAddress device, String principalId) {

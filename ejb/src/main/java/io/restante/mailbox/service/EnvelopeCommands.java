@@ -3,7 +3,6 @@ package io.restante.mailbox.service;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.ItemOrder;
 import io.restante.engine.command.ItemsCommand;
@@ -41,7 +40,6 @@ import java.util.function.Predicate;
 public class EnvelopeCommands {
 
   @Inject private AccessControl access;
-  @Inject private MixedVersionGuard wide;
   @Inject private MailboxDirectory directory;
   @Inject private EnvelopeEncryption encryption;
   @Inject private MailboxStore store;
@@ -170,18 +168,9 @@ public class EnvelopeCommands {
     }
     Submission submission = wanted.result();
     RequestDecision<MailboxEntry> target =
-        targets
-            .computeIfAbsent(
-                submission.mailbox(),
-                mailbox -> RequestDecision.from(() -> requireSubmitter(caller, mailbox)))
-            .then(
-                mailbox -> {
-                  wide.require(null, submission.messageId());
-                  if (!submission.wake()) {
-                    wide.requireWakeUps("Envelopes with wake: false");
-                  }
-                  return mailbox;
-                });
+        targets.computeIfAbsent(
+            submission.mailbox(),
+            mailbox -> RequestDecision.from(() -> requireSubmitter(caller, mailbox)));
     if (target.refusal() != null) {
       return SubmitCommand.Item.refused(target.refusal());
     }

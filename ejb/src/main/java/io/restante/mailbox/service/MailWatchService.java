@@ -13,7 +13,6 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.platform.change.ChangeTracker;
-import io.restante.platform.database.MixedVersions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -28,8 +27,6 @@ import java.util.concurrent.CompletionStage;
  */
 @ApplicationScoped
 public class MailWatchService {
-  /** Earlier builds do not write a release from quarantine to the change log. */
-  private static final int CONTENT_MIGRATION = 38;
 
   /** How often an idle stream counts as a seen receiver. Each time costs a row of a bulk write. */
   private static final Duration SEEN_INTERVAL = Duration.ofMinutes(10);
@@ -41,7 +38,6 @@ public class MailWatchService {
   @Inject private LongPollRunner polls;
   @Inject private ReceiverActivity receivers;
   @Inject private ChangeTracker changes;
-  @Inject private MixedVersions versions;
   @Inject private Clock clock;
 
   /**
@@ -64,9 +60,7 @@ public class MailWatchService {
    * caller may receive from the mailbox.
    */
   public Watch<Step> envelopes(Caller caller, MailboxAddress address) {
-    Watch<Step> watch = new EnvelopeWatch(caller, address);
-    versions.require(CONTENT_MIGRATION, "Event streams with content");
-    return watch;
+    return new EnvelopeWatch(caller, address);
   }
 
   /** A caller that watches a mailbox. It has one wait at a time. */

@@ -9,7 +9,6 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.SenderStore;
-import io.restante.platform.database.MixedVersions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Validates and stores the settings of mailboxes in the caller's transaction, and checks no grant.
@@ -29,12 +27,9 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class MailboxSetup {
 
-  private static final int SHARES_MIGRATION = 31;
-
   @Inject private MailboxStore store;
   @Inject private SenderStore senders;
   @Inject private MailboxDirectory directory;
-  @Inject private MixedVersions versions;
   @Inject private MailboxConfig config;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -44,10 +39,6 @@ public class MailboxSetup {
       MailboxSettings current, Function<MailboxSettings, MailboxSettings> request) {
     MailboxSettings wanted = request.apply(config.within(current));
     config.requireAllowed(wanted);
-    if (Stream.of(wanted.maxPendingCountPerSender(), wanted.maxPendingBytesPerSender())
-        .anyMatch(share -> share != null && share > 0)) {
-      versions.require(SHARES_MIGRATION, "The shares of senders");
-    }
     return wanted;
   }
 

@@ -6,7 +6,6 @@ import io.restante.access.Protection;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.deadletter.DeadLetterRouting;
@@ -49,7 +48,6 @@ import java.time.Clock;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The administration of queues. Each change locks the counters of the queue. A deletion and a
@@ -66,7 +64,6 @@ public class QueueAdministration {
   @Inject private IntakeStore intake;
   @Inject private QueueBacklogs backlogs;
   @Inject private SubqueueBulkStore subqueues;
-  @Inject private MixedVersionGuard wide;
   @Inject private DeadLetterRouting routes;
   @Inject private QueueDeadLetterGuard deadLetterGuard;
   @Inject private DomainService domains;
@@ -111,7 +108,6 @@ public class QueueAdministration {
       queue.change(wanted, counters, () -> messages.largest(queue.id()));
       requireDeliverableIntake(counters, queue.policy());
       queue.protect(after);
-      requireKnownLimits(queue.policy());
       // This call also stores the policy, which the review of the turns reads.
       store.notifyConsumers(queue.id());
       followLimits(earlier, queue, counters);
@@ -159,7 +155,6 @@ public class QueueAdministration {
       queue.beginDefaultGroups();
     }
     queue.protect(protection);
-    requireKnownLimits(queue.policy());
     store.add(queue);
     setRoutes(caller, address, queue, wanted);
     directory.forget(address);
@@ -316,30 +311,6 @@ public class QueueAdministration {
           ErrorCode.CONFLICT,
           "A message of %d bytes waits in the intake of the queue. maxStoredBytes and maxInFlightBytes must not be less, and the ordering must stay."
               .formatted(largest));
-    }
-  }
-
-  /** A node of an earlier build would ignore these limits, or could not read them. */
-  private void requireKnownLimits(QueuePolicy policy) {
-    wide.requireRetryDelay(policy.retry().baseMillis());
-    wide.requirePayloadLimit(policy.payloadLimitBytes());
-    if (policy.maxInFlightPerKey() != null || policy.maxLeasesPerSecond() != null) {
-      wide.requireSubqueues("maxInFlightPerKey and maxLeasesPerSecond");
-    }
-    if (policy.messageGroups() != null) {
-      wide.requireMessageGroups();
-    }
-    if (policy.maxMoves() != null) {
-      wide.requireFurtherMoves("maxMoves");
-    }
-    if (Stream.of(
-            policy.defaultTtlSeconds(),
-            policy.onExpiry(),
-            policy.maxReplaceDelaySeconds(),
-            policy.lastValue())
-        .anyMatch(Objects::nonNull)) {
-      wide.requireExpiryAndReplacement(
-          "defaultTtlSeconds, onExpiry, maxReplaceDelaySeconds and lastValue");
     }
   }
 

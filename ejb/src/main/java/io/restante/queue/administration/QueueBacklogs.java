@@ -1,6 +1,5 @@
 package io.restante.queue.administration;
 
-import io.restante.platform.database.MixedVersions;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueueState;
@@ -30,23 +29,16 @@ import java.util.Objects;
 public class QueueBacklogs {
   private static final int MAX_QUEUES_PER_RUN = 100;
 
-  /** The last migration of the first release that keeps the numbers. */
-  private static final int MIGRATION = 24;
-
   @Inject private BacklogStore backlogs;
   @Inject private QueueStore queues;
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
-  @Inject private MixedVersions versions;
   @Inject private Clock clock;
 
-  /**
-   * Returns queues to count. A build without {@link #MIGRATION} would make the numbers unknown
-   * again.
-   */
+  /** Returns queues to count. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public List<Long> uncounted() {
-    return versions.allHave(MIGRATION) ? backlogs.uncounted(MAX_QUEUES_PER_RUN) : List.of();
+    return backlogs.uncounted(MAX_QUEUES_PER_RUN);
   }
 
   /** Locks a queue, and counts it unless another node has. After a crash, the next run does it. */

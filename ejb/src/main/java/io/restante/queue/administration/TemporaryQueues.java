@@ -4,7 +4,6 @@ import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.TemporaryNames;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
 import io.restante.platform.precondition.Precondition;
 import io.restante.platform.time.ExpiryClock;
@@ -35,13 +34,11 @@ public class TemporaryQueues {
   @Inject private QueueAdministration administration;
   @Inject private QueueStore store;
   @Inject private QueueDirectory directory;
-  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private ExpiryClock expiryClock;
 
   /** Creates a queue in the domain {@code main}. The caller needs the grant to create it. */
   public QueueEntry create(Caller caller) {
-    wide.requireAmqp("Temporary queues");
     QueueAddress address = QueueAddress.of(TemporaryNames.create(caller));
     administration.put(
         caller,

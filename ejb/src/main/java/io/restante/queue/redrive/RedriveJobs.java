@@ -6,13 +6,11 @@ import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
 import io.restante.installation.upgrade.UpgradeService;
 import io.restante.platform.database.AfterCommitAction;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.precondition.Precondition;
 import io.restante.platform.precondition.SettingsTag;
 import io.restante.queue.OnExpiry;
@@ -36,7 +34,6 @@ import java.util.List;
  */
 @Stateless
 public class RedriveJobs {
-  private static final int MOVES_MIGRATION = 19;
   private static final int MAX_LISTED_JOBS = 100;
 
   @Inject private QueueStore queues;
@@ -44,10 +41,8 @@ public class RedriveJobs {
   @Inject private RedriveStore store;
   @Inject private RedriveRunner runner;
   @Inject private AccessControl access;
-  @Inject private MixedVersions versions;
   @Inject private MessageChangeCommands commands;
   @Inject private RedriveToSourceFactory returns;
-  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -95,13 +90,6 @@ public class RedriveJobs {
     // The job has the id of this queue, so it cannot reach a successor.
     seen.precondition().require("queue", () -> queues.read(entry).map(SettingsTag::of));
     queues.requireConsistent(entry);
-    wide.require(null, options.filter().orderingKey());
-    if (options.to() != null || options.includePending()) {
-      versions.require(MOVES_MIGRATION, "Redrive jobs with to or includePending");
-    }
-    if (options.toSource()) {
-      wide.requireFurtherMoves("Redrive jobs with toSource");
-    }
     long lastParked = store.lastParked(entry.id());
     if ("".equals(options.filter().reason())) {
       upgrade.requireComplete(caller, "A redrive of the dead letters without a reason");

@@ -2,7 +2,6 @@ package io.restante.queue.selection;
 
 import io.restante.access.Caller;
 import io.restante.engine.body.MessageHead;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.command.ConsumerIdleState;
 import io.restante.engine.notification.ArrivalNotifier;
@@ -48,18 +47,12 @@ public class SelectorReceiveService {
   @Inject private SelectorSearchThrottle longSearches;
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
-  @Inject private MixedVersionGuard wide;
   @Inject private ArrivalNotifier arrivals;
   @Inject private LongPollRunner polls;
 
   /** One consumer's request, and what the consumer knows. */
   public record SelectorRequest(
       Caller caller, QueueAddress queue, ReceiveRequest request, SelectorSearchState selection) {}
-
-  /** Requires that all nodes can release a message that was leased out of its order. */
-  public void requireUsable() {
-    wide.requireSelectors("Selectors");
-  }
 
   /**
    * Leases messages for a request with a selector and a cursor, as {@link QueueService#receive}
@@ -144,10 +137,7 @@ public class SelectorReceiveService {
   }
 
   private ReceiveCommand command(SelectorRequest asked, boolean waits) {
-    ReceiveCommand command =
-        commands.receive(asked.caller(), asked.queue(), asked.request(), waits);
-    requireUsable();
-    return command;
+    return commands.receive(asked.caller(), asked.queue(), asked.request(), waits);
   }
 
   private static ReceiveCommand among(ReceiveCommand command, SelectorSearchState selection) {

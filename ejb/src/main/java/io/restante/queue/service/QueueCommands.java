@@ -9,7 +9,6 @@ import io.restante.engine.body.ContentRedactor;
 import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.body.InternalAnnotations;
 import io.restante.engine.body.MessageBody;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.Command;
@@ -67,7 +66,6 @@ public class QueueCommands {
 
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
-  @Inject private MixedVersionGuard wide;
   @Inject private QueueDirectory directory;
   @Inject private MessageEncryption encryption;
   @Inject private DeliveryTokens tokens;
@@ -373,13 +371,6 @@ public class QueueCommands {
     RequestDecision<byte[]> stored =
         target.then(
             queue -> {
-              wide.requireContent(content, message.messageId(), message.orderingKey());
-              if (!message.subqueue().isPlain()) {
-                wide.requireSubqueues("Priorities and fairness keys");
-              }
-              if (message.replaceKey() != null) {
-                wide.requireExpiryAndReplacement("Replace keys");
-              }
               protectedContent.requireSender(caller, queue.address(), queue.protection(), content);
               return content.bytes();
             });

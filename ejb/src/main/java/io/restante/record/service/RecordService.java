@@ -5,7 +5,6 @@ import io.restante.access.Capability;
 import io.restante.access.Protection;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.body.ContentRedactor;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.CommandBus;
 import io.restante.engine.command.ItemsCommand;
@@ -40,7 +39,6 @@ import java.util.function.Predicate;
 public class RecordService {
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
-  @Inject private MixedVersionGuard wide;
   @Inject private CollectionDirectory directory;
   @Inject private RecordEncryption encryption;
   @Inject private RecordReader reader;
@@ -87,9 +85,6 @@ public class RecordService {
       RecordChange change,
       Optional<ReplayOptions<List<RequestDecision<UpsertResult<Long>>>>> replay) {
     RecordKey id = require(caller, change.capability(), change.record());
-    if (change.value() != null) {
-      wide.require(change.value(), id.key());
-    }
     return new RecordCommand(
         id,
         change.value() == null ? null : encryption.encrypt(id, change.value()),
@@ -100,7 +95,6 @@ public class RecordService {
 
   public InboxEntry inboxEntry(Caller caller, RecordAddress record, byte[] inputHash) {
     RecordKey id = require(caller, Capability.RECORD_WRITE, record);
-    wide.require(null, id.key());
     return new InboxEntry(id, inputHash, encryption);
   }
 

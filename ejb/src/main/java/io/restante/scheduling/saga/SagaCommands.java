@@ -6,7 +6,6 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.due.SendItem;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayableRequest;
@@ -52,7 +51,6 @@ public class SagaCommands implements DueWork {
   private static final int MAX_DATA_BYTES = 256 << 10;
 
   @Inject private AccessControl access;
-  @Inject private MixedVersionGuard wide;
   @Inject private DomainService domains;
   @Inject private SagaStore store;
   @Inject private SagaEncryption encryption;
@@ -105,7 +103,6 @@ public class SagaCommands implements DueWork {
     if (data.length > MAX_DATA_BYTES) {
       throw new ValidationFailedException("data", "must have at most 256 KiB");
     }
-    wide.require(change.data());
     SagaChange.Deadline deadline = change.deadline();
     SendItem item = deadline == null ? null : deadline.send();
     return new SagaContent(

@@ -6,7 +6,6 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
 import io.restante.due.SendItem;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.UpsertResult;
@@ -25,7 +24,6 @@ import io.restante.scheduling.due.SendItemFormat;
 import io.restante.scheduling.due.TargetCheck;
 import io.restante.scheduling.schedule.HistoryEntry.Outcome;
 import io.restante.scheduling.schedule.HistoryEntry.Source;
-import io.restante.scheduling.schedule.plan.Timetable;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -52,7 +50,6 @@ public class ScheduleAdministration {
   @Inject private TargetCheck targets;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
-  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -113,9 +110,6 @@ public class ScheduleAdministration {
       Identifiers.requireNewName("schedule", schedule.address().schedule());
     }
     SchedulePlan plan = PlanChange.apply(change.plan(), schedule.plan(), now);
-    if (Timetable.hasNewForms(plan)) {
-      wide.requireFor("Tabs, ?, @ and L- in cron, and time zones such as GMT");
-    }
     SchedulePolicy policy =
         change.policy() == null ? schedule.policy() : change.policy().orElse(schedule.policy());
     RequestDecision<SendItem> stored =

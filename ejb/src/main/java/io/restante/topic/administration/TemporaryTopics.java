@@ -4,7 +4,6 @@ import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.TemporaryNames;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
 import io.restante.platform.precondition.Precondition;
 import io.restante.platform.time.ExpiryClock;
@@ -42,13 +41,11 @@ public class TemporaryTopics {
   @Inject private GroupStore groups;
   @Inject private TopicDirectory directory;
   @Inject private GroupDirectory groupDirectory;
-  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private ExpiryClock expiryClock;
 
   /** Creates a topic in the domain {@code main}. The caller needs the grant to create it. */
   public TopicAddress create(Caller caller) {
-    wide.requireSelectors("Temporary topics");
     TopicAddress address = TopicAddress.of(TemporaryNames.create(caller));
     administration.put(caller, address, TemporaryTopics::settings, null, Precondition.NONE);
     TemporaryResource.TOPIC.extend(

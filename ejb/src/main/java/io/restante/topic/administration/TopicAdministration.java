@@ -6,7 +6,6 @@ import io.restante.access.Protection;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.prepared.SendReservations;
 import io.restante.engine.resource.ContentDeletion;
@@ -27,7 +26,6 @@ import io.restante.platform.precondition.SettingsTag;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
-import io.restante.topic.WhenFull;
 import io.restante.topic.group.GroupDirectory;
 import io.restante.topic.group.store.GroupStore;
 import io.restante.topic.service.Purged;
@@ -69,7 +67,6 @@ public class TopicAdministration {
   @Inject private DomainService domains;
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
-  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private RetrySignals retries;
   @Inject private Clock clock;
@@ -124,7 +121,7 @@ public class TopicAdministration {
       UnaryOperator<TopicSettings> settings,
       Protection protection) {
     Identifiers.requireNewName("topic", address.topic());
-    TopicSettings wanted = readable(settings.apply(TopicSettings.DEFAULT));
+    TopicSettings wanted = settings.apply(TopicSettings.DEFAULT);
     Instant now = clock.instant();
     Topic topic = new Topic(domains.requireId(address.domain()), address.topic(), wanted, now);
     topic.protect(protection);
@@ -136,19 +133,10 @@ public class TopicAdministration {
     return state(address, topic);
   }
 
-  /** Returns settings that all nodes can read. */
-  private TopicSettings readable(TopicSettings settings) {
-    wide.requirePayloadLimit(settings.payloadLimitBytes());
-    if (settings.whenFull() == WhenFull.DROP_FINISHED) {
-      wide.requireJms("Topics with DROP_FINISHED");
-    }
-    return settings;
-  }
-
   private void apply(Topic topic, UnaryOperator<TopicSettings> settings) {
     TopicCounters counters = counters(topic);
     counters.requireConsistent();
-    TopicSettings wanted = readable(settings.apply(topic.settings()));
+    TopicSettings wanted = settings.apply(topic.settings());
     topic.settings().filterHeaders().stream()
         .filter(header -> !wanted.filterHeaders().contains(header))
         .forEach(header -> requireUnused(topic, header));

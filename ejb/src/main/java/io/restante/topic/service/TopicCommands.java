@@ -6,7 +6,6 @@ import io.restante.access.Protection;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.service.AccessControl;
 import io.restante.engine.body.MessageBody;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.ItemOrder;
@@ -14,7 +13,6 @@ import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.NotFoundException;
-import io.restante.topic.EventDetails;
 import io.restante.topic.EventPage;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
@@ -44,7 +42,6 @@ public class TopicCommands {
 
   @Inject private AccessControl access;
   @Inject private ProtectedContent protectedContent;
-  @Inject private MixedVersionGuard wide;
   @Inject private TopicDirectory directory;
   @Inject private EventEncryption encryption;
   @Inject private TopicStore store;
@@ -169,7 +166,6 @@ public class TopicCommands {
   }
 
   private EventDraft draft(Caller caller, OutgoingEvent event, TopicEntry topic) {
-    requireReadable(event);
     MessageBody content = EventContent.message(event);
     protectedContent.requireSender(caller, topic.address(), topic.protection(), content);
     EventEncryption.Encrypted encrypted = encryption.encrypt(topic.id(), event);
@@ -184,21 +180,6 @@ public class TopicCommands {
         encrypted.digest(),
         encrypted.body(),
         event.expected());
-  }
-
-  /** Requires that all nodes can read an event. */
-  private void requireReadable(OutgoingEvent event) {
-    EventDetails details = event.details();
-    wide.requireContent(
-        EventContent.message(event),
-        event.eventId(),
-        event.type(),
-        event.key(),
-        details.correlationId(),
-        details.causationId());
-    if (EventContent.needsLongLength(event)) {
-      wide.requireFor("CloudEvents with more than 30 KiB of formatted JSON in data_base64");
-    }
   }
 
   private TopicEntry requireProducer(Caller caller, TopicAddress topic) {

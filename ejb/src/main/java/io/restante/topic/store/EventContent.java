@@ -40,11 +40,6 @@ public record EventContent(EventDetails details, MessageBody message, String ori
     return new MessageBody(event.payload(), event.headers(), event.contentType(), event.amqp());
   }
 
-  /** Returns true if builds before migration 018 cannot read the content of an event. */
-  public static boolean needsLongLength(OutgoingEvent event) {
-    return event.originalForm() != null && of(event).lines().length > Short.MAX_VALUE;
-  }
-
   static MessageHead headOf(byte[] bytes) {
     ByteBuffer content = ByteBuffer.wrap(bytes);
     int length = lengthOfLines(content);

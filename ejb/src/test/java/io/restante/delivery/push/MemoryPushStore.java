@@ -36,8 +36,8 @@ final class MemoryPushStore extends PushStore {
   }
 
   @Override
-  public Optional<Instant> callIdsSince(boolean begin) {
-    if (begin && callIdsSince == null) {
+  public Optional<Instant> callIdsSince() {
+    if (callIdsSince == null) {
       callIdsSince = clock.instant();
     }
     return Optional.ofNullable(callIdsSince);

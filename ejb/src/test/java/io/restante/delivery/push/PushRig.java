@@ -7,7 +7,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.restante.identifier.Address;
 import io.restante.platform.backoff.Failing;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.keys.KeyRing;
 import io.restante.platform.metrics.MeterFactory;
 import io.restante.queue.Policies;
@@ -54,7 +53,6 @@ final class PushRig {
           new ManualClock(), new ManualExecutor(), new ManualExecutor(), new BlockingTasks());
   final MemoryPushStore store = inject(new MemoryPushStore(machine.clock()), machine.clock());
   final FakeEndpoint endpoint = new FakeEndpoint(machine.threads());
-  final MixedVersions versions = new MixedVersions();
 
   private final Map<Address, MemoryQueue> queues = new LinkedHashMap<>();
   private final List<Node> nodes = new ArrayList<>();
@@ -104,7 +102,7 @@ final class PushRig {
 
   Node startNode(int slots, PushClient client) {
     MeterRegistry meters = new SimpleMeterRegistry();
-    WebhookIds ids = inject(new WebhookIds(), store, versions);
+    WebhookIds ids = inject(new WebhookIds(), store);
     PushSupervisor supervisor =
         inject(new PushSupervisor(), store, sources, ids, new MeterFactory(meters));
     Node node = new Node(supervisor, new CallSlots(slots), slots, meters);

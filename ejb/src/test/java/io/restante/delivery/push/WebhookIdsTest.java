@@ -3,8 +3,6 @@ package io.restante.delivery.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.delivery.push.FakeEndpoint.Call;
-import io.restante.platform.database.MixedVersions;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The header {@code webhook-id}. */
@@ -24,12 +22,11 @@ class WebhookIdsTest extends PushWorkerCase {
   }
 
   @Test
-  void messageThatWasStoredBesideAnEarlierBuildKeepsItsId() {
-    rig.versions.update(List.of(new MixedVersions.NodeBuild("old", "0.1", 24)));
+  void messageThatWasStoredBeforeTheUpgradeKeepsItsId() {
+    queue.send(1);
+    rig.pass(1);
     endpoint.answering(503);
-    push(1, 1);
-
-    rig.versions.update(List.of());
+    push(0, 1);
     endpoint.answering(204);
     rig.pass(1);
     queue.sendAgain("m0");

@@ -192,9 +192,8 @@ public class FeedFactory {
 
   /** A group has no place for an event that one of its consumers does not want. */
   private void requireSelectable(FeedRequest request) {
-    if (!(request.source() instanceof GroupAddress group)) {
-      selected.requireUsable();
-    } else if (!request.selectorText().equals(groups.settings(group).filter().selector())) {
+    if (request.source() instanceof GroupAddress group
+        && !request.selectorText().equals(groups.settings(group).filter().selector())) {
       throw ErrorConditions.unsupported(
           "All consumers of a group get the same events. Set filter.selector of the group, or use a subscription.");
     }

@@ -48,7 +48,7 @@ public class DispatchResource {
       summary = "Pause the whole installation",
       description =
           "Within two seconds, all nodes refuse receives, and start no background work that sends"
-              + " or deletes. `UNAVAILABLE` while a node runs an earlier build.")
+              + " or deletes.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The state is `PAUSED`, or still `RESTORED`")
   public Response pause(@Context HttpServletRequest http) {

@@ -24,11 +24,8 @@ import java.util.stream.Stream;
 public final class Timetable {
   private static final Pattern EXPRESSION = Pattern.compile("[\\t\\r\\n -~]{1,256}");
 
-  /** The forms of cron that builds before migration 018 refuse. JUL-AUG is none of them. */
-  private static final Pattern NEW_CRON = Pattern.compile("(?i)[\\t\\r\\n?@]| L-");
-
   /** The names in capitals that are no abbreviations: each is a place, or has no summer time. */
-  private static final Set<String> NEW_ZONES =
+  private static final Set<String> CAPITAL_ZONES =
       Set.of("GMT", "GMT0", "UCT", "GB", "NZ", "NZ-CHAT", "PRC", "ROK", "W-SU");
 
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59Z");
@@ -88,11 +85,6 @@ public final class Timetable {
     return ZoneRulesProvider.getVersions("UTC").lastKey();
   }
 
-  /** Returns true if builds before migration 018 cannot read a valid plan. */
-  public static boolean hasNewForms(SchedulePlan plan) {
-    return NEW_ZONES.contains(plan.timeZone()) || NEW_CRON.matcher(plan.expression()).find();
-  }
-
   /** Returns the first occurrence that is later than this time. */
   public Optional<Instant> after(Instant time) {
     return ifInBounds(series.ceiling(Math.max(from, time.getEpochSecond() + 1)));
@@ -147,7 +139,7 @@ public final class Timetable {
   private static boolean isZoneName(String id) {
     boolean isAbbreviation = id.equals(id.toUpperCase(Locale.ROOT));
     return id.equals("UTC")
-        || NEW_ZONES.contains(id)
+        || CAPITAL_ZONES.contains(id)
         || !(isAbbreviation || id.startsWith("SystemV/"));
   }
 

@@ -7,7 +7,6 @@ import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.TemporaryNames;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.ResourceKind;
@@ -75,7 +74,6 @@ public class GroupAdministration {
   @Inject private EventStore events;
   @Inject private GroupDirectory directory;
   @Inject private AccessControl access;
-  @Inject private MixedVersionGuard wide;
   @Inject private DeadLetterRouting routes;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
@@ -139,7 +137,7 @@ public class GroupAdministration {
     return UpsertResult.created(state(address));
   }
 
-  /** Returns changed settings, if all nodes can read them and the caller may set them. */
+  /** Returns changed settings, if the caller may set them. */
   private GroupSettings usable(
       Caller caller,
       GroupAddress address,
@@ -150,8 +148,6 @@ public class GroupAdministration {
       UnsupportedWildcards.requireNone(settings.filter());
       selectors.requireUsable(caller, address.topic(), settings.filter());
     }
-    wide.require(null, settings.filter().stems().toArray(String[]::new));
-    wide.requireRetryDelay(settings.retry().baseMillis());
     return "".equals(settings.deadLetterQueue()) ? settings.withDeadLetterQueue(null) : settings;
   }
 

@@ -2,9 +2,7 @@ package io.restante.topic.group.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Protection;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.body.ProtectedContent;
-import io.restante.engine.selector.PublisherIdentity;
 import io.restante.engine.selector.Selector;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
@@ -20,9 +18,8 @@ import jakarta.inject.Inject;
 class GroupSelectors {
   @Inject private TopicStore topics;
   @Inject private ProtectedContent protectedContent;
-  @Inject private MixedVersionGuard wide;
 
-  /** Requires that a selector is valid, that all nodes know it, and that the caller may set it. */
+  /** Requires that a selector is valid, and that the caller may set it. */
   void requireUsable(Caller caller, TopicAddress topic, EventFilter filter) {
     if (filter.selector() == null) {
       return;
@@ -31,11 +28,6 @@ class GroupSelectors {
       var unused = Selector.parseForNewFilter(filter.selector());
     } catch (ValidationFailedException malformed) {
       throw malformed.in("filter");
-    }
-    wide.requireSelectors("Selectors");
-    if (PublisherIdentity.isNamedIn(filter.selector())
-        || filter.selector().strip().length() > Selector.FORMER_MAX_LENGTH) {
-      wide.requireAllOfJms("Subscriptions with noLocal, and selectors above 1,024 characters");
     }
     requireVisible(caller, topic, filter);
   }

@@ -3,7 +3,6 @@ package io.restante.topic.group.administration;
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
-import io.restante.engine.body.MixedVersionGuard;
 import io.restante.engine.resource.TemporaryResource;
 import io.restante.error.NotFoundException;
 import io.restante.platform.database.ResultRow;
@@ -48,7 +47,6 @@ public class TemporaryGroups {
   @Inject private GroupStore store;
   @Inject private TopicStore topics;
   @Inject private GroupAdministration administration;
-  @Inject private MixedVersionGuard wide;
   @Inject private AuditTrail audit;
   @Inject private ExpiryClock expiryClock;
 
@@ -57,7 +55,6 @@ public class TemporaryGroups {
    * selector of the settings. The caller needs the grants.
    */
   public void join(Caller caller, GroupAddress address, GroupSettings settings, UUID consumer) {
-    wide.requireSelectors("Subscriptions that are not durable");
     var unused =
         topics
             .find(address.topic())
