@@ -102,16 +102,6 @@ class DeviceRequestsIT extends ProxiedCase {
         .isEqualTo("phone");
   }
 
-  @Test
-  void aServerThatIgnoresTheParametersGivesNoWrongResult() {
-    proxy.next(
-        Fault.answer(200, "{\"principals\":[{\"name\":\"bob\",\"subject\":\"b\"}]}"),
-        Fault.answer(204, ""));
-
-    assertThat(principals.findBySubject("a")).isEmpty();
-    assertThatThrownBy(() -> principals.erase("17")).hasMessageContaining("NOT_ERASED");
-  }
-
   private MailboxAddress address(String name) {
     return new MailboxAddress(queue.domain(), name);
   }

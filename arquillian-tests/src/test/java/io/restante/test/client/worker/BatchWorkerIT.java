@@ -14,7 +14,6 @@ import io.restante.client.worker.Worker;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.test.harness.TestServer;
-import io.restante.test.proxy.Fault;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
 import java.time.Duration;
@@ -75,27 +74,6 @@ class BatchWorkerIT extends WorkerCase {
     assertThat(ids(2))
         .map(id -> queue.inspect(id).text("reason"))
         .containsExactly("FIRST", "OTHERS");
-  }
-
-  @Test
-  void aNackIsRepeatedWithoutItsDetailIfAnOlderNodeRefusesIt() throws IOException {
-    String refusal =
-        """
-        {"code":"VALIDATION_FAILED","detail":"items[0].detail is not a known field.",
-         "retryable":false,"status":400}""";
-    queue.enqueueAll(ids(1));
-
-    clientWith("/nack", once(Fault.answer(400, refusal)))
-        .worker(orders)
-        .handler(
-            message -> {
-              throw new IOException("No stock");
-            })
-        .start();
-
-    awaitState(queue, "m0", "DEAD_LETTERED");
-    assertThat(events.failureCodes).containsExactly("VALIDATION_FAILED");
-    assertThat(queue.inspect("m0").json().has("detail")).isFalse();
   }
 
   @Test

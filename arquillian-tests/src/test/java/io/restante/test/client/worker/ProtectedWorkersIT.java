@@ -3,13 +3,10 @@ package io.restante.test.client.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.access.Protection;
-import io.restante.client.RestanteClient;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.client.worker.Worker;
-import io.restante.test.proxy.Fault;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -57,23 +54,5 @@ class ProtectedWorkersIT extends WorkerCase {
 
     eventually(() -> assertThat(refused.state().toString()).contains("FORBIDDEN"));
     eventually(() -> assertThat(handled).containsExactly("{}"));
-  }
-
-  @Test
-  void workerReceivesFromAnOlderNodeThatDoesNotKnowTheField() throws IOException {
-    queue.enqueueAll(ids(3));
-    Fault unknownField =
-        Fault.answer(
-            400,
-            "{\"code\":\"VALIDATION_FAILED\",\"detail\":\"complete is not a known field\",\"retryable\":false}");
-    RestanteClient ofOlderNode =
-        clientWith(
-            "/receive",
-            request ->
-                (request.body().contains("complete") ? unknownField : Fault.NONE).apply(request));
-
-    ofOlderNode.worker(address(queue)).concurrency(1).handler(message -> {}).start();
-
-    awaitState(queue, "m2", "ACKED");
   }
 }

@@ -2,7 +2,6 @@ package io.restante.client.request;
 
 import static io.restante.client.request.ResourcePath.path;
 
-import io.restante.client.error.RequestRejectedException;
 import io.restante.client.http.Request;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
@@ -47,10 +46,7 @@ public final class PrincipalRequests {
   public Optional<JsonObject> findBySubject(String subject) {
     Request request =
         Request.get("/principals").query("subject", Objects.requireNonNull(subject, "subject"));
-    // Release 1 ignores unknown parameters, and would answer with all principals.
-    return transport.send(request).body().objects("principals").stream()
-        .filter(principal -> subject.equals(principal.text("subject")))
-        .findFirst();
+    return transport.send(request).body().objects("principals").stream().findFirst();
   }
 
   /** Returns all principals. */
@@ -78,12 +74,7 @@ public final class PrincipalRequests {
    * {@link #find} returns nothing. An enrolled device also loses its mailbox.
    */
   public void erase(String principalId) {
-    // Release 1 ignores unknown parameters, and would only disable the principal.
-    if (transport.send(principal(principalId).delete().query("erase", true)).status() != 202) {
-      throw new RequestRejectedException(
-          JsonObject.of("code", "NOT_ERASED")
-              .with("detail", "The server has only disabled the principal. Upgrade it to erase."));
-    }
+    transport.send(principal(principalId).delete().query("erase", true));
   }
 
   /** Accepts the identity provider's tokens with this subject for a principal. */

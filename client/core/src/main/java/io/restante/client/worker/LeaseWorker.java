@@ -4,7 +4,6 @@ import io.restante.client.concurrent.Cancellation;
 import io.restante.client.concurrent.Deadline;
 import io.restante.client.concurrent.HandlerThreads;
 import io.restante.client.concurrent.Loop;
-import io.restante.client.error.RequestRejectedException;
 import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
@@ -165,17 +164,8 @@ final class LeaseWorker<T> extends Worker {
     }
   }
 
-  /** An older node refuses the field {@code detail}, and gets the nacks without it. */
   private List<ItemResult<MessageState>> send(Settlement how, List<DeliverySettlement> items) {
     Request request = settings.source().routes().settle(how, items).withoutKey();
-    try {
-      return context.transport().send(request, DeliveryRoutes::settled);
-    } catch (RequestRejectedException rejected) {
-      if (!String.valueOf(rejected.detail()).contains("detail is not a known field")
-          || items.stream().allMatch(item -> item.detail() == null)) {
-        throw rejected;
-      }
-      return send(how, items.stream().map(item -> item.withDetail(null)).toList());
-    }
+    return context.transport().send(request, DeliveryRoutes::settled);
   }
 }

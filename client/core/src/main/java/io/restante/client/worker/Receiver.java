@@ -30,9 +30,6 @@ final class Receiver {
 
   private static final int MAX_BYTES = 4 << 20;
 
-  /** How long receives leave {@code complete} out after an older node has refused this field. */
-  private static final Duration WITHOUT_COMPLETE = Duration.ofSeconds(10);
-
   private final Transport transport;
   private final DeliveryRoutes routes;
 
@@ -50,7 +47,6 @@ final class Receiver {
   /** Rises for one receive if the next message is larger. */
   private int maxBytes = MAX_BYTES;
 
-  private Deadline olderNode = Deadline.in(Duration.ZERO);
   private ReceiveRequest unanswered;
   private long askedNanos;
 
@@ -105,7 +101,8 @@ final class Receiver {
     leases.acksWaitForReceive(!acks.isEmpty());
     List<String> tokens = acks.stream().map(ack -> ack.lease().token()).toList();
     try {
-      Response answer = sendComplete(request, wait, tokens);
+      ReceiveRequest asked = acceptsRedacted ? request : request.withComplete(true);
+      Response answer = transport.send(routes.receive(asked, wait, tokens));
       if (!acks.isEmpty()) {
         leases.answered(acks, answer.body().objects("acks", ItemResult::ofSettlement));
       }
@@ -127,21 +124,6 @@ final class Receiver {
       }
       throw failure;
     }
-  }
-
-  /** Asks for complete content. While an older node runs, no resource has protected parts. */
-  private Response sendComplete(ReceiveRequest request, Duration wait, List<String> acks) {
-    if (!acceptsRedacted && olderNode.hasPassed()) {
-      try {
-        return transport.send(routes.receive(request.withComplete(true), wait, acks));
-      } catch (RequestRejectedException rejected) {
-        if (!String.valueOf(rejected.detail()).startsWith("complete is not a known field")) {
-          throw rejected;
-        }
-        olderNode = Deadline.in(WITHOUT_COMPLETE);
-      }
-    }
-    return transport.send(routes.receive(request, wait, acks));
   }
 
   private List<Leased> deliveries(Response answer) {
