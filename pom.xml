@@ -929,6 +929,11 @@
                   <exclude>io.restante.topic.PublishedEvent#*PublishedEvent(*,*,*,*,*,*,*,*,*,*)</exclude>
                   <exclude>io.restante.topic.PublishedEvent#*PublishedEvent(*,*,*,*,*,*,*,*,*,*,*)</exclude>
                   <exclude>io.restante.topic.TopicState#*TopicState(*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <!-- All features are always on. -->
+                  <exclude>io.restante.client.request.AdminRequests#features()</exclude>
+                  <exclude>io.restante.client.request.AdminRequests#enableFeature(java.lang.String)</exclude>
+                  <exclude>io.restante.inbox.Inbox#checkFeatures()</exclude>
+                  <exclude>io.restante.inbox.guard.InboxFeatureCheck</exclude>
                 </excludes>
               </parameter>
             </configuration>

@@ -70,21 +70,11 @@ public interface Inbox {
    * @param maxWait how long this call and the claims of the transaction together wait for a
    *     database, a missing table or another transaction with the same message. With zero, they
    *     fail or return {@link InboxClaim.InProgress} at once
-   * @throws RestanteException UNSUPPORTED_CAPABILITY, with the remedy, if a feature is off or the
-   *     datasource cannot store the decision
+   * @throws RestanteException UNSUPPORTED_CAPABILITY, with the remedy, if the datasource cannot
+   *     store the decision
    */
   default void commitWith(DataSource datasource, Duration maxWait) {
     throw new UnsupportedOperationException("This implementation lacks commitWith.");
-  }
-
-  /**
-   * Checks that the features for {@link #commitWith} are on, for example at the start of an
-   * application. Needs no transaction.
-   *
-   * @throws RestanteException UNSUPPORTED_CAPABILITY, with the remedy, if one is off
-   */
-  default void checkFeatures() {
-    throw new UnsupportedOperationException("This implementation lacks checkFeatures.");
   }
 
   /**

@@ -189,8 +189,8 @@ final class CommitPathChooser implements AlternativeCommitPath {
   }
 
   private String refusalOfAnyDatasource() {
-    if (!protocol.commits().isOn()) {
-      return "Switch on the feature prepared-commits, when all nodes are upgraded.";
+    if (!protocol.commits().isLoaded()) {
+      return "The database of Restante was restored. Try again after the installation is resumed.";
     }
     return connection.mayHaveLocks()
         ? "It also uses a session bean of Restante or the inbox, which need the application's tables on RestanteDS."

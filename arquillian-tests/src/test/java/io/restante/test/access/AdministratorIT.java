@@ -71,9 +71,7 @@ class AdministratorIT {
             "change",
             "none",
             "event",
-            "1",
-            "feature",
-            "none");
+            "1");
 
     for (TestPrincipal caller : others) {
       Reply reply = ApiCalls.send(caller.client(), route, known);

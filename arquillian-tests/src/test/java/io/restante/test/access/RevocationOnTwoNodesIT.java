@@ -6,7 +6,6 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Freeze;
 import io.restante.test.harness.GeneralLog;
-import io.restante.test.harness.Management;
 import io.restante.test.harness.OnTwoNodes;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Reply;
@@ -14,7 +13,6 @@ import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
 import io.restante.test.harness.TwoNodes;
 import io.restante.test.request.Refusals;
-import io.restante.test.start.Timers;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -186,27 +184,6 @@ class RevocationOnTwoNodesIT {
   }
 
   @Test
-  void besideAnEarlierBuildAChangeNeedsNoRowInTheLog() throws SQLException {
-    TestPrincipal principal = fixture.principal();
-    RestClient client = onOtherNode(principal);
-    own.executeBesideTheNodes(
-        "INSERT INTO node (name, instance, version_instance, schema_version, encryption_key, seen_at)"
-            + " SELECT 'earlier', 'i1', NULL, NULL, MAX(encryption_key), MAX(seen_at) FROM node");
-    try {
-      disableBySql(principal);
-
-      awaitStatus(client, "/whoami", 401);
-    } finally {
-      own.executeBesideTheNodes("DELETE FROM node WHERE name = 'earlier'");
-      for (int node = 0; node < own.size(); node++) {
-        try (Management management = own.management(node)) {
-          Timers.trigger(management, "report that this node runs");
-        }
-      }
-    }
-  }
-
-  @Test
   void otherNodeFindsResourcesThatWereDeletedAndCreatedAgain() {
     String domain = "/domains/" + fixture.domain();
     List<String> resources = List.of("/mailboxes/m", "/queues/q", "/collections/c", "/topics/t");
@@ -287,8 +264,8 @@ class RevocationOnTwoNodesIT {
       } finally {
         execute("UPDATE access_grant SET resource = '*' WHERE resource = 'hidden'");
         execute(EVICT_ALL);
-        awaitStatus(own.admin(0), "/admin/features", 200);
-        awaitStatus(own.admin(1), "/admin/features", 200);
+        awaitStatus(own.admin(0), "/admin/nodes", 200);
+        awaitStatus(own.admin(1), "/admin/nodes", 200);
       }
     }
   }

@@ -67,7 +67,6 @@ class UnauthenticatedIT {
                 "1",
                 "scope",
                 "orders"));
-    parameters.put("feature", "event-ranges");
     String token = victim.token();
     callers = new LinkedHashMap<>();
     callers.put("no token", RestClient.anonymous());

@@ -11,7 +11,6 @@ import io.restante.test.queue.HeldQueue;
 import io.restante.test.queue.QueueBooks;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.queue.RestQueue.Given;
-import io.restante.test.request.Rows;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -193,32 +192,5 @@ class MarksIT extends OnSharedServer {
     }
 
     assertThat(steps.writes(false)).isEqualTo(unlocked + 3);
-  }
-
-  @Test
-  void eachWriteTakesTheLockUntilAnAdministratorSwitchesTheFeatureOn() {
-    RestQueue fresh = RestQueue.in(domain, Map.of());
-    long unlocked = steps.writes(false);
-    Rows.change("DELETE FROM feature WHERE name = 'queue-intake'");
-    try {
-      for (int i = 0; i < 5; i++) {
-        steps.commit(Step.answering(fresh, leased(fresh, 60), replies));
-      }
-      assertThat(steps.writes(false)).isEqualTo(unlocked);
-      assertThat(
-              Rows.count(
-                  "SELECT COUNT(*) FROM queue_gate g JOIN queue q ON q.id = g.queue_id WHERE q.name = ?",
-                  fresh.name()))
-          .isZero();
-    } finally {
-      domain.admin().post("/admin/features/queue-intake/enable", Map.of()).expect(204);
-    }
-
-    patiently()
-        .untilAsserted(
-            () -> {
-              steps.commit(new Step().ack(fresh, leased(fresh, 60)));
-              assertThat(steps.writes(false)).isGreaterThan(unlocked);
-            });
   }
 }

@@ -273,7 +273,7 @@ class WriteRoutesIT {
     String token = ctl.json("token issue " + name + " --expires-at 1d").path("tokenId").asText();
     ctl.ok("token revoke " + name + " " + token + " --yes");
     ctl.ok("delete principal " + name + " --yes");
-    Stream.of("features", "connections", "beans", "outbox").forEach(kind -> ctl.ok("list " + kind));
+    Stream.of("connections", "beans", "outbox").forEach(kind -> ctl.ok("list " + kind));
     Rows.change(
         "UPDATE queue_counter SET stored_bytes = stored_bytes + 1 WHERE queue_id IN (SELECT q.id"
             + " FROM queue q JOIN domain d ON d.id = q.domain_id WHERE d.name = ?)",
@@ -288,7 +288,6 @@ class WriteRoutesIT {
             "pause installation",
             "resume installation",
             "restored --yes",
-            "feature enable queue-intake --yes",
             "upgrade complete --yes",
             "issuer accept https://id.example --subjects keep --yes",
             "artemis move ExpiryQueue",

@@ -2,7 +2,6 @@ package io.restante.test.decision;
 
 import static io.restante.test.jms.Application.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
@@ -245,22 +244,6 @@ class InboxContractIT {
         "Bare", login.url().replaceFirst("\\w+$", "bare"), login.user(), login.password());
 
     assertThat(claim("Bare")).contains("datasources/Bare", "restantectl decision-table");
-  }
-
-  @Test
-  void featureThatIsOffFailsTheDeployment() {
-    String remedy = "restantectl feature enable inbox-reservations --yes";
-    shop.column("DELETE FROM feature WHERE name = 'inbox-reservations'");
-    try {
-      patiently().until(() -> run("check").contains(remedy));
-
-      assertThat(claim("Postgres")).contains(remedy);
-      assertThatThrownBy(() -> host.deploy(InboxShop.archive("early.war")))
-          .hasMessageContaining(remedy);
-    } finally {
-      host.admin().send("POST", "/admin/features/inbox-reservations/enable", null).expect(204);
-    }
-    assertThat(claim("Postgres")).isEqualTo(CLAIMED);
   }
 
   @Test

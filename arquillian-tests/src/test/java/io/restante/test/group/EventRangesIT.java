@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.group.RestGroup.Delivery;
 import io.restante.test.harness.Reply;
-import io.restante.test.harness.RestClient;
 import io.restante.test.request.Rows;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(OwnResources.class)
 record EventRangesIT(RestGroup group) {
   private static final int PAGE = 100;
-  private static final String ENABLE = "/admin/features/event-ranges/enable";
 
   private Reply page(Map<String, ?> fields) {
     group.publish(IntStream.rangeClosed(1, PAGE).mapToObj(i -> "e" + i).toArray(String[]::new));
@@ -113,28 +111,5 @@ record EventRangesIT(RestGroup group) {
     assertThat(strict.lease(PAGE)).hasSize(3);
 
     new EventRangesIT(strict).requireRows(3, 3);
-  }
-
-  @Test
-  void eachEventHasItsOwnRowUntilAnAdministratorSwitchesRangesOn() {
-    RestClient admin = group.caller();
-    Rows.change("DELETE FROM feature WHERE name = 'event-ranges'");
-    try {
-      assertThat(admin.get("/admin/features").json().at("/features/0/enabled").asBoolean(true))
-          .isFalse();
-      Reply earlier = page(Map.of());
-      requireRows(PAGE, PAGE);
-      admin.post("/admin/features/ranges/enable", Map.of()).expect(404);
-      admin.post(ENABLE, Map.of()).expect(204);
-      group.publish("f1", "f2");
-      group.lease(2);
-
-      requireRows(PAGE + 1, PAGE + 2);
-      assertThat(settle("ack", earlier)).isEqualTo(PAGE);
-      assertThat(admin.get("/admin/features").json().at("/features/0/enabledAt").isTextual())
-          .isTrue();
-    } finally {
-      admin.post(ENABLE, Map.of()).expect(204);
-    }
   }
 }

@@ -58,8 +58,6 @@ public final class AdministrationCalls {
           new Sample("POST", PAUSE.template(), ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/dispatch/resume", ADMINISTRATOR, null),
           new Sample("GET", "/restante/v1/metrics", ADMINISTRATOR, null),
-          new Sample("GET", "/restante/v1/admin/features", ADMINISTRATOR, null),
-          new Sample("POST", "/restante/v1/admin/features/{feature}/enable", ADMINISTRATOR, null),
           new Sample("POST", "/restante/v1/admin/upgrade/complete", ADMINISTRATOR, null),
           new Sample(
               "PUT",
@@ -146,7 +144,6 @@ public final class AdministrationCalls {
     parameters.put("home", fixture.domain());
     parameters.put("change", previewed.text("id"));
     parameters.put("confirmation", previewed.text("confirmationToken"));
-    parameters.put("feature", "event-ranges");
     parameters.put("event", String.valueOf(DeadEvent.store()));
     return parameters;
   }

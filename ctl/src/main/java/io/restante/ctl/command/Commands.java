@@ -7,7 +7,6 @@ import io.restante.ctl.operation.CommitCommand;
 import io.restante.ctl.operation.DeadLettersCommand;
 import io.restante.ctl.operation.DecisionTableCommand;
 import io.restante.ctl.operation.DeviceCommand;
-import io.restante.ctl.operation.FeatureCommand;
 import io.restante.ctl.operation.GrantCommand;
 import io.restante.ctl.operation.InboxCommand;
 import io.restante.ctl.operation.IssuerCommand;
@@ -81,7 +80,6 @@ public final class Commands {
           KeysCommand.class,
           RestoredCommand.class,
           UpgradeCommand.class,
-          FeatureCommand.class,
           CommitCommand.class,
           FromArtemisCommand.class,
           ArtemisCommand.class,

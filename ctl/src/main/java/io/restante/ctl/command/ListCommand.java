@@ -241,7 +241,6 @@ final class ListCommand implements Action {
           pages(list, api, byLastUse("/domains/{}/devices", domain)).stream()
               .map(each -> each.with("mailbox", each.text("name")))
               .toList();
-      case "features" -> unfiltered(list, api, Request.get("/admin/features"));
       case "connections" -> unfiltered(list, api, Request.get("/admin/amqp/connections"));
       case "beans" -> unfiltered(list, api, Request.get("/admin/beans"));
       case "commits" -> unfiltered(list, api, Request.get("/admin/commits"));
@@ -377,7 +376,6 @@ final class ListCommand implements Action {
     all.put("quarantine", "sequence sender ID=messageId BYTES=bodyBytes SINCE=quarantinedAt");
     all.put("records", "key revision CHANGED=updatedAt EXPIRES=expiresAt");
     all.put("occurrences", "DUE=dueAt outcome origin ID=messageId");
-    all.put("features", "name enabled SINCE=enabledAt");
     all.put(
         "connections",
         "ID=connectionId PRINCIPAL=principalId address CLIENT-ID=container LINKS=linkCount unsettled");

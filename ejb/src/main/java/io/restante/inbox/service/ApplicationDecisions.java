@@ -27,15 +27,11 @@ public interface ApplicationDecisions {
     CompletableFuture<Boolean> end(boolean isReportedAsCommitted);
   }
 
-  /** Returns true if {@link #requireFeatures} would pass without a read. */
-  boolean hasSeenFeatures();
+  /** Returns true if {@link #load} would read nothing. */
+  boolean isLoaded();
 
-  /**
-   * Requires the features of reservations. Must run outside a transaction.
-   *
-   * @throws io.restante.error.RestanteException UNSUPPORTED_CAPABILITY if one is off
-   */
-  void requireFeatures();
+  /** Reads the id of the installation, which each decision needs. Must run outside a transaction. */
+  void load();
 
   /**
    * Enlists a datasource in the thread's transaction. Returns nothing for {@code RestanteDS}.

@@ -100,8 +100,8 @@ class DatasourceClaims {
     while (true) {
       try {
         Optional<ApplicationDecisions.Decision> decision = decisions.join(datasource);
-        if (decision.isPresent() && !decisions.hasSeenFeatures()) {
-          outside.run(decisions::requireFeatures);
+        if (decision.isPresent() && !decisions.isLoaded()) {
+          outside.run(decisions::load);
         }
         return decision;
       } catch (RestanteException failure) {

@@ -59,7 +59,6 @@ public class InboxBean implements Inbox {
   @Inject private InboxTransaction transactions;
   @Inject private InboxClaims claims;
   @Inject private DatasourceClaims datasourceClaims;
-  @Inject private ApplicationDecisions decisions;
   @Inject private ConsumerResources resources;
   @Inject private ReservationProbe probe;
   @Inject private OutsideTransaction outside;
@@ -82,12 +81,6 @@ public class InboxBean implements Inbox {
     }
     requireNotTimedOut(null);
     datasourceClaims.begin(datasource, Deadline.in(maxWait), claims.hasBegun());
-  }
-
-  @Override
-  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public void checkFeatures() {
-    outside.run(decisions::requireFeatures);
   }
 
   @Override

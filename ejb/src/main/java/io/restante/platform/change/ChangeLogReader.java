@@ -2,23 +2,19 @@ package io.restante.platform.change;
 
 import io.restante.platform.change.ChangePage.Position;
 import io.restante.platform.change.ChangePage.Row;
-import io.restante.platform.database.MixedVersions;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
-import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.util.List;
 
 /**
  * Reads the change log and the state of the {@link NotificationSwitch} with one statement. Takes no
- * lock. It reads the builds of the nodes itself, because {@link MixedVersions} learns of an earlier
- * build only after ten seconds.
+ * lock.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -30,24 +26,19 @@ public class ChangeLogReader {
   private static final SqlStatement READ =
       new SqlStatement(
           """
-          SELECT UUID_SHORT() >> 24, EXISTS (SELECT 1 FROM feature f WHERE f.name = '%s')
-              AND NOT EXISTS (SELECT 1 FROM node n WHERE n.seen_at > ?
-                AND (n.version_instance = n.instance AND n.schema_version >= %d) IS NOT TRUE),
+          SELECT UUID_SHORT() >> 24,
             c.number, c.stamp, l.number, l.stamp, l.kind, l.changed_id
           FROM change_counter c LEFT JOIN change_log l FORCE INDEX (change_log_number)
             ON l.number >= ? AND l.number <= c.number
           WHERE c.id = 1
-          """
-              .formatted(NotificationSwitch.FEATURE, NotificationSwitch.MIGRATION));
+          """);
 
   @PersistenceContext private EntityManager entities;
-  @Inject private Clock clock;
 
-  private record JoinedRow(long serverRun, boolean isOn, Position end, Row row) {
+  private record JoinedRow(long serverRun, Position end, Row row) {
     static JoinedRow read(ResultRow row) throws SQLException {
       return new JoinedRow(
           row.number(),
-          row.flag(),
           new Position(row.number(), row.number()),
           new Row(new Position(row.number(), row.number()), new Change(row.text(), row.text())));
     }
@@ -55,16 +46,14 @@ public class ChangeLogReader {
 
   /** Returns the rows from a number on. */
   public ChangePage read(long from) {
-    List<JoinedRow> found =
-        READ.list(
-            entities, JoinedRow::read, clock.instant().minus(MixedVersions.NODE_TIMEOUT), from);
+    List<JoinedRow> found = READ.list(entities, JoinedRow::read, from);
     if (found.isEmpty()) {
       // A restore has created the table, and has not filled it yet.
       return new ChangePage(0, false, Position.START, List.of());
     }
     return new ChangePage(
         found.get(0).serverRun(),
-        found.get(0).isOn(),
+        true,
         found.get(0).end(),
         found.stream().map(JoinedRow::row).filter(row -> row.change().kind() != null).toList());
   }

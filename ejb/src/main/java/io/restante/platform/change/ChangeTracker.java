@@ -28,7 +28,7 @@ public class ChangeTracker {
 
   private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(2);
 
-  /** During a longer time without trust, a node of an earlier build may have come and gone. */
+  /** After a longer time without trust, the caches may have missed a change. */
   private static final Duration MAX_INTERRUPTION = Duration.ofSeconds(10);
 
   /** Up to this number of changes between two refreshes, a change evicts no other entry. */

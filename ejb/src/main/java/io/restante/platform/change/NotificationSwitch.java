@@ -4,16 +4,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 
 /**
  * Tells whether all nodes report their changes and arrivals, so that this node need not poll for
- * them. The switch is on while the feature is on and no node of an earlier build runs. So it can go
- * off again, and the nodes notice that at different times.
+ * them. The switch is off until the first read of the change log, and while a restore has emptied
+ * that log.
  */
 @ApplicationScoped
 public class NotificationSwitch {
-  /** The name of the feature. */
-  public static final String FEATURE = "change-notifications";
-
-  /** The migration that each node needs. */
-  public static final int MIGRATION = 37;
 
   private volatile boolean on;
 

@@ -47,9 +47,4 @@ public class MixedVersions {
   public List<NodeBuild> earlierNodes() {
     return earlier;
   }
-
-  /** Returns true if each running node has a migration. */
-  public boolean allHave(int migration) {
-    return earlier.stream().allMatch(build -> build.lastMigration() >= migration);
-  }
 }

@@ -8,8 +8,6 @@ import io.restante.engine.resource.MessageVolume;
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
-import io.restante.installation.FeatureStore;
-import io.restante.installation.StorageFeature;
 import io.restante.platform.time.Ticker;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.message.QueueCounterRow;
@@ -42,7 +40,6 @@ class IntakeCoordinator {
 
   @Inject private QueueStore queues;
   @Inject private IntakeStore intake;
-  @Inject private FeatureStore features;
   @Inject private CommandBus bus;
   @Inject private ArrivalNotifier arrivals;
   @Inject private Ticker ticker;
@@ -67,15 +64,14 @@ class IntakeCoordinator {
   Optional<QueueStateSnapshot> refreshSnapshot(IntakeTracker queue) {
     long now = ticker.nanos();
     long id = queue.entry().id();
-    boolean isOn = features.isUsable(StorageFeature.QUEUE_INTAKE);
-    Optional<IntakeStore.Gate> gate = isOn ? intake.gate(id) : Optional.empty();
+    Optional<IntakeStore.Gate> gate = intake.gate(id);
     return queues
         .readSnapshot(id)
-        .map(read -> queue.cacheSnapshot(snapshot(read, gate, isOn), now));
+        .map(read -> queue.cacheSnapshot(snapshot(read, gate), now));
   }
 
   private static QueueStateSnapshot snapshot(
-      QueueStore.Locked read, Optional<IntakeStore.Gate> gate, boolean isOn) {
+      QueueStore.Locked read, Optional<IntakeStore.Gate> gate) {
     QueueCounterRow counters = read.counters();
     MessageVolume reserved = counters.reservations().all();
     MessageVolume stored =
@@ -83,7 +79,7 @@ class IntakeCoordinator {
             counters.counters().storedMessages() + reserved.messages(),
             counters.storedBytes() + reserved.bytes());
     return new QueueStateSnapshot(
-        isOn && !counters.isInconsistent(),
+        !counters.isInconsistent(),
         gate.filter(found -> counters.hasGate()).map(IntakeStore.Gate::version).orElse(null),
         read.queue().incarnation(),
         read.queue().policy(),

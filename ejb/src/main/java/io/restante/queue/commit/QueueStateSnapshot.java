@@ -7,8 +7,7 @@ import io.restante.queue.QueuePolicy;
  * The policy, gate version and usage of a queue, read without a lock. A node uses it for up to a
  * second to decide whether writes may bypass the lock of the queue.
  *
- * @param isUsable false if each write must take the lock: the feature is off, or the counters are
- *     inconsistent
+ * @param isUsable false if each write must take the lock, because the counters are inconsistent
  * @param gateVersion null if the queue has no gate
  * @param used the stored messages, with those in the intake
  */

@@ -87,7 +87,7 @@ final class EventReceive {
       leaseChosen();
       limit = Math.min(4 * limit, MAX_FETCH_SIZE);
     }
-    if (leased.size() > 1 && groups.hasRanges()) {
+    if (leased.size() > 1) {
       group.events().join(leased);
     }
     if (postponed && leased.isEmpty()) {

@@ -2,7 +2,6 @@ package io.restante.topic.group;
 
 import io.restante.engine.failure.FailureDetailStore;
 import io.restante.engine.idempotency.StoredReceiveStore;
-import io.restante.installation.FeatureStore;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupStore;
@@ -21,5 +20,4 @@ record GroupStores(
     EventStore events,
     FailureDetailStore failures,
     EventEncryption encryption,
-    FeatureStore features,
     RandomGenerator random) {}

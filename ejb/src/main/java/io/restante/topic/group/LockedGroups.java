@@ -9,7 +9,6 @@ import io.restante.engine.prepared.LeasePin;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.installation.StorageFeature;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.GroupEntry;
@@ -42,7 +41,6 @@ public final class LockedGroups implements UnitOfWorkParticipant {
   private final Set<UnfinishedEvent.Key> expectedEvents = new HashSet<>();
   private final StoredReceiveBuffer storedReceives;
   private List<StoredGroup> locked = List.of();
-  private Boolean hasRanges;
 
   LockedGroups(GroupStores stores, UnitOfWork work) {
     this.stores = stores;
@@ -109,14 +107,6 @@ public final class LockedGroups implements UnitOfWorkParticipant {
     group.stored().progress().requireConsistent();
     addresses.put(entry.id(), entry.address());
     return group;
-  }
-
-  /** Returns true if several events may share a row. Only the first call sends a statement. */
-  boolean hasRanges() {
-    if (hasRanges == null) {
-      hasRanges = stores.features().isUsable(StorageFeature.EVENT_RANGES);
-    }
-    return hasRanges;
   }
 
   EventCache cache() {

@@ -5,7 +5,6 @@ import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.failure.FailureDetailStore;
 import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.engine.resource.ResourceKind;
-import io.restante.installation.FeatureStore;
 import io.restante.topic.group.store.BusyKeyStore;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupStore;
@@ -31,7 +30,6 @@ class LockedGroupsFactory implements ParticipantFactory {
   @Inject private EventStore events;
   @Inject private FailureDetailStore.OfGroups failures;
   @Inject private EventEncryption encryption;
-  @Inject private FeatureStore features;
   private GroupStores stores;
 
   @PostConstruct
@@ -46,7 +44,6 @@ class LockedGroupsFactory implements ParticipantFactory {
             events,
             failures,
             encryption,
-            features,
             new SecureRandom());
   }
 

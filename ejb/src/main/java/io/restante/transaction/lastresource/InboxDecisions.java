@@ -2,10 +2,7 @@ package io.restante.transaction.lastresource;
 
 import io.restante.engine.prepared.CommitId;
 import io.restante.engine.prepared.PreparedCommit;
-import io.restante.error.ErrorCode;
-import io.restante.error.RestanteException;
 import io.restante.inbox.service.ApplicationDecisions;
-import io.restante.installation.StorageFeature;
 import io.restante.transaction.lastresource.table.ApplicationDatabases;
 import io.restante.transaction.lastresource.table.TransactionResources;
 import jakarta.annotation.Resource;
@@ -15,12 +12,10 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 /**
@@ -39,21 +34,13 @@ class InboxDecisions implements ApplicationDecisions {
       new ConcurrentHashMap<>();
 
   @Override
-  public boolean hasSeenFeatures() {
-    return commits.isOnForInbox();
+  public boolean isLoaded() {
+    return commits.isLoaded();
   }
 
   @Override
-  public void requireFeatures() {
-    List<StorageFeature> missing = commits.missingForInbox();
-    if (!missing.isEmpty()) {
-      throw new RestanteException(
-          ErrorCode.UNSUPPORTED_CAPABILITY,
-          "The inbox cannot commit with an application's own datasource, because a feature is off or a node runs an earlier build. When all nodes are upgraded, run: "
-              + missing.stream()
-                  .map(feature -> "restantectl feature enable " + feature.label() + " --yes")
-                  .collect(Collectors.joining(" && ")));
-    }
+  public void load() {
+    commits.load();
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.restante.engine.prepared.PreparedCommit;
 import io.restante.engine.prepared.ReservedIdException;
 import io.restante.engine.resource.ResourceId;
 import io.restante.installation.InstallationService;
-import io.restante.installation.StorageFeature;
 import io.restante.node.ThisNode;
 import io.restante.platform.config.HeapShare;
 import io.restante.platform.dispatch.DispatchGate;
@@ -30,7 +29,6 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -74,8 +72,7 @@ public class PreparedCommits {
   private PreparedCommit.ServerProcess process;
   private CommitFinisher finisher;
   private CommitRecovery recovery;
-  private volatile Boolean isOn;
-  private volatile boolean isOnForInbox;
+  private volatile boolean isLoaded;
 
   /**
    * The thread or the slot whose commits keep their order.
@@ -105,35 +102,15 @@ public class PreparedCommits {
     return MaintenanceTask.at("8/10", "delete old decisions", this::prune);
   }
 
-  /** Learns whether the feature is on, unless that is known. A call must precede each commit. */
+  /** Reads the id of the installation, unless it is known. A call must precede each commit. */
   public void load() {
-    if (isOn == null) {
-      readFeature();
+    if (!isLoaded) {
+      readInstallation();
     }
   }
 
-  public boolean isOn() {
-    return Boolean.TRUE.equals(isOn);
-  }
-
-  /** Returns true if the last read has found the features that reservations of the inbox need. */
-  boolean isOnForInbox() {
-    return isOn() && isOnForInbox;
-  }
-
-  /** Returns the features that reservations of the inbox lack. Reads them only while one is off. */
-  List<StorageFeature> missingForInbox() {
-    if (!isOnForInbox()) {
-      readFeature();
-    }
-    List<StorageFeature> missing = new ArrayList<>();
-    if (!isOn()) {
-      missing.add(StorageFeature.PREPARED_COMMITS);
-    }
-    if (!isOnForInbox) {
-      missing.add(StorageFeature.INBOX_RESERVATIONS);
-    }
-    return missing;
+  public boolean isLoaded() {
+    return isLoaded;
   }
 
   /** Offers the decision of the thread's transaction to the inbox, so that both have one commit. */
@@ -230,23 +207,20 @@ public class PreparedCommits {
         .toCompletableFuture();
   }
 
-  private void readFeature() {
+  private void readInstallation() {
     installation.read().ifPresent(row -> databases.belongTo(row.id()));
-    isOnForInbox = reader.isUsable(StorageFeature.INBOX_RESERVATIONS);
-    isOn = reader.isUsable(StorageFeature.PREPARED_COMMITS);
+    isLoaded = true;
   }
 
   /** An operator can start a run beside that of the timer. */
   private synchronized void recover() {
     databases.tidy();
     if (gate.isRestored()) {
-      // The restored database may be of another installation, or lack the feature.
-      isOn = null;
+      // The restored database may be of another installation.
+      isLoaded = false;
       return;
     }
-    if (!isOn()) {
-      readFeature();
-    }
+    load();
     finisher.resume();
     recovery.run(clock.instant(), unfinished::isOpen);
     unfinished.forgetRecovered(reader::existing);
@@ -254,7 +228,7 @@ public class PreparedCommits {
 
   /** A commit that is prepared after this read is at most five minutes old. */
   private synchronized void prune() {
-    readFeature();
+    readInstallation();
     databases.compareIds();
     databases.renewMarkers();
     ClockReading time = expiryClock.read();

@@ -8,8 +8,6 @@ import io.restante.engine.prepared.PreparedPartRow;
 import io.restante.engine.prepared.PreparedStore;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
-import io.restante.installation.FeatureStore;
-import io.restante.installation.StorageFeature;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -37,15 +35,10 @@ public class PreparedReader {
   private final Map<ResourceKind, CommitPart.Reader> kinds = new EnumMap<>(ResourceKind.class);
 
   @Inject private PreparedStore store;
-  @Inject private FeatureStore features;
 
   @Inject
   void find(@Any Instance<CommitPart.Reader> readers) {
     readers.forEach(reader -> kinds.put(reader.kind(), reader));
-  }
-
-  public boolean isUsable(StorageFeature feature) {
-    return features.isUsable(feature);
   }
 
   public List<PreparedCommit> commits(Instant from, int limit) {

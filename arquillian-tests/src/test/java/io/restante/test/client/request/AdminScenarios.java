@@ -92,10 +92,8 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     admin.probeAndFinishCommit(StuckCommit.store());
     admin.probeAndAbortCommit(StuckCommit.store());
     assertThat(admin.commits().objects("commits")).isEmpty();
-    admin.enableFeature("event-ranges");
     admin.completeUpgrade();
     admin.acceptIssuer(IdentityProvider.ISSUER, true);
-    assertThat(admin.features().objects("features").get(0).instant("enabledAt")).isNotNull();
     assertThat(admin.encryption().objects("keys")).isNotEmpty();
     assertThat(admin.outbox().names()).contains("counts");
   }

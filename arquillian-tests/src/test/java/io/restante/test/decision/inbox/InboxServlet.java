@@ -69,7 +69,6 @@ public class InboxServlet extends HttpServlet {
                   .find(SCOPE, new MessageId(words[1]))
                   .map(found -> found.completedAt() == null ? "open" : "completed")
                   .orElse("absent"));
-      case "check" -> inbox.checkFeatures();
       case "row" -> TransactionHooks.book(TransactionHooks.DATASOURCES + words[1], words[2]);
       case "handler" -> Gates.pass(words[1]);
       case "reserved" -> TransactionHooks.whenReserved(() -> Gates.pass(words[1]));

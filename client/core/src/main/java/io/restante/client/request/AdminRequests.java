@@ -168,11 +168,6 @@ public final class AdminRequests {
     transport.send(Request.post("/admin/dispatch/resume"));
   }
 
-  /** Returns the {@code features} that an operator switches on after an upgrade. */
-  public JsonObject features() {
-    return transport.send(Request.get("/admin/features")).body();
-  }
-
   /**
    * Accepts the tokens of another identity provider.
    *
@@ -188,11 +183,6 @@ public final class AdminRequests {
   /** Completes an upgrade now. No earlier build of the server can start afterwards. */
   public void completeUpgrade() {
     transport.send(Request.post("/admin/upgrade/complete"));
-  }
-
-  /** Switches a feature on. No earlier build of the server may start afterwards. */
-  public void enableFeature(String name) {
-    transport.send(Request.post("/admin/features/{}/enable", name));
   }
 
   /**
