@@ -977,6 +977,19 @@
                     <includes>
                       <include>io.restante.jms.spi</include>
                     </includes>
+                    <!-- The EAR of the last release implements these methods, and calls none that is gone. -->
+                    <excludes>
+                      <exclude>io.restante.jms.spi.Delivery#join()</exclude>
+                      <exclude>io.restante.jms.spi.Delivery#join(java.lang.Runnable)</exclude>
+                      <exclude>io.restante.jms.spi.Delivery#finishInAnyOrder(java.lang.Throwable,java.lang.Throwable)</exclude>
+                      <exclude>io.restante.jms.spi.Delivery#traced(java.util.function.Supplier)</exclude>
+                      <exclude>io.restante.jms.spi.Delivery#commitPath()</exclude>
+                      <exclude>io.restante.jms.spi.Engine#send(java.lang.String,io.restante.jms.spi.Place,byte[])</exclude>
+                      <exclude>io.restante.jms.spi.Engine#send(java.lang.String,io.restante.jms.spi.Place,byte[],java.lang.String,java.lang.String)</exclude>
+                      <exclude>io.restante.jms.spi.Engine#withoutLocal(java.lang.String,boolean,java.lang.String)</exclude>
+                      <exclude>io.restante.jms.spi.Engine#requireUser(java.lang.String)</exclude>
+                      <exclude>io.restante.jms.spi.BeanState#BeanState(java.lang.String,java.lang.String,io.restante.jms.spi.Place,java.lang.String,int,int,java.lang.String,java.time.Instant)</exclude>
+                    </excludes>
                   </parameter>
                 </configuration>
               </execution>

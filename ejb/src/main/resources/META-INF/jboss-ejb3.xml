@@ -8,7 +8,7 @@
       <resource-ref>
         <res-ref-name>ownPool</res-ref-name>
         <res-type>javax.sql.DataSource</res-type>
-        <!-- A server with earlier scripts has neither the property nor the second pool. -->
+        <!-- With the default, a server without the second pool gets an error that names the remedy. -->
         <lookup-name>${io.restante.own-pool:java:jboss/datasources/RestanteDS}</lookup-name>
       </resource-ref>
     </session>

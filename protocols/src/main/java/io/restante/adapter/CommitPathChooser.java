@@ -6,7 +6,6 @@ import io.restante.engine.resource.ResourceId;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.platform.database.pool.CallersConnection;
-import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.platform.time.Deadline;
 import io.restante.transaction.lastresource.CommitFindings;
 import io.restante.transaction.lastresource.CommitPath;
@@ -203,8 +202,7 @@ final class CommitPathChooser implements AlternativeCommitPath {
   private boolean gainsByPreparation() {
     return owner == Owner.SEVERAL_SLOTS
         && writes.stream().anyMatch(write -> write.atCommit() == null)
-        && writes.stream().noneMatch(TransactedOperation::hasKey)
-        && ConnectionPools.hasOwn();
+        && writes.stream().noneMatch(TransactedOperation::hasKey);
   }
 
   private CommitPath unfit(EnlistedResources.Unfit resources) {

@@ -110,11 +110,6 @@ final class LeasedDelivery implements Delivery {
                 : addToTransaction(CommitPathChooser.Owner.NO_BEAN, this::afterReceive));
   }
 
-  @Override
-  public void join() {
-    join(() -> {});
-  }
-
   /** After a timeout, the message comes again at once, however long the bean still works. */
   @Override
   public void join(Runnable onTimeout) {

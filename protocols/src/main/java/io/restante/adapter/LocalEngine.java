@@ -87,11 +87,6 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   }
 
   @Override
-  public void send(String user, Place target, byte[] message) {
-    send(user, target, message, null, null);
-  }
-
-  @Override
   public void send(
       String user, Place target, byte[] message, String clientId, String connectionId) {
     PublisherIdentity publisher = new PublisherIdentity(clientId, connectionId);
@@ -206,19 +201,10 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
                     bean.slotsInUse(),
                     bean.lastError(),
                     bean.lastErrorAt(),
-                    unlessEarlierModule(() -> bean.stuckDeliveries(), 0),
-                    unlessEarlierModule(() -> bean.lastCommit(), null)))
+                    bean.stuckDeliveries(),
+                    bean.lastCommit()))
         .sorted(Comparator.comparing(BeanReport::application).thenComparing(BeanReport::bean))
         .toList();
-  }
-
-  /** The module of {@code 915ec8f3} lacks some methods. A method reference would fail too early. */
-  private static <T> T unlessEarlierModule(Supplier<T> value, T otherwise) {
-    try {
-      return value.get();
-    } catch (NoSuchMethodError earlierModule) {
-      return otherwise;
-    }
   }
 
   private ConsumerSource open(Caller caller, SourceRequest request) {

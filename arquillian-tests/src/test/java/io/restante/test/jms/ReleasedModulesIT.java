@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** This EAR does not start on a server that would commit beside XA as the last release did. */
 @OnOwnServer
 class ReleasedModulesIT {
-  private static final Baseline WITH_ONE_POOL = new Baseline("915ec8f3");
 
   @Test
   void nodeNeedsTheModulesAndTheScriptsOfThisRelease(@TempDir Path modules) throws IOException {
@@ -30,13 +29,16 @@ class ReleasedModulesIT {
       assertThatThrownBy(own::startMissing)
           .hasMessageContainingAll("no commit-markable resource", "configure.sh apply");
     }
+    try (OwnServer own = OwnServer.builder().script("test-no-own-pool").build()) {
+      assertThatThrownBy(own::startMissing)
+          .hasMessageContainingAll("RestanteOwnDS", "configure.sh apply");
+    }
   }
 
   /** Returns a server with the modules of a release, which it keeps in the directory. */
   static OwnServer.Builder serverOf(Baseline release, Path modules) throws IOException {
     copyModules(release, modules);
-    OwnServer.Builder server = OwnServer.builder().change(0, node -> node.modules(modules));
-    return release.equals(WITH_ONE_POOL) ? server.script("back-to-release-4") : server;
+    return OwnServer.builder().change(0, node -> node.modules(modules));
   }
 
   private static void copyModules(Baseline release, Path modules) throws IOException {

@@ -1,5 +1,6 @@
 package io.restante.platform.database.pool;
 
+import io.restante.platform.config.ConfigurationException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,9 +27,6 @@ public final class ConnectionPools {
   private static volatile Runnable onJoin = () -> {};
   private static volatile Optional<String> writeRefusal = Optional.empty();
 
-  /**
-   * @param own the same as {@code shared} on a server with earlier scripts
-   */
   record Sources(
       DataSource shared, DataSource own, TransactionSynchronizationRegistry transactions) {}
 
@@ -45,6 +43,12 @@ public final class ConnectionPools {
   public static DataSource open() throws SQLException {
     try (Connection connection = sources.shared().getConnection()) {
       DriverOptions.requireSafe(connection);
+    }
+    if (System.getProperty(PoolsStart.OWN_POOL) == null) {
+      throw new ConfigurationException(
+          "RestanteOwnDS",
+          "(missing)",
+          "a datasource of this server. Run configure.sh apply, and restart the server");
     }
     ownPoolWorks = true;
     return sources.own();
@@ -90,11 +94,6 @@ public final class ConnectionPools {
    */
   public static void keepOwn() {
     sources.transactions().putResource(ConnectionPools.class, true);
-  }
-
-  /** Returns false on a server with earlier scripts, where batches use the pool of applications. */
-  public static boolean hasOwn() {
-    return System.getProperty(PoolsStart.OWN_POOL) != null;
   }
 
   /**

@@ -25,12 +25,9 @@ public class IdleTransactionLimit {
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
 
-  /**
-   * Limits the current transaction. The driver resets the session when the pool takes it back. On a
-   * server with earlier scripts this does nothing, because applications would inherit the limit.
-   */
+  /** Limits the current transaction. The driver resets the session when the pool takes it back. */
   public void apply() {
-    if (ConnectionPools.hasOwn() && transaction.getResource(IdleTransactionLimit.class) == null) {
+    if (transaction.getResource(IdleTransactionLimit.class) == null) {
       transaction.putResource(IdleTransactionLimit.class, true);
       SET.execute(entities);
     }

@@ -8,14 +8,12 @@ import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import javax.sql.DataSource;
-import org.jboss.logging.Logger;
 
 /** Gives {@link ConnectionPools} its datasources. The server stops them only after this bean. */
 @Singleton
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
 public class PoolsStart {
-  private static final Logger LOG = Logger.getLogger("io.restante.database.pool.PoolsStart");
 
   /** Names the own pool. {@code 20-datasource.cli} sets it, and {@code jboss-ejb3.xml} reads it. */
   static final String OWN_POOL = "io.restante.own-pool";
@@ -32,9 +30,5 @@ public class PoolsStart {
   @PostConstruct
   void start() {
     ConnectionPools.start(new ConnectionPools.Sources(shared, own, transactions));
-    if (!ConnectionPools.hasOwn()) {
-      LOG.warn(
-          "This server lacks the datasource RestanteOwnDS, so applications can take all connections of Restante. Run configure.sh apply of this release.");
-    }
   }
 }

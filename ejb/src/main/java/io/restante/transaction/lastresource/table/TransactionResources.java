@@ -2,7 +2,6 @@ package io.restante.transaction.lastresource.table;
 
 import io.restante.error.ErrorCode;
 import io.restante.platform.config.WarningOnce;
-import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.transaction.lastresource.table.DecidingTransaction.PoolConnection;
 import io.restante.transaction.lastresource.table.ServerInternals.PooledDatasource;
 import java.sql.Connection;
@@ -87,11 +86,6 @@ public final class TransactionResources {
       }
       if (all.size() == 1) {
         return ofApplication(transaction, others.get(0), isXa);
-      }
-      if (others.size() < all.size() && !ConnectionPools.hasOwn()) {
-        // The preparation would wait for a second connection of the same pool.
-        return unfit(
-            all, "Apply the server's scripts of this release, which add RestanteOwnDS.", isXa);
       }
       return ofSeveral(transaction, others, isXa)
           .orElseGet(

@@ -33,17 +33,10 @@ public interface Delivery {
 
   /**
    * Adds the acknowledgement to the thread's transaction, if it has one. {@link #finish} follows.
-   */
-  void join();
-
-  /**
-   * Does {@link #join()}.
    *
    * @param onTimeout runs on another thread if the server rolls back while the bean still works
    */
-  default void join(Runnable onTimeout) {
-    join();
-  }
+  void join(Runnable onTimeout);
 
   /**
    * Ends the delivery to a bean, after its transaction. Without a transaction and a failure,
@@ -55,19 +48,13 @@ public interface Delivery {
   Optional<Failure> finish(Throwable ofBean, Throwable ofCommit);
 
   /** Does {@link #finish} for a bean that needs no order. So the message may be postponed. */
-  default Optional<Failure> finishInAnyOrder(Throwable ofBean, Throwable ofCommit) {
-    return finish(ofBean, ofCommit);
-  }
+  Optional<Failure> finishInAnyOrder(Throwable ofBean, Throwable ofCommit);
 
   /** Runs the whole delivery to a bean in a span, if the server has traces. */
-  default Optional<Failure> traced(Supplier<Optional<Failure>> call) {
-    return call.get();
-  }
+  Optional<Failure> traced(Supplier<Optional<Failure>> call);
 
   /** Returns the path that the commit has taken, after {@link #finish}. */
-  default Optional<String> commitPath() {
-    return Optional.empty();
-  }
+  Optional<String> commitPath();
 
   /** Returns the message to its place. The attempt does not count. Does not wait. */
   void release();

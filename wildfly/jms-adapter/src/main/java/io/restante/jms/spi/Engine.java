@@ -8,21 +8,15 @@ public interface Engine {
 
   /**
    * The key of a resource that marks the transaction of a local session. It has no rows of an
-   * application. The compiler copies this constant, so the EAR needs no module that has it.
+   * application.
    */
   String LOCAL_TRANSACTION = "io.restante.jms.local-transaction";
 
-  /** Stores a message with the commit of the thread's transaction, or at once if it has none. */
-  void send(String user, Place target, byte[] message);
-
   /**
-   * Stores a message of a connection, whose consumers may skip it: see {@link #withoutLocal}. Each
-   * of the two ids may be null.
+   * Stores a message with the commit of the thread's transaction, or at once if it has none. The
+   * consumers of its connection may skip it: see {@link #withoutLocal}. Each id may be null.
    */
-  default void send(
-      String user, Place target, byte[] message, String clientId, String connectionId) {
-    send(user, target, message);
-  }
+  void send(String user, Place target, byte[] message, String clientId, String connectionId);
 
   /**
    * Returns a selector that also skips the consumer's own events.
@@ -30,9 +24,7 @@ public interface Engine {
    * @param selector may be null
    * @param id the client id if the subscription is durable, and otherwise that of the connection
    */
-  default String withoutLocal(String selector, boolean isDurable, String id) {
-    throw new Refusal("VALIDATION_FAILED", "noLocal needs a newer restante.ear.", false);
-  }
+  String withoutLocal(String selector, boolean isDurable, String id);
 
   /** Opens a source for one consumer. Creates the resources that are missing. */
   Source open(SourceRequest request);
@@ -40,11 +32,8 @@ public interface Engine {
   /** Requires that a selector is valid. It may be null. */
   void requireSelector(String selector);
 
-  /**
-   * Requires that a principal has this name. The engine of {@code 915ec8f3} checks it at the first
-   * use.
-   */
-  default void requireUser(String user) {}
+  /** Requires that a principal has this name. */
+  void requireUser(String user);
 
   /** Deletes a durable subscription. The client id may be null. */
   void unsubscribe(String user, String clientId, String name);
