@@ -137,7 +137,7 @@ is_wanted() {
   08-no-micrometer-undo.cli) [ "$micrometer" = add ] && has_property io.restante.no-micrometer ;;
   # The brokers of format 1 could be connected. Now they must not be, so "apply" runs that undo script.
   75-cluster-undo.cli) ;;
-  75-cluster.cli | *-undo.cli) return 1 ;;
+  *-undo.cli) return 1 ;;
   90-tls.cli) [ -n "${RESTANTE_TLS_KEYSTORE-}" ] ;;
   91-traces.cli) [ -n "${RESTANTE_OTLP_ENDPOINT-}" ] ;;
   93-default-jms.cli)

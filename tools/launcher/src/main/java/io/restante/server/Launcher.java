@@ -44,7 +44,7 @@ public final class Launcher {
 
       -DNAME=VALUE sets a setting for this start, such as -Drestante.start-restored=true.
 
-      downgrade  Prepares the configuration of a stopped node for the zip of an earlier release, such as 4.
+      downgrade  Prepares the configuration of a stopped node for the zip of the last release.
         It needs the variables of "run", and does not change the database.
 
       keys  Creates, shows or changes a key file. It needs no database, and prints no key.

@@ -64,7 +64,7 @@ class CliScriptsIT {
             "embed-server --server-config=" + FULL,
             Files.readString(FORMAT_1) + step("format1", List.of()),
             step("upgraded", inTheOrderOfConfigureSh()),
-            step("deprecated", List.of("75-cluster", "75-cluster-undo", "85-format-1")),
+            step("deprecated", List.of("75-cluster-undo", "85-format-1")),
             "stop-embedded-server",
             "embed-server --server-config=" + HIGH_AVAILABILITY,
             step("stock", List.of()),
@@ -157,14 +157,14 @@ class CliScriptsIT {
                       CliScripts.ADAPTER_MODULE),
                   CliScripts.CONFIGURATION,
                   CliScripts.OPTIONAL,
-                  List.of("08-no-micrometer", "08-shared", "75-cluster"))
+                  List.of("08-no-micrometer", "08-shared"))
               .flatMap(List::stream)
               .flatMap(name -> Stream.of(name + ".cli", name + "-undo.cli"))
               .toList();
       assertThat(names).containsAll(expected);
       assertThat(names)
           .filteredOn(name -> !expected.contains(name))
-          .containsExactly("85-format-1.cli", "back-to-release-3.cli", "back-to-release-4.cli");
+          .containsExactly("75-cluster-undo.cli", "85-format-1.cli");
     }
   }
 

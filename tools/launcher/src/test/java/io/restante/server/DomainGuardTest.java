@@ -30,7 +30,7 @@ class DomainGuardTest {
   }
 
   private static boolean changesTheConfiguration(Path file) {
-    return file.getFileName().toString().matches("(?!0[567]-|75-cluster[.]).*[.]cli");
+    return file.getFileName().toString().matches("(?!0[567]-).*[.]cli");
   }
 
   /** Returns the first paragraph after the opening comment. */
