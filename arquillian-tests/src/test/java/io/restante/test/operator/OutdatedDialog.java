@@ -318,7 +318,7 @@ enum OutdatedDialog {
       Steps.SUBMIT_2,
       effect(
           "GET /admin/retention-changes?limit=1 state=DONE",
-          "GET /admin/retention-changes?limit=1 /changes/0/shortened=1")),
+          "GET /admin/retention-changes?limit=1 /changes/0/shortened/count=1")),
   QUARANTINE(
       "mailboxes.quarantineEnvelope",
       steps(Steps.ENVELOPE, "DAMAGE 1"),
