@@ -48,6 +48,7 @@ class DeviceStatesIT extends BrowserCase {
     JsonNode second = operator.get(api("devices?limit=2&cursor=" + cursor)).expect(200).json();
 
     assertThat(first.findValuesAsText("name")).containsExactly("a-1", "a-2");
+    assertThat(first.findValues("principalId")).isEmpty();
     assertThat(second.findValuesAsText("name")).containsExactly("a-3");
     assertThat(second.required("hasMore").asBoolean()).isFalse();
   }

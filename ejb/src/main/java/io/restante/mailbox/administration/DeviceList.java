@@ -1,6 +1,7 @@
 package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
+import io.restante.access.service.AccessControl;
 import io.restante.engine.resource.ResourceQuery;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -13,6 +14,7 @@ import java.time.Instant;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class DeviceList {
   @Inject private ReceiverScan scan;
+  @Inject private AccessControl access;
   @Inject private DeviceDescription kind;
 
   /**
@@ -27,6 +29,11 @@ public class DeviceList {
             kind,
             "COALESCE(v.seen_at, m.created_at, p.created_at)",
             ListedDevice::receiverSeenAt);
-    return scan.page(caller, source, query, seenBefore);
+    ScannedPage<ListedDevice> page = scan.page(caller, source, query, seenBefore);
+    // The id of a device is its id as a sender, and only administrators see the names of senders.
+    return access.isAdministrator(caller)
+        ? page
+        : new ScannedPage<>(
+            page.items().stream().map(ListedDevice::withoutPrincipal).toList(), page.nextCursor());
   }
 }
