@@ -6,7 +6,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
-import io.restante.ctl.api.Seen;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
@@ -163,7 +163,7 @@ final class DeleteCommand implements Action {
       api.call(request);
       return;
     }
-    Seen seen = Seen.read(api, address.get(""));
+    SeenResource seen = SeenResource.read(api, address.get(""));
     String newest = force ? NEWEST.get(address.kind()) : null;
     if (newest == null || alsoNew) {
       api.call(seen.guard(request.query("force", newest == null ? null : true)));

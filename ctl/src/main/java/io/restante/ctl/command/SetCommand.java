@@ -4,7 +4,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
-import io.restante.ctl.api.Seen;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.definition.Applier;
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.definition.Definitions;
@@ -64,7 +64,7 @@ final class SetCommand implements Action {
     JsonObject present = api.call(stored.get(""));
     if (address.kind() == Kind.PRINCIPAL && settings.equals(Map.of("subject", ""))) {
       return session.done(
-          new Seen(present).guard(stored.delete("/subject")),
+          new SeenResource(present).guard(stored.delete("/subject")),
           "Removed the subject of " + address + ".");
     }
     if (address.kind() == Kind.FORWARD) {

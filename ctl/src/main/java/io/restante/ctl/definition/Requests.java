@@ -5,7 +5,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
-import io.restante.ctl.api.Seen;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.terminal.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ final class Requests {
 
   static void make(Change change, Api api) {
     Address address = change.address();
-    Seen seen = new Seen(change.present() == null ? null : change.present().state());
+    SeenResource seen = new SeenResource(change.present() == null ? null : change.present().state());
     if (address.kind() == Kind.PRINCIPAL) {
       principal(change, api);
     } else if (change.wanted() == null) {
@@ -83,7 +83,7 @@ final class Requests {
     if (change.present() != null && change.touches("subject")) {
       Object subject = change.wanted().settings().get("subject");
       api.call(
-          new Seen(state)
+          new SeenResource(state)
               .guard(
                   subject == null
                       ? Request.delete("/principals/{}/subject", id)

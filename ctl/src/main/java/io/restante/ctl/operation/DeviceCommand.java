@@ -5,7 +5,7 @@ import io.restante.client.http.Response;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
-import io.restante.ctl.api.Seen;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
@@ -73,7 +73,7 @@ public final class DeviceCommand {
       Address device = session.address(name, Kind.MAILBOX);
       Request request =
           Request.put(ROUTE, device.domain(), device.name()).body(body(session, device));
-      Response response = session.api().send(Seen.read(session.api(), get(device)).guard(request));
+      Response response = session.api().send(SeenResource.read(session.api(), get(device)).guard(request));
       JsonObject answer = session.api().warn(response.body());
       String done =
           response.status() == 201
@@ -175,7 +175,7 @@ public final class DeviceCommand {
       Address device = session.address(name, Kind.MAILBOX);
       Session.requireYes(
           yes, "The erasure of the device " + device.path() + " and its mail cannot be undone.");
-      Seen seen = Seen.read(session.api(), get(device));
+      SeenResource seen = SeenResource.read(session.api(), get(device));
       session.api().call(seen.guard(Request.delete(ROUTE, device.domain(), device.name())));
       boolean erased = waits && endsInTime(session, device);
       session.result(

@@ -5,7 +5,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
-import io.restante.ctl.api.Seen;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
@@ -124,7 +124,7 @@ public final class PurgeCommand implements Action {
     // The server takes a later time as its own now, whatever this machine's clock says.
     JsonObject body =
         JsonObject.of("before", until == null ? Instant.now().plus(Duration.ofDays(1)) : until);
-    Seen seen = Seen.read(session.api(), queue.get(""));
+    SeenResource seen = SeenResource.read(session.api(), queue.get(""));
     JsonObject answer;
     long purged = 0;
     do {

@@ -3,7 +3,7 @@ package io.restante.ctl.operation;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
-import io.restante.ctl.api.Seen;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
@@ -84,7 +84,7 @@ public final class WebhookCommand {
           JsonObject.of("url", arguments.get(arguments.size() - 1))
               .with("delaySeconds", delaySeconds)
               .with("wakeWhenNearlyFull", wakeWhenNearlyFull);
-      Seen seen = Seen.read(session.api(), owner.get("/webhook"));
+      SeenResource seen = SeenResource.read(session.api(), owner.get("/webhook"));
       JsonObject webhook = session.api().call(seen.guard(owner.put("/webhook", body)));
       session.terminal().note("Set the webhook of the " + owner + ".");
       session.result(webhook, webhook.text("secret"));
@@ -121,7 +121,7 @@ public final class WebhookCommand {
     public ExitCode run(Session session) {
       Address owner = owner(session, name);
       Session.requireYes(yes, "The secret of a deleted webhook cannot be used again.");
-      Seen seen = Seen.read(session.api(), owner.get("/webhook"));
+      SeenResource seen = SeenResource.read(session.api(), owner.get("/webhook"));
       return session.done(
           seen.guard(owner.delete("/webhook")), "Deleted the webhook of the " + owner + ".");
     }

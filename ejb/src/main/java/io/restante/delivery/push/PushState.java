@@ -1,7 +1,7 @@
 package io.restante.delivery.push;
 
 import io.restante.platform.backoff.Failing;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import java.time.Instant;
 import java.util.List;
 
@@ -32,7 +32,7 @@ public record PushState(
     Failing failing,
     String secret,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
   /** A call that the endpoint has not accepted. */
   public record FailedCall(String code, Instant at) {}
 

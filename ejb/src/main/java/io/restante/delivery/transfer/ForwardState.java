@@ -2,7 +2,7 @@ package io.restante.delivery.transfer;
 
 import io.restante.platform.backoff.Failing;
 import io.restante.platform.precondition.SettingsTag;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import java.time.Instant;
 import java.util.List;
 
@@ -24,7 +24,7 @@ public record ForwardState(
     Failing failing,
     List<String> warnings,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
 
   ForwardState(
       String peer,

@@ -14,7 +14,7 @@ import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.RetiredSequenceStore;
-import io.restante.engine.resource.Sequenced;
+import io.restante.engine.resource.SequencedState;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -102,14 +102,14 @@ public class MailboxService {
 
   /** Returns the committed state of a mailbox. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public Sequenced<MailboxState> get(Caller caller, MailboxAddress address) {
+  public SequencedState<MailboxState> get(Caller caller, MailboxAddress address) {
     access.require(caller, Capability.MAILBOX_MANAGE, address);
     return store
         .findId(address)
         .flatMap(store::read)
         .map(
             mailbox ->
-                new Sequenced<>(
+                new SequencedState<>(
                     mailbox.state(address, receivers.lastSeen(mailbox.id())),
                     mailbox.nextSequence() - 1))
         .orElseThrow(NotFoundException::new);

@@ -14,7 +14,7 @@ import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.MessageVolume;
 import io.restante.engine.resource.ResourceKind;
-import io.restante.engine.resource.Sequenced;
+import io.restante.engine.resource.SequencedState;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -166,7 +166,7 @@ public class QueueAdministration {
 
   /** Returns the committed state of a queue. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public Sequenced<QueueState> get(Caller caller, QueueAddress address) {
+  public SequencedState<QueueState> get(Caller caller, QueueAddress address) {
     QueueEntry entry = requireReader(caller, address);
     // A batch moves messages from the intake to the counters, so the other order could miss some.
     Optional<QueueBacklog> withIntake = intake.backlog(entry.id(), clock.instant());
@@ -180,7 +180,7 @@ public class QueueAdministration {
                     withBacklog(state, all)
                         .withOldestSeconds(oldest == null ? all.oldestSeconds() : oldest))
             .orElseGet(() -> state.withOldestSeconds(oldest));
-    return new Sequenced<>(whole, read.counters().nextSequence() - 1);
+    return new SequencedState<>(whole, read.counters().nextSequence() - 1);
   }
 
   private static QueueState withBacklog(QueueState state, QueueBacklog backlog) {

@@ -62,7 +62,7 @@ public class RedriveJobs {
    *
    * @param through its place, or null to take all present dead letters
    */
-  public record Seen(Long through, Precondition precondition) {}
+  public record SeenPreview(Long through, Precondition precondition) {}
 
   /** Returns what a redrive job would do. Changes and locks nothing. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -85,7 +85,7 @@ public class RedriveJobs {
    *     they become inconsistent later, the job waits for the repair
    */
   public RedriveProgress begin(
-      Caller caller, QueueAddress queue, RedriveOptions options, Seen seen) {
+      Caller caller, QueueAddress queue, RedriveOptions options, SeenPreview seen) {
     QueueEntry entry = requireRedriver(caller, queue, options);
     // The job has the id of this queue, so it cannot reach a successor.
     seen.precondition().require("queue", () -> queues.read(entry).map(SettingsTag::of));

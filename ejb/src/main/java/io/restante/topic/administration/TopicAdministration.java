@@ -12,7 +12,7 @@ import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.engine.resource.RetiredSequenceStore;
-import io.restante.engine.resource.Sequenced;
+import io.restante.engine.resource.SequencedState;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -165,7 +165,7 @@ public class TopicAdministration {
    * caller's transaction.
    */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public Sequenced<TopicState> get(Caller caller, TopicAddress address) {
+  public SequencedState<TopicState> get(Caller caller, TopicAddress address) {
     access.requireAny(caller, TopicDescription.READERS, address);
     Topic topic =
         store
@@ -174,7 +174,7 @@ public class TopicAdministration {
             .orElseThrow(NotFoundException::new);
     // This read comes first, so that the number covers no group that the state does not count.
     long lastGroup = groups.lastId(topic.id());
-    return new Sequenced<>(state(address, topic), lastGroup);
+    return new SequencedState<>(state(address, topic), lastGroup);
   }
 
   /** Pauses a topic: it accepts no events any more. Its events can still be read. */

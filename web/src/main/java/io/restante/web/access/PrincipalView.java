@@ -8,7 +8,7 @@ import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
 import io.restante.node.ThisNode;
 import io.restante.platform.dispatch.DispatchState;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public record PrincipalView(
     Instant erasingSince,
     Device device,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
   static PrincipalView of(PrincipalState state) {
     return new PrincipalView(
         state.principalId(),

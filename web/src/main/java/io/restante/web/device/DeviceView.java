@@ -3,7 +3,7 @@ package io.restante.web.device;
 import io.restante.mailbox.DeviceState;
 import io.restante.mailbox.EnrolmentReceipt;
 import io.restante.platform.precondition.SettingsTag;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import io.restante.web.error.Problem;
 import io.restante.web.mailbox.MailboxView;
 import java.time.Instant;
@@ -28,7 +28,7 @@ public record DeviceView(
     Instant tokenExpiresAt,
     List<String> warnings,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
 
   private static final String TOKEN_NOT_STORED =
       "Only the first response had the token. If it is lost, erase the device and enrol it again,"

@@ -1,14 +1,14 @@
 package io.restante.web.mailbox;
 
 import io.restante.engine.resource.ResourcePage;
-import io.restante.engine.resource.Sequenced;
+import io.restante.engine.resource.SequencedState;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.administration.ListedMailbox;
 import io.restante.platform.precondition.SettingsTag;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -50,12 +50,12 @@ public record MailboxView(
     Instant erasingSince,
     Long lastSequence,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
   public static MailboxView of(MailboxState state) {
     return of(state, null, null);
   }
 
-  static MailboxView of(Sequenced<MailboxState> read) {
+  static MailboxView of(SequencedState<MailboxState> read) {
     return of(read.state(), null, read.lastSequence());
   }
 

@@ -3,9 +3,9 @@ package io.restante.web.queue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.engine.resource.ResourcePage;
-import io.restante.engine.resource.Sequenced;
+import io.restante.engine.resource.SequencedState;
 import io.restante.platform.precondition.SettingsTag;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import io.restante.queue.OnExpiry;
 import io.restante.queue.QueueBacklog;
 import io.restante.queue.QueueCounters;
@@ -47,12 +47,12 @@ public record QueueView(
     ListedQueue.ForwardHealth forward,
     Long lastSequence,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
   static QueueView of(QueueState state) {
     return of(state, null, Optional.empty(), null);
   }
 
-  static QueueView of(Sequenced<QueueState> read, List<FailingSender> failing) {
+  static QueueView of(SequencedState<QueueState> read, List<FailingSender> failing) {
     return of(
         read.state(), failing.isEmpty() ? null : failing, Optional.empty(), read.lastSequence());
   }

@@ -2,7 +2,7 @@ package io.restante.web.record;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.restante.engine.resource.ResourcePage;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import io.restante.record.store.CollectionRow;
 import io.restante.record.store.CollectionSettings;
 import io.restante.web.json.ProtectedParts;
@@ -30,7 +30,7 @@ public record CollectionView(
     long fullPercent,
     long lastRevision,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
   static CollectionView of(String domain, CollectionRow row) {
     CollectionSettings settings = row.settings();
     return new CollectionView(

@@ -1,6 +1,6 @@
 package io.restante.web.request;
 
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
@@ -16,7 +16,7 @@ public class EtagHeader implements DynamicFeature {
 
   @Override
   public void configure(ResourceInfo route, FeatureContext filters) {
-    if (Tagged.class.isAssignableFrom(route.getResourceMethod().getReturnType())) {
+    if (TaggedSettings.class.isAssignableFrom(route.getResourceMethod().getReturnType())) {
       // Runs before the filters that replace the entity.
       filters.register(new OfRoute(), Integer.MAX_VALUE);
     }
@@ -27,7 +27,7 @@ public class EtagHeader implements DynamicFeature {
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-      if (response.getEntity() instanceof Tagged settings) {
+      if (response.getEntity() instanceof TaggedSettings settings) {
         response.getHeaders().putSingle(HttpHeaders.ETAG, '"' + settings.etag() + '"');
       }
     }

@@ -2,7 +2,7 @@ package io.restante.web.schedule;
 
 import io.restante.due.SendRefusal;
 import io.restante.engine.resource.ResourcePage;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import io.restante.schedule.ScheduleDetails;
 import io.restante.schedule.SchedulePlan;
 import io.restante.schedule.SchedulePolicy;
@@ -41,7 +41,7 @@ public record ScheduleView(
     SendRefusal refusal,
     List<OccurrenceView> next,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
   private static final Map<String, String> TARGET_FIELDS =
       Map.of("queues", "queue", "mailboxes", "mailbox", "topics", "topic");
 

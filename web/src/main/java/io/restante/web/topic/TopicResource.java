@@ -5,7 +5,7 @@ import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.engine.idempotency.StoredAnswer;
 import io.restante.engine.resource.ContentDeletion;
-import io.restante.engine.resource.Sequenced;
+import io.restante.engine.resource.SequencedState;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.platform.precondition.Precondition;
 import io.restante.topic.TopicAddress;
@@ -88,7 +88,7 @@ public class TopicResource {
   @GET
   @Operation(operationId = "getTopic", summary = "Show a topic and its counters")
   public TopicView get(@BeanParam TopicCall call) {
-    Sequenced<TopicState> read = topics.get(call.caller(), call.address());
+    SequencedState<TopicState> read = topics.get(call.caller(), call.address());
     return TopicView.of(read.state(), read.lastSequence());
   }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.restante.engine.resource.ResourcePage;
 import io.restante.platform.precondition.SettingsTag;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import io.restante.topic.NeededBy;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.TopicState;
@@ -43,7 +43,7 @@ public record TopicView(
     @JsonProperty("protected") ProtectedParts protection,
     long fullPercent,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
   static TopicView of(TopicState state) {
     return of(state, null);
   }

@@ -3,7 +3,7 @@ package io.restante.web.webhook;
 import io.restante.delivery.webhook.WebhookDefinition;
 import io.restante.delivery.webhook.WebhookService.RegisteredWebhook;
 import io.restante.delivery.webhook.WebhookState;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -19,7 +19,7 @@ public record WebhookView(
     Instant failingSince,
     String lastError,
     String etag)
-    implements Tagged {
+    implements TaggedSettings {
   static WebhookView of(WebhookState state) {
     return new WebhookView(
         state.url(),

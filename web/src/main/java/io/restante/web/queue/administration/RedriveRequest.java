@@ -38,11 +38,11 @@ public record RedriveRequest(
     return Boolean.TRUE.equals(dryRun);
   }
 
-  RedriveJobs.Seen toSeen(Precondition precondition) {
+  RedriveJobs.SeenPreview toSeen(Precondition precondition) {
     if (through != null && through < 0) {
       throw new ValidationFailedException("through", "must not be negative");
     }
-    return new RedriveJobs.Seen(through, precondition);
+    return new RedriveJobs.SeenPreview(through, precondition);
   }
 
   RedriveOptions toOptions() {

@@ -57,7 +57,7 @@ public class RedriveResource {
       @BeanParam QueueCall call, @BeanParam Preconditions preconditions, RedriveRequest request) {
     QueueAddress address = call.address();
     RedriveOptions options = request.toOptions();
-    RedriveJobs.Seen seen = request.toSeen(preconditions.onSettings());
+    RedriveJobs.SeenPreview seen = request.toSeen(preconditions.onSettings());
     return writes.run(
         call.facts().with(seen.precondition()),
         request,

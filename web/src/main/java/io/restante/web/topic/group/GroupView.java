@@ -2,7 +2,7 @@ package io.restante.web.topic.group;
 
 import io.restante.engine.resource.ResourcePage;
 import io.restante.platform.precondition.SettingsTag;
-import io.restante.platform.precondition.Tagged;
+import io.restante.platform.precondition.TaggedSettings;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.RetryJitter;
 import io.restante.topic.GroupSettings;
@@ -51,7 +51,7 @@ public record GroupView(
     Instant createdAt,
     String etag,
     SeekEffect seek)
-    implements Tagged {
+    implements TaggedSettings {
   static GroupView of(GroupState state) {
     return of(state, null);
   }

@@ -1,6 +1,6 @@
 package io.restante.jms.bean;
 
-import io.restante.jms.connection.Wildcards;
+import io.restante.jms.connection.ArtemisWildcards;
 import io.restante.jms.spi.Place;
 import io.restante.jms.spi.Refusal;
 import io.restante.jms.spi.Registry;
@@ -139,10 +139,10 @@ public final class Activation implements ActivationSpec {
           "is %s, but a message-driven bean cannot receive from a mailbox. Use the session bean Mailboxes, or name a queue or a topic"
               .formatted(destination()));
     }
-    if (Wildcards.areIn(destination())) {
+    if (ArtemisWildcards.areIn(destination())) {
       throw invalid(
           isLookup() ? "destinationLookup" : "destination",
-          "is %s, but %s".formatted(destination(), Wildcards.ADVICE));
+          "is %s, but %s".formatted(destination(), ArtemisWildcards.ADVICE));
     }
     requireOneOf(
         "destinationType",

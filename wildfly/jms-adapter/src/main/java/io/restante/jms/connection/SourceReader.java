@@ -32,8 +32,8 @@ public final class SourceReader {
   /** Opens the source, unless it is open. */
   public Source open() {
     OpenedSource present = opened;
-    if (present == null && Wildcards.areIn(request.place().name())) {
-      throw new Refusal("VALIDATION_FAILED", Wildcards.ADVICE + ".", false);
+    if (present == null && ArtemisWildcards.areIn(request.place().name())) {
+      throw new Refusal("VALIDATION_FAILED", ArtemisWildcards.ADVICE + ".", false);
     }
     try {
       Engine engine = Registry.engine();

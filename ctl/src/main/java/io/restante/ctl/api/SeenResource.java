@@ -12,17 +12,17 @@ import io.restante.error.ErrorCode;
  *
  * @param state null if the resource did not exist
  */
-public record Seen(JsonObject state) {
+public record SeenResource(JsonObject state) {
 
   /** Reads a resource that need not exist. A damaged one can be replaced or deleted unseen. */
-  public static Seen read(Api api, Request read) {
+  public static SeenResource read(Api api, Request read) {
     try {
-      return new Seen(api.find(read).orElse(null));
+      return new SeenResource(api.find(read).orElse(null));
     } catch (RequestRejectedException refused) {
       if (refused.code() != ErrorCode.STORAGE_DAMAGED) {
         throw refused;
       }
-      return new Seen(JsonObject.EMPTY);
+      return new SeenResource(JsonObject.EMPTY);
     }
   }
 

@@ -1,4 +1,4 @@
 package io.restante.engine.resource;
 
 /** The state of a resource, and its last used sequence at the same moment. */
-public record Sequenced<T>(T state, long lastSequence) {}
+public record SequencedState<T>(T state, long lastSequence) {}

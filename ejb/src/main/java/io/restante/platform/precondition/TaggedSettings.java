@@ -1,7 +1,7 @@
 package io.restante.platform.precondition;
 
 /** A state that shows the {@link SettingsTag} of its resource. */
-public interface Tagged {
+public interface TaggedSettings {
 
   String etag();
 }
