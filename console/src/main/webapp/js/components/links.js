@@ -72,7 +72,8 @@ export function messagePath(queue, id) {
 export function usePrincipalId(typed) {
   const isName = typed !== undefined && !PRINCIPAL_ID.test(typed) && isAdministrator();
   const principal = useNamed(isName && "/principals", "principals", typed);
-  const device = useNamed(isName && principal === null && address.value.domain && inDomain("devices"), "devices", typed);
+  const devices = isName && principal === null && address.value.domain && inDomain("devices");
+  const device = useNamed(devices, "devices", typed);
   if (!isName) return typed;
   const found = principal === null ? device : principal;
   return found === null ? "00000000-0000-0000-0000-000000000001" : found?.principalId;

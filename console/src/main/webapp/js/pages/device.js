@@ -27,7 +27,7 @@ export function DevicePage({ name }) {
     <${Page}
       title=${name}
       above=${[[T.devices, "devices"]]}
-      badges=${found && html`<${State} of=${found.mailbox || found.disabledAt ? principalState(found) : "NO_MAILBOX"} />`}
+      badges=${found && html`<${State} of=${deviceState(found)} />`}
       actions=${found && [eraseDevice(found)]}
     >
       ${found?.erasingSince && html`<${Notice}>${T.erasureRuns}<//>`}
@@ -35,6 +35,11 @@ export function DevicePage({ name }) {
       ${(found || gone) && html`<${ResourceAudit} resource=${`mailboxes/${name}`} />`}
     <//>
   `;
+}
+
+/** @param {Item} device */
+function deviceState(device) {
+  return device.mailbox || device.disabledAt ? principalState(device) : "NO_MAILBOX";
 }
 
 /** @param {Item} device */

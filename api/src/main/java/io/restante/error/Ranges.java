@@ -8,8 +8,6 @@ import java.util.function.Supplier;
  *
  * <p>This class is internal. It is public only because Restante's records and client are in other
  * packages. Applications create values with their constructors and builders.
- *
- * @hidden
  */
 public final class Ranges {
   private static final ThreadLocal<Boolean> UNCHECKED = new ThreadLocal<>();

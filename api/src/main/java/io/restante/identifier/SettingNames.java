@@ -22,8 +22,6 @@ import java.util.stream.Stream;
  * <p>{@code setting-names.txt} has the names that the server, its scripts and the libraries of
  * applications read. A name in lower case is a setting, which also has a variable. A name in upper
  * case is only a variable.
- *
- * @hidden
  */
 public final class SettingNames {
 

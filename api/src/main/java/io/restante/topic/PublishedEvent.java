@@ -53,7 +53,20 @@ public record PublishedEvent(
       Map<String, String> headers,
       EventDetails details,
       Instant publishedAt) {
-    this(position, sequence, eventId, type, key, payload, headers, details, publishedAt, null, null, null, null);
+    this(
+        position,
+        sequence,
+        eventId,
+        type,
+        key,
+        payload,
+        headers,
+        details,
+        publishedAt,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */

@@ -76,6 +76,9 @@ class OutgoingMessageTest {
   }
 
   private static OutgoingMessage message(Instant notBefore, Instant expiresAt) {
-    return OutgoingMessage.builder(new QueueAddress("main", "orders"), "m1", "1").notBefore(notBefore).expiresAt(expiresAt).build();
+    return OutgoingMessage.builder(new QueueAddress("main", "orders"), "m1", "1")
+        .notBefore(notBefore)
+        .expiresAt(expiresAt)
+        .build();
   }
 }

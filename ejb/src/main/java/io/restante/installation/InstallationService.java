@@ -38,7 +38,6 @@ import org.jboss.logging.Logger;
 public class InstallationService {
   private static final Logger LOG = Logger.getLogger(InstallationService.class);
 
-
   @Inject private InstallationStore store;
   @Inject private DispatchGate gate;
   @Inject private ConsistencyTransaction resources;

@@ -306,8 +306,7 @@ final class ConsumerSource implements Source, LeaseOwner {
     }
     boolean isIdle = last != null && last.hasWaitedInVain() && PendingReceive.isLong(wait);
     Duration timeout = isIdle ? services.idleWait().apply(wait) : wait;
-    PendingReceive next =
-        new PendingReceive(this, holder, messages, timeout.compareTo(wait) > 0);
+    PendingReceive next = new PendingReceive(this, holder, messages, timeout.compareTo(wait) > 0);
     receive = next;
     if (closed) {
       next.cancel();

@@ -62,16 +62,7 @@ class AdministratorIT {
         AdministrationCalls.parameters(fixture, fixture.admin(), parametersOf(target));
     Map<String, String> unknown =
         Map.of(
-            "principal",
-            "unknown",
-            "token",
-            "none",
-            "domain",
-            "d",
-            "change",
-            "none",
-            "event",
-            "1");
+            "principal", "unknown", "token", "none", "domain", "d", "change", "none", "event", "1");
 
     for (TestPrincipal caller : others) {
       Reply reply = ApiCalls.send(caller.client(), route, known);

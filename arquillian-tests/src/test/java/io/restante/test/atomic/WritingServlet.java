@@ -88,9 +88,7 @@ public class WritingServlet extends HttpServlet {
               caller,
               List.of(OutgoingEvent.of(new TopicAddress(domain, name), id, "written", id, "{}")));
       case "queue" ->
-          queues.enqueue(
-              caller,
-              OutgoingMessage.of(new QueueAddress(domain, name), id, "{}"));
+          queues.enqueue(caller, OutgoingMessage.of(new QueueAddress(domain, name), id, "{}"));
       default -> throw new IllegalArgumentException(kind);
     }
   }

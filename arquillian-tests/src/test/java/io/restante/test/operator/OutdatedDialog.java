@@ -104,14 +104,9 @@ enum OutdatedDialog {
       "Delete",
       Steps.OTHER_FORWARD),
   SET_PUSH("pushes.setPush", "PUT queues/a", "queues/a", "Set push: URL=$URL", Steps.PUSH),
-  EDIT_PUSH(
-      "pushes.setPush", "PUT queues/a; " + Steps.PUSH, "queues/a", "Edit push", Steps.PUSH),
+  EDIT_PUSH("pushes.setPush", "PUT queues/a; " + Steps.PUSH, "queues/a", "Edit push", Steps.PUSH),
   DELETE_PUSH(
-      "pushes.pushActions",
-      "PUT queues/a; " + Steps.PUSH,
-      "queues/a",
-      "Delete push",
-      Steps.PUSH),
+      "pushes.pushActions", "PUT queues/a; " + Steps.PUSH, "queues/a", "Delete push", Steps.PUSH),
   DELETE_SCHEDULE(
       "schedules.changeSchedule",
       "PUT queues/a; PUT schedules/a {'at':'2100-01-01T00:00:00Z','send':{'queue':'a','payload':1}}",

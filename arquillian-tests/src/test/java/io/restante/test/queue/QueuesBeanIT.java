@@ -159,7 +159,8 @@ class QueuesBeanIT {
     String other = enqueued();
     String id = id();
     queues.enqueue(
-        producer(), OutgoingMessage.builder(queue, id, "1").headers(Map.of("region", "eu")).build());
+        producer(),
+        OutgoingMessage.builder(queue, id, "1").headers(Map.of("region", "eu")).build());
     ReceiveRequest european = ReceiveRequest.of(10).withSelector("region = 'eu'");
     transaction.begin();
     assertThat(queues.receive(consumer(), queue, european))
@@ -206,16 +207,11 @@ class QueuesBeanIT {
   @Test
   void invalidMessagesAndCallersWithoutTheGrantAreRefused() {
     assertThatThrownBy(
-            () ->
-                queues.enqueue(
-                    producer(),
-                    OutgoingMessage.of(queue, id(), "{not json")))
+            () -> queues.enqueue(producer(), OutgoingMessage.of(queue, id(), "{not json")))
         .isInstanceOf(ValidationFailedException.class);
     assertRefused(
         ErrorCode.FORBIDDEN,
-        () ->
-            queues.enqueue(
-                consumer(), OutgoingMessage.of(queue, id(), "1")));
+        () -> queues.enqueue(consumer(), OutgoingMessage.of(queue, id(), "1")));
     assertRefused(
         ErrorCode.FORBIDDEN,
         () -> queues.receive(producer(), queue, new ReceiveRequest(null, 1, 1, LEASE)));

@@ -32,7 +32,19 @@ class PayloadsTest {
   private static ReceivedMessage message(String contentType, String payload) {
     return new ReceivedMessage(
         new Delivery(
-            "m", payload, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, contentType, null, Subqueue.PLAIN),
+            "m",
+            payload,
+            Map.of(),
+            null,
+            "t",
+            1,
+            1,
+            Instant.EPOCH,
+            1,
+            null,
+            contentType,
+            null,
+            Subqueue.PLAIN),
         () -> true);
   }
 

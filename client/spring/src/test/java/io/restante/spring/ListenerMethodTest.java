@@ -85,7 +85,19 @@ class ListenerMethodTest {
     return Incoming.of(
         new ReceivedMessage(
             new Delivery(
-                "m", payload, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, contentType, null, Subqueue.PLAIN),
+                "m",
+                payload,
+                Map.of(),
+                null,
+                "t",
+                1,
+                1,
+                Instant.EPOCH,
+                1,
+                null,
+                contentType,
+                null,
+                Subqueue.PLAIN),
             () -> true));
   }
 

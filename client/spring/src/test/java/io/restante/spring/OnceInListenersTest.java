@@ -319,7 +319,20 @@ class OnceInListenersTest {
   private static Incoming message(String order) {
     return Incoming.of(
         new ReceivedMessage(
-            new Delivery("m", order, Map.of(), null, "t", 1, 1, Instant.EPOCH, 1, null, null, null, Subqueue.PLAIN),
+            new Delivery(
+                "m",
+                order,
+                Map.of(),
+                null,
+                "t",
+                1,
+                1,
+                Instant.EPOCH,
+                1,
+                null,
+                null,
+                null,
+                Subqueue.PLAIN),
             () -> Shipping.leased));
   }
 

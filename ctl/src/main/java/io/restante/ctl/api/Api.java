@@ -202,7 +202,10 @@ public final class Api implements AutoCloseable {
         .text("principalId");
   }
 
-  /** Returns the id of a sender of envelopes. Only an administrator may give a name: that of a principal, or of a device in the domain. */
+  /**
+   * Returns the id of a sender of envelopes. Only an administrator may give a name: that of a
+   * principal, or of a device in the domain.
+   */
   public String senderId(String domain, String sender) {
     if (sender.matches("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32}")) {
       return sender;

@@ -102,7 +102,9 @@ final class PushCommand {
               .with("headers", headers == null ? null : read(session.terminal()));
       Optional<JsonObject> before = session.api().find(address.get(PUSH));
       JsonObject push =
-          session.api().call(new SeenResource(before.orElse(null)).guard(address.put(PUSH, settings)));
+          session
+              .api()
+              .call(new SeenResource(before.orElse(null)).guard(address.put(PUSH, settings)));
       session.terminal().note("Set the push of the " + address + ".");
       before.ifPresent(earlier -> noteChanges(earlier, push, settings, session.terminal()));
       session.result(push, Stream.ofNullable(push.text("secret")).toList());
@@ -178,7 +180,8 @@ final class PushCommand {
       for (String field : SETTINGS) {
         settings = present.has(field) ? settings.withJson(field, present.json(field)) : settings;
       }
-      JsonObject push = session.api().call(new SeenResource(present).guard(address.put(PUSH, settings)));
+      JsonObject push =
+          session.api().call(new SeenResource(present).guard(address.put(PUSH, settings)));
       session
           .terminal()
           .note("The push of the " + address + " sends again. Its dead letters need a redrive.");
@@ -202,7 +205,9 @@ final class PushCommand {
     public ExitCode run(Session session) {
       Address address = source(session);
       Session.requireYes(yes, "The secret of a deleted push cannot be used again.");
-      session.api().call(SeenResource.read(session.api(), address.get(PUSH)).guard(address.delete(PUSH)));
+      session
+          .api()
+          .call(SeenResource.read(session.api(), address.get(PUSH)).guard(address.delete(PUSH)));
       session.result(JsonObject.of("deleted", true), "Deleted the push of the " + address + ".");
       return ExitCode.OK;
     }

@@ -23,7 +23,8 @@ final class Requests {
 
   static void make(Change change, Api api) {
     Address address = change.address();
-    SeenResource seen = new SeenResource(change.present() == null ? null : change.present().state());
+    SeenResource seen =
+        new SeenResource(change.present() == null ? null : change.present().state());
     if (address.kind() == Kind.PRINCIPAL) {
       principal(change, api);
     } else if (change.wanted() == null) {

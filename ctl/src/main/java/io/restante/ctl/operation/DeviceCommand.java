@@ -73,7 +73,8 @@ public final class DeviceCommand {
       Address device = session.address(name, Kind.MAILBOX);
       Request request =
           Request.put(ROUTE, device.domain(), device.name()).body(body(session, device));
-      Response response = session.api().send(SeenResource.read(session.api(), get(device)).guard(request));
+      Response response =
+          session.api().send(SeenResource.read(session.api(), get(device)).guard(request));
       JsonObject answer = session.api().warn(response.body());
       String done =
           response.status() == 201

@@ -106,10 +106,12 @@ final class MailboxDiscardCommand implements Action {
           "This discards the envelopes of %s up to the sequence %d for good."
               .formatted(sender, through));
       return Optional.of(
-          JsonObject.of("sender", api.senderId(mailbox.domain(), sender)).with("throughSequence", through));
+          JsonObject.of("sender", api.senderId(mailbox.domain(), sender))
+              .with("throughSequence", through));
     }
     List<JsonObject> found =
-        api.call(mailbox.get("/senders").query("sender", api.senderId(mailbox.domain(), sender))).objects("senders");
+        api.call(mailbox.get("/senders").query("sender", api.senderId(mailbox.domain(), sender)))
+            .objects("senders");
     if (found.isEmpty()) {
       return Optional.empty();
     }

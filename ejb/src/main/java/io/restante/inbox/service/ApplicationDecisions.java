@@ -30,7 +30,9 @@ public interface ApplicationDecisions {
   /** Returns true if {@link #load} would read nothing. */
   boolean isLoaded();
 
-  /** Reads the id of the installation, which each decision needs. Must run outside a transaction. */
+  /**
+   * Reads the id of the installation, which each decision needs. Must run outside a transaction.
+   */
   void load();
 
   /**

@@ -65,9 +65,7 @@ class IntakeCoordinator {
     long now = ticker.nanos();
     long id = queue.entry().id();
     Optional<IntakeStore.Gate> gate = intake.gate(id);
-    return queues
-        .readSnapshot(id)
-        .map(read -> queue.cacheSnapshot(snapshot(read, gate), now));
+    return queues.readSnapshot(id).map(read -> queue.cacheSnapshot(snapshot(read, gate), now));
   }
 
   private static QueueStateSnapshot snapshot(

@@ -337,7 +337,15 @@ class RedriveJob {
 
   RedriveProgress progress() {
     return new RedriveProgress(
-        redriveId, options(), redriven, skipped, skipReasons(), createdAt, finishedAt, stopped, refusedAt == null ? null : new RedriveProgress.Wait(waitingFor, refusedAt));
+        redriveId,
+        options(),
+        redriven,
+        skipped,
+        skipReasons(),
+        createdAt,
+        finishedAt,
+        stopped,
+        refusedAt == null ? null : new RedriveProgress.Wait(waitingFor, refusedAt));
   }
 
   RedriveOptions options() {

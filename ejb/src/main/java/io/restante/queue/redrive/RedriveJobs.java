@@ -71,7 +71,8 @@ public class RedriveJobs {
     QueueState state = queues.read(entry).orElseThrow(NotFoundException::new);
     // This read comes first, so that the place covers no message that is not counted.
     long through = store.lastParked(entry.id());
-    RedriveStore.Count count = store.count(entry.id(), options, searchesPending(entry, options), clock.instant());
+    RedriveStore.Count count =
+        store.count(entry.id(), options, searchesPending(entry, options), clock.instant());
     boolean takesExpired = options.toSource() || state.policy().onExpiry() == OnExpiry.PARK;
     long skipped = takesExpired ? 0 : count.skipped();
     long redriven = Math.min(count.redriven() + count.skipped() - skipped, options.max());

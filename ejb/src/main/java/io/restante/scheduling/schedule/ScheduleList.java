@@ -14,8 +14,7 @@ import java.util.List;
  * @param state null for all states
  * @param now the time after which occurrences are shown
  */
-public record ScheduleList(ScheduleState state, Instant now)
-    implements ListedKind<TaggedSchedule> {
+public record ScheduleList(ScheduleState state, Instant now) implements ListedKind<TaggedSchedule> {
   @Override
   public String collection() {
     return "schedules";

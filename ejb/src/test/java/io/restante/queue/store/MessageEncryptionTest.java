@@ -51,7 +51,12 @@ class MessageEncryptionTest {
   void timesDoNotChangeTheDigest() {
     OutgoingMessage first = message("m", "1", Map.of("a", "1", "b", "2"), "k");
     OutgoingMessage later =
-        OutgoingMessage.builder(QUEUE, "m", "1").headers(Map.of("b", "2", "a", "1")).orderingKey("k").notBefore(Instant.EPOCH).expiresAt(Instant.EPOCH).build();
+        OutgoingMessage.builder(QUEUE, "m", "1")
+            .headers(Map.of("b", "2", "a", "1"))
+            .orderingKey("k")
+            .notBefore(Instant.EPOCH)
+            .expiresAt(Instant.EPOCH)
+            .build();
 
     assertThat(digest(1, "p", later).recognizes(digest(1, "p", first).toBytes())).isTrue();
     assertThat(digest(1, "p", first).toBytes()).hasSize(12);
@@ -79,6 +84,9 @@ class MessageEncryptionTest {
 
   private static OutgoingMessage message(
       String id, String payload, Map<String, String> headers, String orderingKey) {
-    return OutgoingMessage.builder(QUEUE, id, payload).headers(headers).orderingKey(orderingKey).build();
+    return OutgoingMessage.builder(QUEUE, id, payload)
+        .headers(headers)
+        .orderingKey(orderingKey)
+        .build();
   }
 }

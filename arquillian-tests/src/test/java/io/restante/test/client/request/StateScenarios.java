@@ -143,7 +143,13 @@ record StateScenarios(RestanteClient client, TestDomain fixture) {
     return List.of(
         SendItem.message(RestQueue.in(fixture, Map.of()).name(), "1"),
         new SendItem.ToTopic(
-            RestTopic.in(fixture, Map.of()).name(), "t", "k", "1", Map.of(), EventDetails.NONE, null),
+            RestTopic.in(fixture, Map.of()).name(),
+            "t",
+            "k",
+            "1",
+            Map.of(),
+            EventDetails.NONE,
+            null),
         new SendItem.ToMailbox(fixture.mailbox().name(), new byte[1], 1, null, null, null, null));
   }
 }

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Timeout;
 class LeasesTest {
   private final Leases leases =
       new Leases(
-          new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders", PayloadMapper.none()), 1, null);
+          new WorkerContext(
+              null, new Listeners(), new Started(), "main/queues/orders", PayloadMapper.none()),
+          1,
+          null);
 
   @Test
   void aFailedAcknowledgementDoesNotWaitForABusyHandler() throws InterruptedException {

@@ -21,7 +21,8 @@ class WorkerContextTest {
     Logger logger = Logger.getLogger(Worker.class.getName());
     logger.addHandler(output);
 
-    new WorkerContext(null, new Listeners(), new Started(), "main/queues/orders", PayloadMapper.none())
+    new WorkerContext(
+            null, new Listeners(), new Started(), "main/queues/orders", PayloadMapper.none())
         .handlerFailed(
             "order-17", 3, new IOException("secret", new IllegalStateException("secret")));
 
