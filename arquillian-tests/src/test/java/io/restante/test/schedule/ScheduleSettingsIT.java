@@ -3,6 +3,7 @@ package io.restante.test.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
@@ -95,9 +96,12 @@ class ScheduleSettingsIT extends ScheduleCase {
 
   @Test
   void dryRunShowsTheResultAndStoresNothing() {
-    JsonNode created = report.dryRun(settings(Map.of())).expect(200).json();
+    ObjectNode shown = (ObjectNode) report.dryRun(settings(Map.of())).expect(200).json();
     report.get().expect(404);
-    assertThat(report.put(settings(Map.of())).expect(201).json()).isEqualTo(created);
+    JsonNode created = report.put(settings(Map.of())).expect(201).json();
+    // The ETag covers the id, which only a stored schedule has.
+    shown.set("etag", created.required("etag"));
+    assertThat(created).isEqualTo(shown);
     List<String> rows = report.rows().all();
 
     JsonNode changed = report.dryRun(Map.of("every", "P1D")).expect(200).json();
