@@ -82,6 +82,21 @@ class OutdatedCommandsIT {
   }
 
   @Test
+  void confirmationRemovesNothingThatHasArrivedAfterTheQuestion() {
+    runAll("create queue q; create queue r; create forward r --set queue=q; send q 1");
+    assertThat(ctl.run("purge q").expect(2).err()).contains("add --through 1.");
+    assertThat(ctl.run("delete queue q --force").expect(2).err())
+        .contains("add --through 1.", "The forward of queues/r");
+    runAll("send q 2");
+
+    ctl.run("delete queue q --force --through 1 --yes").expect(4);
+    assertThat(ctl.ok("purge q --through 1 --yes")).contains("Purged 1 message");
+
+    assertThat(colleague.json("show queue q").path("storedMessages").asInt()).isOne();
+    ctl.ok("delete queue q --force --through 2 --yes");
+  }
+
+  @Test
   void applyStopsAtAResourceThatHasChangedAfterItsPlan() {
     runAll("create queue a; create queue b; create queue z");
     proxy.beforeNextWrite(() -> runAll("set queue b maxAttempts=9"));

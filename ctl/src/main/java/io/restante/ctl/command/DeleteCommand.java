@@ -79,6 +79,12 @@ final class DeleteCommand implements Action {
   boolean alsoNew;
 
   @Option(
+      names = "--through",
+      paramLabel = "NUMBER",
+      description = "With --force: the newest item that you have seen. Default: the newest now.")
+  Long through;
+
+  @Option(
       names = "--erase",
       description = "Also remove the name, subject, tokens and grants of a principal.")
   boolean erase;
@@ -95,6 +101,11 @@ final class DeleteCommand implements Action {
     if (List.of("record", "latest").contains(word) == (key == null)) {
       throw Failure.invalid(
           "Write: restantectl delete " + word + (key == null ? " NAME KEY" : " NAME"));
+    }
+    boolean hasContent = NEWEST.keySet().stream().anyMatch(each -> each.word().equals(word));
+    if (through != null && (!force || alsoNew || !hasContent)) {
+      throw Failure.invalid(
+          "--through needs --force and a queue, mailbox, topic or collection, and excludes --also-new.");
     }
     if (erase) {
       return erasure(session, word);
@@ -143,6 +154,9 @@ final class DeleteCommand implements Action {
   }
 
   private ExitCode thing(Session session, Address address) {
+    if (!yes && NEWEST.containsKey(address.kind())) {
+      noteEffect(session, address);
+    }
     Session.requireYes(yes, "The deletion of " + address + " cannot be undone.");
     Address resolved = session.api().resolve(address);
     delete(session.api(), resolved);
@@ -155,6 +169,22 @@ final class DeleteCommand implements Action {
             .with("deleted", true),
         (address.kind() == Kind.PRINCIPAL ? "Disabled " : "Deleted ") + address + ".");
     return ExitCode.OK;
+  }
+
+  /** A missing confirmation has the same exit code with and without a server. */
+  private void noteEffect(Session session, Address address) {
+    try {
+      Long newest =
+          force ? session.api().call(address.get("")).number(NEWEST.get(address.kind())) : null;
+      if (newest != null) {
+        session
+            .terminal()
+            .note("To delete nothing that arrives from now on, add --through " + newest + ".");
+      }
+      DependentWarnings.show(session, address);
+    } catch (RestanteClientException | Failure unknown) {
+      session.terminal().note("The effect is unknown. For the cause, use restantectl show.");
+    }
   }
 
   private void delete(Api api, Address address) {
@@ -170,7 +200,11 @@ final class DeleteCommand implements Action {
       return;
     }
     try {
-      api.call(seen.guard(request.query("force", true), newest));
+      Request forced = request.query("force", true);
+      api.call(
+          through == null
+              ? seen.guard(forced, newest)
+              : seen.guard(forced).query("through", through));
     } catch (RestanteClientException refused) {
       if (refused.code() != ErrorCode.REVISION_CONFLICT) {
         throw refused;

@@ -8,14 +8,14 @@ import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Session;
 import java.util.Locale;
 
-/** Names the settings that fail, and the grants that stay, after a deletion. */
+/** Names the settings that fail after a deletion, and the grants that stay. */
 final class DependentWarnings {
   private DependentWarnings() {}
 
   /**
-   * Shows the warnings. The deletion is done, so a failure of this request is only a note.
+   * Shows the warnings. The deletion may be done, so a failure of this request is only a note.
    *
-   * @param gone a deleted resource, or a principal by its id
+   * @param gone the resource, or a principal by its id
    */
   static void show(Session session, Address gone) {
     Request request =
@@ -33,7 +33,9 @@ final class DependentWarnings {
   private static void show(Session session, JsonObject found) {
     for (JsonObject dependent : found.objects("dependents")) {
       String kind = dependent.text("kind").toLowerCase(Locale.ROOT).replace('_', ' ');
-      session.terminal().note("Warning: The " + kind + " of " + owner(dependent) + " now fails.");
+      session
+          .terminal()
+          .note("Warning: The " + kind + " of " + owner(dependent) + " fails without it.");
     }
     for (JsonObject grant : found.objects("grants")) {
       session

@@ -43,8 +43,9 @@ public final class PurgeCommand implements Action {
 
   @Option(
       names = "--through",
-      paramLabel = "POSITION",
-      description = "For a topic: the last one to remove. Default: all.")
+      paramLabel = "NUMBER",
+      description =
+          "The last position of a topic, or sequence of a queue, to remove. Default: all.")
   Long through;
 
   @Option(
@@ -62,9 +63,8 @@ public final class PurgeCommand implements Action {
   public ExitCode run(Session session) {
     Address address = session.address(String.join("/", target), Kind.QUEUE, Kind.TOPIC);
     boolean isQueue = address.kind() == Kind.QUEUE;
-    if (isQueue ? through != null || force : before != null) {
-      throw Failure.invalid(
-          "--before is only for queues. --through and --force are only for topics.");
+    if (isQueue ? force : before != null) {
+      throw Failure.invalid("--before is only for queues. --force is only for topics.");
     }
     Instant until = TimeArguments.past("--before", before);
     if (dryRun) {
@@ -85,6 +85,14 @@ public final class PurgeCommand implements Action {
   private void noteCount(Address address, Instant until, Session session) {
     try {
       session.terminal().note(effect(address, count(address, until, session.api())));
+      Long newest =
+          session
+              .api()
+              .call(address.get(""))
+              .number(address.kind() == Kind.QUEUE ? "lastSequence" : "lastPosition");
+      if (through == null && newest != null) {
+        session.terminal().note("To keep what arrives from now on, add --through " + newest + ".");
+      }
     } catch (RestanteClientException | Failure unknown) {
       session.terminal().note("The number is unknown. For the cause, use --dry-run.");
     }
@@ -92,7 +100,10 @@ public final class PurgeCommand implements Action {
 
   private String effect(Address address, long count) {
     return address.kind() == Kind.QUEUE
-        ? "The purge would remove " + Texts.count(count, "message") + "."
+        ? "The purge would remove "
+            + (through == null ? "" : "up to ")
+            + Texts.count(count, "message")
+            + "."
         : "The purge would remove "
             + Texts.count(count, "event")
             + (force ? "." : ", unless a group needs them.");
@@ -120,7 +131,7 @@ public final class PurgeCommand implements Action {
   }
 
   /** Each request has the time of the first one, so the purge spares all that is sent meanwhile. */
-  private static ExitCode queue(Address queue, Instant until, Session session) {
+  private ExitCode queue(Address queue, Instant until, Session session) {
     // The server takes a later time as its own now, whatever this machine's clock says.
     JsonObject body =
         JsonObject.of("before", until == null ? Instant.now().plus(Duration.ofDays(1)) : until);
@@ -128,7 +139,8 @@ public final class PurgeCommand implements Action {
     JsonObject answer;
     long purged = 0;
     do {
-      answer = session.api().call(seen.guard(queue.post("/purge").body(body)));
+      answer =
+          session.api().call(seen.guard(queue.post("/purge").body(body.with("through", through))));
       purged += answer.number("purged");
       body = JsonObject.of("before", answer.text("before"));
       session.terminal().progress("Purged " + purged + ".");
