@@ -12,7 +12,7 @@ const FILES = new Map([
   ["/style.css", "text/css"],
   ["/page.mjs", "text/javascript"],
   ["/store.mjs", "text/javascript"],
-  ["/restante-device.mjs", "text/javascript"],
+  ["/client/js/restante-device.mjs", "text/javascript"],
 ]);
 
 /**
@@ -88,7 +88,8 @@ function forward(request, url, response) {
  */
 async function sendFile(response, path) {
   if (!FILES.has(path)) throw new Refusal(404, "There is no such page.");
-  const content = await readFile(new URL(`public${path}`, import.meta.url));
+  const directory = path.startsWith("/client/") ? "../.." : "public";
+  const content = await readFile(new URL(directory + path, import.meta.url));
   response.writeHead(200, { "Content-Type": `${FILES.get(path)}; charset=utf-8` }).end(content);
 }
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { Device, EventParser } from "../../../example/messenger/public/restante-device.mjs";
+import { Device, EventParser } from "../restante-device.mjs";
 import { startMock } from "./mock.mjs";
 
 const never = new Promise(() => {});

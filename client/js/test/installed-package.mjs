@@ -2,7 +2,7 @@
 // The variables BASE and ADMIN_TOKEN lead to a real server.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
@@ -29,13 +29,10 @@ async function enrolDevices(domain) {
 }
 
 test("the types are those of the source", () => {
-  run("npm", ["run", "types", "--", "--outDir", process.cwd()], { cwd: source });
+  run("npm", ["run", "types", "--", "--outDir", join(process.cwd(), "types")], { cwd: source });
 
-  assert.equal(
-    readFileSync("node_modules/restante-device/restante-device.d.mts", "utf8"),
-    readFileSync("restante-device.d.mts", "utf8"),
-    'Run "npm run types" in client/js.',
-  );
+  const read = (directory) => readdirSync(directory).map((name) => [name, readFileSync(join(directory, name), "utf8")]);
+  assert.deepEqual(read("node_modules/restante-device/types"), read("types"), 'Run "npm run types" in client/js.');
 });
 
 test("TypeScript accepts the program of the guide, and refuses a wrong call", () => {

@@ -1,6 +1,6 @@
 // The messenger. The fragment of the address names the device of this tab: "#alice".
 // Text from users reaches the page only through textContent, so markup stays text.
-import { Device, RestanteError } from "./restante-device.mjs";
+import { Device, RestanteError } from "../../../client/js/restante-device.mjs";
 import * as store from "./store.mjs";
 
 /** @import { Account, Message } from "./store.mjs" */
@@ -126,7 +126,7 @@ function showDelay(account, error) {
  * Stores a message. If this throws, the envelope is not acknowledged, and comes again.
  *
  * @param {Account} account
- * @param {import("./restante-device.mjs").Envelope} envelope
+ * @param {import("../../../client/js/restante-device.mjs").Envelope} envelope
  */
 async function receive(account, { sender, messageId, acceptedAt, text: body }) {
   const { from, text } = parse(body());

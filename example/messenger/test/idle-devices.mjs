@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { connect } from "node:http2";
 import { Readable } from "node:stream";
-import { Device } from "../public/restante-device.mjs";
+import { Device } from "../../../client/js/restante-device.mjs";
 
 const [version, ...devices] = process.argv.slice(2);
 const sessions = new Map();

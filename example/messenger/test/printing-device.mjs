@@ -1,6 +1,6 @@
 // A device that prints the id of each envelope that its handler gets. PointInTimeIT runs this program with the base
 // URL, the domain and the name of the device.
-import { Device } from "../public/restante-device.mjs";
+import { Device } from "../../../client/js/restante-device.mjs";
 
 const [baseUrl, domain, name] = process.argv.slice(2);
 const times = { firstBackoffMillis: 100, maxBackoffMillis: 500 };

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { api } from "../api.mjs";
-import { Device } from "../public/restante-device.mjs";
+import { Device } from "../../../client/js/restante-device.mjs";
 
 const { BASE: baseUrl, DOMAIN: domain, ADMIN_TOKEN: adminToken } = process.env;
 const admin = api(baseUrl, adminToken);

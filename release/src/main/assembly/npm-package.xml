@@ -6,6 +6,18 @@
     <format>tgz</format>
   </formats>
   <baseDirectory>package</baseDirectory>
+  <fileSets>
+    <fileSet>
+      <directory>${restante.project}/client/js</directory>
+      <outputDirectory></outputDirectory>
+      <includes>
+        <include>*.mjs</include>
+        <include>types/*.d.mts</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+  </fileSets>
   <files>
     <file>
       <source>${restante.project}/client/js/package.json</source>
@@ -13,14 +25,6 @@
     </file>
     <file>
       <source>${restante.project}/client/js/README.md</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>${restante.project}/client/js/restante-device.d.mts</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>${restante.project}/example/messenger/public/restante-device.mjs</source>
       <fileMode>0644</fileMode>
     </file>
     <file>

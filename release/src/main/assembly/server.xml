@@ -36,7 +36,7 @@
     <fileSet>
       <directory>${restante.project}</directory>
       <outputDirectory>.</outputDirectory>
-      <!-- The operations manual, the pages to which it leads, and the messenger. -->
+      <!-- The operations manual, the pages to which it leads, and the messenger with its client. -->
       <includes>
         <include>docs/**</include>
         <include>CHANGELOG.md</include>
@@ -44,6 +44,7 @@
         <include>jms-config/README.md</include>
         <include>SECURITY.md</include>
         <include>client/*/README.md</include>
+        <include>client/js/*.mjs</include>
         <include>example/README.md</include>
         <include>example/messenger/*.*</include>
         <include>example/messenger/public/*</include>

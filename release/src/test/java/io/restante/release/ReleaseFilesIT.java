@@ -74,7 +74,7 @@ class ReleaseFilesIT {
               .formatted(alice, envelopes));
 
       assertThat(curl("--oauth2-bearer " + bob + " " + envelopes)).contains("aGk=");
-      assertThat(curl(address + "{,page.mjs,store.mjs,style.css,restante-device.mjs}"))
+      assertThat(curl(address + "{,page.mjs,store.mjs,style.css,client/js/restante-device.mjs}"))
           .contains("export class Device");
     } finally {
       messenger.process().destroy();
