@@ -45,13 +45,15 @@ const DEFAULT_TIMES = {
  * @property {number} [ttlSeconds]
  * @property {string} [acknowledgeTo]
  * @property {boolean} [wake]
+ * @property {string} [reportTo] a queue that gets the outcome of the envelope
+ * @property {string} [replaceKey] replaces your pending envelope with this key
  *
  * @typedef {object} Accepted
  * @property {string} messageId
  * @property {boolean} duplicate
  * @property {string} acceptedAt
  * @property {string} [expiresAt]
- * @property {"PENDING" | "FINALIZED"} [state]
+ * @property {"PENDING" | "FINALIZED" | "EXPIRED" | "REPLACED"} [state] each state but `PENDING` is final
  * @property {string} [acknowledger]
  *
  * @typedef {object} Envelope
@@ -61,19 +63,25 @@ const DEFAULT_TIMES = {
  * @property {string} acceptedAt
  * @property {string} [contentType]
  * @property {number} protocolVersion
+ * @property {boolean} [outcomeVisible] true if the sender can learn the outcome, also the reason of a discard
  * @property {Uint8Array} body
  * @property {() => string} text decodes the body as UTF-8
  *
+ * @typedef {"UNSUPPORTED_CONTENT" | "INVALID_APPLICATION_STATE" | "USER_REJECTED" | "POLICY_REJECTED" | "OTHER"}
+ *   DiscardReason
+ * @typedef {{status: "DISCARDED" | "ALREADY_DISCARDED" | "ALREADY_COMMITTED", acknowledgementQueued: boolean}}
+ *   Discarded
+ * @typedef {SubmitFields & {messageId: string, body: string}} SubmitRequest its body is base64
  * @typedef {(envelope: Envelope) => unknown} Handler
  * @typedef {{name: string, data: string}} StreamEvent
  * @typedef {{code: string, detail: string, retryable?: boolean, retryAfterSeconds?: number, requestId?: string}}
  *   Problem
  */
 
-/**
- * A failure. Its `code` is one of Restante, or one of this client: `NETWORK`, `TIMEOUT`, `HTTP_<status>`,
- * `BAD_RESPONSE`, `TOKEN_FAILED`, `HANDLER_FAILED`, `NOT_SENT` or `CLOSED`.
- */
+/** The key of the parts of a device that outbox.mjs uses. They can change in each release. */
+export const FOR_OUTBOX = Symbol("for the outbox");
+
+/** A failure. Its `code` is one of Restante, or one of this client. The README lists those of the client. */
 export class RestanteError extends Error {
   name = "RestanteError";
 
@@ -140,8 +148,8 @@ export class Device {
    * @returns {Promise<Accepted>}
    */
   async submit(mailbox, body, fields = {}) {
-    const messageId = fields.messageId ?? crypto.randomUUID();
-    const envelope = { ...fields, messageId, body: toBase64(body) };
+    const envelope = toRequest(body, fields);
+    const { messageId } = envelope;
     if (this.#waitingSubmits >= MAX_WAITING_SUBMITS) {
       throw new RestanteError({ code: "NOT_SENT", detail: `${MAX_WAITING_SUBMITS} submits wait already.`, messageId });
     }
@@ -180,8 +188,7 @@ export class Device {
    * @returns {Promise<"CLOSED" | "REPLACED">} why the device has stopped receiving
    */
   async receive(handler, { replace = true, onConnection = () => {} } = {}) {
-    if (this.#receiving) throw new TypeError("This device receives already. A second handler would break the order.");
-    this.#receiving = true;
+    this.#startReceiving();
     let failures = 0;
     try {
       while (!this.#closed) {
@@ -200,12 +207,91 @@ export class Device {
   }
 
   /**
+   * Discards an envelope that you will never process. Await it in the handler, because the acknowledgement follows the
+   * handler, and the first decision stands. It is not retried: if it fails there, the handler gets the envelope again.
+   *
+   * @param {{sender: string, messageId: string}} envelope
+   * @param {DiscardReason} reason
+   * @returns {Promise<Discarded>}
+   */
+  async discard({ sender, messageId }, reason) {
+    const path = `${segment(this.#options.name)}/discards`;
+    const answer = await this.#attempt(path, { sender, messageId, reason });
+    if (typeof answer?.status !== "string") throw retryable("BAD_RESPONSE", "The response is not that of a discard.");
+    return answer;
+  }
+
+  /**
    * Ends the stream, and fails all unfinished submits with `CLOSED`. A running handler finishes, and the client tries
    * once to acknowledge its envelope before `receive` resolves.
    */
   close() {
     this.#closed = true;
     this.#onClose.forEach((interrupt) => interrupt());
+  }
+
+  get [FOR_OUTBOX]() {
+    return {
+      identity: `${this.#options.domain.trim()}/${this.#options.name.trim()}`,
+      toRequest,
+      withBody,
+      isClosed: () => this.#closed,
+      /** @type {(mailbox: string, request: SubmitRequest) => Promise<Accepted>} */
+      submitOnce: (mailbox, request) => this.#attempt(`${segment(mailbox)}/envelopes`, request),
+      /** @type {(handler: Handler, deadline: number) => Promise<boolean>} */
+      pull: (handler, deadline) => this.#pull(handler, deadline),
+      /** @type {(error: RestanteError, earlierFailures: number) => Promise<void>} */
+      backOff: (error, earlierFailures) => this.#backOff(error, earlierFailures, Infinity),
+      /** @type {(event: Promise<unknown>, millis: number) => Promise<unknown>} */
+      waitAtMost: (event, millis) => this.#wait(event, millis).catch(() => {}),
+    };
+  }
+
+  #startReceiving() {
+    if (this.#receiving) throw new TypeError("This device receives already. A second handler would break the order.");
+    this.#receiving = true;
+  }
+
+  /**
+   * Handles and acknowledges the pending envelopes. Returns false if the deadline came first.
+   *
+   * @param {Handler} handler
+   * @param {number} deadline
+   */
+  async #pull(handler, deadline) {
+    this.#startReceiving();
+    try {
+      while (performance.now() < deadline) {
+        // Acknowledged envelopes are gone, so the first page is always the next one.
+        const page = await this.#attempt(`${segment(this.#options.name)}/envelopes`);
+        if (!Array.isArray(page?.envelopes)) throw retryable("BAD_RESPONSE", "The response has no envelopes.");
+        const envelopes = page.envelopes.map(withBody);
+        while (envelopes.length > 0 && performance.now() < deadline) await this.#handleBatch(envelopes, handler);
+        if (envelopes.length === 0 && !page.hasMore) return true;
+      }
+      return false;
+    } catch (error) {
+      throw asRestanteError(error);
+    } finally {
+      this.#receiving = false;
+    }
+  }
+
+  /**
+   * Makes a request without retries, except for one with a renewed token.
+   *
+   * @param {string} path
+   * @param {object} [json]
+   */
+  async #attempt(path, json) {
+    try {
+      return await this.#request(path, json).catch((error) => {
+        if (error?.code !== "UNAUTHENTICATED" || !error.retryable) throw error;
+        return this.#request(path, json);
+      });
+    } catch (error) {
+      throw asRestanteError(error);
+    }
   }
 
   /**
@@ -218,7 +304,7 @@ export class Device {
     try {
       for (let failures = 0; ; failures++) {
         try {
-          return await this.#post(`${segment(mailbox)}/envelopes`, envelope);
+          return await this.#request(`${segment(mailbox)}/envelopes`, envelope);
         } catch (error) {
           await this.#backOff(errorOfSubmit(error, envelope.messageId), failures, deadline);
         }
@@ -265,7 +351,8 @@ export class Device {
           started = true;
           onConnection(true);
         }
-        const envelopes = events.filter(({ name }) => name === "message").map(({ data }) => toEnvelope(data));
+        const messages = events.filter(({ name }) => name === "message");
+        const envelopes = messages.map(({ data }) => /** @type {Envelope} */ (withBody(JSON.parse(data))));
         while (envelopes.length > 0) {
           await this.#handleBatch(envelopes, handler);
           onProgress();
@@ -306,7 +393,7 @@ export class Device {
       }
     } finally {
       if (items.length > 0) {
-        await this.#post(`${segment(this.#options.name)}/acknowledgements`, { items }, { afterClose: true });
+        await this.#request(`${segment(this.#options.name)}/acknowledgements`, { items }, { afterClose: true });
       }
     }
   }
@@ -335,9 +422,9 @@ export class Device {
    * Makes one attempt. Its time limit includes the body of the response.
    *
    * @param {string} path
-   * @param {object} json
+   * @param {object} [json] makes the request a POST
    */
-  async #post(path, json, { afterClose = false } = {}) {
+  async #request(path, json, { afterClose = false } = {}) {
     if (!afterClose) this.#requireOpen();
     const request = new AbortController();
     try {
@@ -527,13 +614,24 @@ function segment(name) {
 }
 
 /**
- * @param {string} json
- * @returns {Envelope}
+ * Decodes the base64 of a body.
+ *
+ * @template {{body?: string}} T
+ * @param {T} fields
+ * @returns {Omit<T, "body"> & {body: Uint8Array, text: () => string}}
  */
-function toEnvelope(json) {
-  const fields = JSON.parse(json);
+function withBody(fields) {
   const body = Uint8Array.from(atob(fields.body ?? ""), (character) => character.charCodeAt(0));
   return { ...fields, body, text: () => new TextDecoder().decode(body) };
+}
+
+/**
+ * @param {string | Uint8Array | ArrayBuffer} body
+ * @param {SubmitFields} fields
+ * @returns {SubmitRequest}
+ */
+function toRequest(body, fields) {
+  return { ...fields, messageId: fields.messageId ?? crypto.randomUUID(), body: toBase64(body) };
 }
 
 /** @param {string | Uint8Array | ArrayBuffer} body */

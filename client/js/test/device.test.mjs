@@ -163,6 +163,23 @@ describe("submit", { timeout: 120_000 }, () => {
   });
 });
 
+describe("discard", { timeout: 120_000 }, () => {
+  test("decides before the acknowledgement, and the handler runs again if it fails", async (t) => {
+    const { device, next, acknowledged, retries } = await setUp(t);
+    const statuses = [];
+    device.receive(async (envelope) => statuses.push((await device.discard(envelope, "USER_REJECTED")).status));
+    (await next()).stream(mail("1"));
+    (await next()).refuse(503, "UNAVAILABLE", true);
+    (await next()).stream(mail("1"));
+    const request = await next();
+    assert.match(request.url, /bob\/discards$/);
+    assert.deepEqual(request.json, { sender: "a", messageId: "1", reason: "USER_REJECTED" });
+    request.answer({ status: "DISCARDED" });
+    assert.deepEqual(await acknowledged(), ["1"]);
+    assert.deepEqual([statuses, retries], [["DISCARDED"], ["HANDLER_FAILED"]]);
+  });
+});
+
 describe("tokens", { timeout: 120_000 }, () => {
   test("requests share one renewal, also if a refusal comes late", async (t) => {
     const asked = [];

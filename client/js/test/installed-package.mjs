@@ -18,6 +18,11 @@ const program = /```js\n(.*?)```/s.exec(guide)[1].replace(/from ".*"/, 'from "re
 const run = (command, options, settings = {}) =>
   execFileSync(command, options, { encoding: "utf8", timeout: 120_000, ...settings });
 
+function checkTypes(file) {
+  const options = [file, "--noEmit", "--strict", "--target", "es2022", "--module", "nodenext"];
+  return run(join(source, "node_modules/.bin/tsc"), options);
+}
+
 /** Each run of the program has its own devices, so that it cannot get the envelope of another run. */
 async function enrolDevices(domain) {
   const admin = api(BASE, ADMIN_TOKEN);
@@ -39,8 +44,19 @@ test("TypeScript accepts the program of the guide, and refuses a wrong call", ()
   const declaration = 'declare const process: { env: Record<"BASE" | "ANN" | "BEN", string> };';
   writeFileSync("typed.mts", `${declaration}\n${program}\n// @ts-expect-error\nawait ann.submit(17, "Hello");\n`);
 
-  const options = ["typed.mts", "--noEmit", "--strict", "--target", "es2022", "--module", "nodenext"];
-  assert.equal(run(join(source, "node_modules/.bin/tsc"), options), "");
+  assert.equal(checkTypes("typed.mts"), "");
+});
+
+test("the outbox of the README sends its report, and TypeScript accepts it", async () => {
+  const tokens = await enrolDevices("outbox");
+  const example = /## The outbox.*?```js\n(.*?)```/s.exec(readFileSync(join(source, "README.md"), "utf8"))[1];
+  writeFileSync("outbox.mjs", example.replace('"main"', '"outbox"'));
+  const declaration = 'declare const process: { env: Record<"BASE" | "ANN", string> };';
+  const inBrowser = 'import { IndexedDbStore } from "restante-device/indexeddb-store";';
+  writeFileSync("typed.mts", `${declaration}\n${inBrowser}\n${example}\nnew Outbox(ann, new IndexedDbStore("a"));\n`);
+
+  assert.equal(run(process.execPath, ["outbox.mjs"], { env: { BASE, ...tokens } }), "1 sent, 0 waiting\n");
+  assert.equal(checkTypes("typed.mts"), "");
 });
 
 test("the program of the guide runs in Node.js", async () => {

@@ -16,13 +16,15 @@
  * @property {number} [ttlSeconds]
  * @property {string} [acknowledgeTo]
  * @property {boolean} [wake]
+ * @property {string} [reportTo] a queue that gets the outcome of the envelope
+ * @property {string} [replaceKey] replaces your pending envelope with this key
  *
  * @typedef {object} Accepted
  * @property {string} messageId
  * @property {boolean} duplicate
  * @property {string} acceptedAt
  * @property {string} [expiresAt]
- * @property {"PENDING" | "FINALIZED"} [state]
+ * @property {"PENDING" | "FINALIZED" | "EXPIRED" | "REPLACED"} [state] each state but `PENDING` is final
  * @property {string} [acknowledger]
  *
  * @typedef {object} Envelope
@@ -32,18 +34,23 @@
  * @property {string} acceptedAt
  * @property {string} [contentType]
  * @property {number} protocolVersion
+ * @property {boolean} [outcomeVisible] true if the sender can learn the outcome, also the reason of a discard
  * @property {Uint8Array} body
  * @property {() => string} text decodes the body as UTF-8
  *
+ * @typedef {"UNSUPPORTED_CONTENT" | "INVALID_APPLICATION_STATE" | "USER_REJECTED" | "POLICY_REJECTED" | "OTHER"}
+ *   DiscardReason
+ * @typedef {{status: "DISCARDED" | "ALREADY_DISCARDED" | "ALREADY_COMMITTED", acknowledgementQueued: boolean}}
+ *   Discarded
+ * @typedef {SubmitFields & {messageId: string, body: string}} SubmitRequest its body is base64
  * @typedef {(envelope: Envelope) => unknown} Handler
  * @typedef {{name: string, data: string}} StreamEvent
  * @typedef {{code: string, detail: string, retryable?: boolean, retryAfterSeconds?: number, requestId?: string}}
  *   Problem
  */
-/**
- * A failure. Its `code` is one of Restante, or one of this client: `NETWORK`, `TIMEOUT`, `HTTP_<status>`,
- * `BAD_RESPONSE`, `TOKEN_FAILED`, `HANDLER_FAILED`, `NOT_SENT` or `CLOSED`.
- */
+/** The key of the parts of a device that outbox.mjs uses. They can change in each release. */
+export const FOR_OUTBOX: unique symbol;
+/** A failure. Its `code` is one of Restante, or one of this client. The README lists those of the client. */
 export class RestanteError extends Error {
     /**
      * @param {Problem & {messageId?: string}} problem
@@ -95,10 +102,36 @@ export class Device {
         onConnection?: (connected: boolean) => void;
     }): Promise<"CLOSED" | "REPLACED">;
     /**
+     * Discards an envelope that you will never process. Await it in the handler, because the acknowledgement follows the
+     * handler, and the first decision stands. It is not retried: if it fails there, the handler gets the envelope again.
+     *
+     * @param {{sender: string, messageId: string}} envelope
+     * @param {DiscardReason} reason
+     * @returns {Promise<Discarded>}
+     */
+    discard({ sender, messageId }: {
+        sender: string;
+        messageId: string;
+    }, reason: DiscardReason): Promise<Discarded>;
+    /**
      * Ends the stream, and fails all unfinished submits with `CLOSED`. A running handler finishes, and the client tries
      * once to acknowledge its envelope before `receive` resolves.
      */
     close(): void;
+    get [FOR_OUTBOX](): {
+        identity: string;
+        toRequest: typeof toRequest;
+        withBody: typeof withBody;
+        isClosed: () => boolean;
+        /** @type {(mailbox: string, request: SubmitRequest) => Promise<Accepted>} */
+        submitOnce: (mailbox: string, request: SubmitRequest) => Promise<Accepted>;
+        /** @type {(handler: Handler, deadline: number) => Promise<boolean>} */
+        pull: (handler: Handler, deadline: number) => Promise<boolean>;
+        /** @type {(error: RestanteError, earlierFailures: number) => Promise<void>} */
+        backOff: (error: RestanteError, earlierFailures: number) => Promise<void>;
+        /** @type {(event: Promise<unknown>, millis: number) => Promise<unknown>} */
+        waitAtMost: (event: Promise<unknown>, millis: number) => Promise<unknown>;
+    };
     #private;
 }
 /** Parses server-sent events. A chunk can end anywhere, also inside a character. A comment is a "heartbeat". */
@@ -152,13 +185,24 @@ export type SubmitFields = {
     ttlSeconds?: number | undefined;
     acknowledgeTo?: string | undefined;
     wake?: boolean | undefined;
+    /**
+     * a queue that gets the outcome of the envelope
+     */
+    reportTo?: string | undefined;
+    /**
+     * replaces your pending envelope with this key
+     */
+    replaceKey?: string | undefined;
 };
 export type Accepted = {
     messageId: string;
     duplicate: boolean;
     acceptedAt: string;
     expiresAt?: string | undefined;
-    state?: "PENDING" | "FINALIZED" | undefined;
+    /**
+     * each state but `PENDING` is final
+     */
+    state?: "PENDING" | "FINALIZED" | "EXPIRED" | "REPLACED" | undefined;
     acknowledger?: string | undefined;
 };
 export type Envelope = {
@@ -171,11 +215,27 @@ export type Envelope = {
     acceptedAt: string;
     contentType?: string | undefined;
     protocolVersion: number;
+    /**
+     * true if the sender can learn the outcome, also the reason of a discard
+     */
+    outcomeVisible?: boolean | undefined;
     body: Uint8Array;
     /**
      * decodes the body as UTF-8
      */
     text: () => string;
+};
+export type DiscardReason = "UNSUPPORTED_CONTENT" | "INVALID_APPLICATION_STATE" | "USER_REJECTED" | "POLICY_REJECTED" | "OTHER";
+export type Discarded = {
+    status: "DISCARDED" | "ALREADY_DISCARDED" | "ALREADY_COMMITTED";
+    acknowledgementQueued: boolean;
+};
+/**
+ * its body is base64
+ */
+export type SubmitRequest = SubmitFields & {
+    messageId: string;
+    body: string;
 };
 export type Handler = (envelope: Envelope) => unknown;
 export type StreamEvent = {
@@ -189,3 +249,23 @@ export type Problem = {
     retryAfterSeconds?: number;
     requestId?: string;
 };
+/**
+ * @param {string | Uint8Array | ArrayBuffer} body
+ * @param {SubmitFields} fields
+ * @returns {SubmitRequest}
+ */
+declare function toRequest(body: string | Uint8Array | ArrayBuffer, fields: SubmitFields): SubmitRequest;
+/**
+ * Decodes the base64 of a body.
+ *
+ * @template {{body?: string}} T
+ * @param {T} fields
+ * @returns {Omit<T, "body"> & {body: Uint8Array, text: () => string}}
+ */
+declare function withBody<T extends {
+    body?: string;
+}>(fields: T): Omit<T, "body"> & {
+    body: Uint8Array;
+    text: () => string;
+};
+export {};
