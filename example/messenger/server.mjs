@@ -12,7 +12,10 @@ const FILES = new Map([
   ["/style.css", "text/css"],
   ["/page.mjs", "text/javascript"],
   ["/store.mjs", "text/javascript"],
+  ["/texts.mjs", "text/javascript"],
   ["/client/js/restante-device.mjs", "text/javascript"],
+  ["/client/js/outbox.mjs", "text/javascript"],
+  ["/client/js/indexeddb-store.mjs", "text/javascript"],
 ]);
 
 /**
@@ -31,7 +34,7 @@ export async function serve({ baseUrl, token, port }) {
         throw new Refusal(403, "Open the messenger at localhost or 127.0.0.1.");
       }
       const { pathname, search } = new URL(request.url ?? "/", "http://localhost");
-      if (pathname.startsWith(`/restante/v1/domains/${DOMAIN}/mailboxes/`)) {
+      if (pathname === "/restante/v1/whoami" || pathname.startsWith(`/restante/v1/domains/${DOMAIN}/mailboxes/`)) {
         forward(request, new URL(pathname + search, baseUrl), response);
       } else if (pathname.startsWith("/devices/")) {
         sendJson(response, 200, await callSignUp(signUp, pathname.slice("/devices/".length), request));
@@ -54,7 +57,7 @@ export async function serve({ baseUrl, token, port }) {
  * @param {http.IncomingMessage} request
  */
 function callSignUp(signUp, name, { method, headers }) {
-  if (method === "PUT") return signUp.enrol(name);
+  if (method === "PUT") return signUp.enrol(name, headers["idempotency-key"]?.toString());
   if (method === "GET") return signUp.find(name);
   if (method === "DELETE") return signUp.erase(name, headers.authorization?.replace(/^Bearer /, "") ?? "");
   throw new Refusal(405, "Use PUT, GET or DELETE.");

@@ -9,10 +9,16 @@ export const GRANTS = ["device:enrol", "device:erase"].map((capability) => ({
   resource: "mailboxes/*",
 }));
 
+/** How long, and for how many sign-ups, the service can repeat its response. It keeps the token only in memory. */
+const REPEAT_MILLIS = 600_000;
+const MAX_REPEATABLE = 1_000;
+
 /** The sign-up service. It gives each free name to the first caller. Yours would check a login first. */
 export class SignUp {
   #baseUrl;
   #restante;
+  /** @type {Map<string, Promise<{name: string, principalId: string, token: string}>>} by name and secret */
+  #recent = new Map();
 
   /**
    * @param {string} baseUrl
@@ -24,11 +30,31 @@ export class SignUp {
   }
 
   /**
+   * Enrols a device. Restante issues its token only once, so the service repeats the response for the same secret.
+   *
+   * @param {string} name
+   * @param {string} [secret] a random UUID that only the caller knows
+   */
+  async enrol(name, secret) {
+    if (secret === undefined) return this.#enrol(name);
+    if (!/^[0-9a-f-]{36}$/i.test(secret)) throw new Refusal(400, "The Idempotency-Key must be a random UUID.");
+    const key = `${name} ${secret}`;
+    let account = this.#recent.get(key);
+    if (!account) {
+      if (this.#recent.size >= MAX_REPEATABLE) throw new Refusal(503, "There are too many sign-ups. Try again later.");
+      this.#recent.set(key, (account = this.#enrol(name)));
+      const forget = () => this.#recent.delete(key);
+      account.then(() => setTimeout(forget, REPEAT_MILLIS).unref(), forget);
+    }
+    return account;
+  }
+
+  /**
    * Restante issues a token only for a new device, so a second caller cannot take over a name.
    *
    * @param {string} name
    */
-  async enrol(name) {
+  async #enrol(name) {
     const mailbox = { maxEnvelopeBytes: 4_096, maxPendingCount: 200, maxPendingCountPerSender: 100 };
     const device = { submitTo: ["*"], issueToken: true, mailbox };
     const { principalId, token } = await this.#restante("PUT", pathOf(name), device);

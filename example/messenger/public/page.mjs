@@ -1,12 +1,11 @@
 // The messenger. The fragment of the address names the device of this tab: "#alice".
 // Text from users reaches the page only through textContent, so markup stays text.
-import { Device, RestanteError } from "../../../client/js/restante-device.mjs";
+import { Device } from "../../../client/js/restante-device.mjs";
 import * as store from "./store.mjs";
+import { Texts } from "./texts.mjs";
 
+/** @import { RestanteError } from "../../../client/js/restante-device.mjs" */
 /** @import { Account, Message } from "./store.mjs" */
-
-/** The limit that sign-up.mjs gives each mailbox. */
-const MAX_BODY_BYTES = 4_096;
 
 const element = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const input = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (element(id));
@@ -14,8 +13,11 @@ const nameIn = (/** @type {string} */ id) => input(id).value.trim().toLowerCase(
 
 /** @type {Promise<string> | undefined} */
 let enteredToken;
-/** @type {Map<string, string>} for each device, why the messages to it are not sent yet */
-const delays = new Map();
+/** @type {Texts} */
+let texts;
+/** @type {Set<string | undefined>} the ids of the messages that have met a full mailbox */
+const delayedByFullMailbox = new Set();
+let connected = false;
 
 addEventListener("hashchange", () => location.reload());
 const current = store.accounts().find(({ name }) => `#${name}` === location.hash);
@@ -28,13 +30,27 @@ function welcome() {
   for (const { name } of store.accounts()) {
     element("accounts").append(Object.assign(create("a", `Continue as ${name}`), { href: `#${name}` }));
   }
-  onSubmit("sign-up", async () => {
-    const name = nameIn("name");
-    const response = await callSignUp("PUT", name);
-    store.saveAccount(await jsonOf(response));
-    history.replaceState(null, "", `#${name}`);
-    location.reload();
-  });
+  onSubmit("sign-up", () => signUp(nameIn("name")));
+  const interrupted = location.hash.slice(1);
+  if (store.hasSignUp(interrupted)) signUp((input("name").value = interrupted)).catch(showError);
+}
+
+/**
+ * Stores a secret first. If a reload loses the response, the same secret gets the same token from the service.
+ *
+ * @param {string} name
+ */
+async function signUp(name) {
+  const secret = store.beginSignUp(name);
+  history.replaceState(null, "", `#${name}`);
+  const response = await callSignUp("PUT", name, { "Idempotency-Key": secret });
+  if (!response.ok) {
+    history.replaceState(null, "", location.pathname);
+    if (response.status < 500) store.endSignUp(name);
+  }
+  store.saveAccount(await jsonOf(response));
+  store.endSignUp(name);
+  location.reload();
 }
 
 /** @param {Account} account */
@@ -43,82 +59,59 @@ async function chat(account) {
     baseUrl: "/restante/v1",
     domain: "messenger",
     name: account.name,
-    token: (refused) => (refused === account.token ? askForToken(account) : account.token),
+    token: (refused) => tokenOf(account, refused),
     onRetry: (error) => showDelay(account, error),
-    times: { submitMillis: Infinity, maxBackoffMillis: 5_000 },
+    times: { maxBackoffMillis: 5_000 },
   });
+  texts = new Texts(device, account, () => showMessages(account));
+  await texts.load().catch(showError);
   document.title = element("title").textContent = account.name;
   element("chat").hidden = element("erase").hidden = false;
-  input("to").value = store.messages(account).filter(({ state }) => state === "sent").at(-1)?.peer ?? "";
+  const lastOwn = texts.messages().filter(({ sender }) => !sender).at(-1);
+  input("to").value = store.recipient(account) ?? lastOwn?.peer ?? "";
   showStatus("Connecting");
   showMessages(account);
 
   onSubmit("compose", () => {
-    const fields = { peer: nameIn("to"), text: input("text").value, at: new Date().toISOString() };
-    /** @type {Message} */
-    const message = { ...fields, messageId: crypto.randomUUID(), state: "sending" };
-    const excess = new Blob([bodyOf(account, message)]).size - MAX_BODY_BYTES;
-    if (excess > 0) throw new Error(`A message can have 4 KiB, and this one has ${excess} bytes more. Shorten it.`);
-    // The id is stored first. If this tab closes now, the next tab repeats the submit, and Restante stores it once.
-    save(account, message);
+    store.saveRecipient(account, nameIn("to"));
+    const stored = texts.send(nameIn("to"), input("text").value);
     input("text").value = "";
-    return send(device, account, message);
+    element("messages").scrollTop = element("messages").scrollHeight;
+    return stored;
   });
   onSubmit("erase", () => erase(device, account));
-  for (const message of store.messages(account).filter(({ state }) => state === "sending")) {
-    send(device, account, message).catch(showError);
-  }
+  // A replaced tab keeps sending, and shows what the other tab has sent.
+  texts.run().catch(showError);
+  addEventListener("storage", () => showMessages(account));
 
   try {
     const end = await device.receive((envelope) => receive(account, envelope), {
-      onConnection: (connected) => showStatus(connected ? "Online" : "Connecting"),
+      onConnection: (isConnected) => {
+        connected = isConnected;
+        showStatus(connected ? "Online" : "Connecting");
+        showMessages(account);
+      },
     });
     element("replaced").hidden = end !== "REPLACED";
-  } finally {
+  } catch (error) {
     device.close();
-    element("compose").hidden = true;
+    throw error;
+  } finally {
+    element("compose").hidden = element("waiting").hidden = true;
     showStatus("Offline");
   }
 }
 
 /**
- * @param {Device} device
- * @param {Account} account
- * @param {Message} message
- */
-async function send(device, account, message) {
-  const fields = { messageId: message.messageId, contentType: "application/json" };
-  try {
-    await device.submit(message.peer, bodyOf(account, message), fields).finally(() => delays.delete(message.peer));
-    save(account, { ...message, state: "sent" });
-  } catch (error) {
-    if (!(error instanceof RestanteError)) throw error;
-    if (error.code === "CLOSED") return;
-    const failure = error.code === "NOT_FOUND" ? "No device has this name." : error.detail;
-    save(account, { ...message, state: "failed", failure });
-  }
-}
-
-/**
- * @param {Account} account
- * @param {Message} message
- */
-function bodyOf(account, { text }) {
-  return JSON.stringify({ from: account.name, text });
-}
-
-/**
- * Shows why a submit is retried. The later messages to the same device wait for the same reason.
+ * Only a full mailbox concerns single messages. An outage has one notice for all of them.
  *
  * @param {Account} account
  * @param {RestanteError} error
  */
 function showDelay(account, error) {
   console.warn(error);
-  const message = store.messages(account).find(({ messageId, sender }) => !sender && messageId === error.messageId);
-  if (!message) return;
-  const reason = error.code === "MAILBOX_FULL" ? "The mailbox is full." : error.detail;
-  delays.set(message.peer, `${reason} This page tries again.`);
+  if (error.code === "MAILBOX_FULL") delayedByFullMailbox.add(error.messageId);
+  else delayedByFullMailbox.delete(error.messageId);
   showMessages(account);
 }
 
@@ -132,7 +125,9 @@ async function receive(account, { sender, messageId, acceptedAt, text: body }) {
   const { from, text } = parse(body());
   // A sender can write any name into the body. Only `sender` is from Restante.
   const verified = from !== "" && (await principalOf(from)) === sender;
-  save(account, { sender, messageId, peer: from, text, at: acceptedAt, state: verified ? "received" : "unverified" });
+  const state = verified ? "received" : "unverified";
+  store.saveMessage(account, { sender, messageId, peer: from, text, at: acceptedAt, state });
+  showMessages(account);
   if (verified && document.activeElement !== input("to")) input("to").value ||= from;
 }
 
@@ -162,6 +157,28 @@ async function principalOf(name) {
 }
 
 /**
+ * Checks also the stored token, because the token of another device would send the texts in that device's name.
+ *
+ * @param {Account} account
+ * @param {string} [refused]
+ */
+async function tokenOf(account, refused) {
+  const { token } = account;
+  const usable = !enteredToken && token !== refused && (await ownerOf(token)) === account.principalId;
+  return usable ? token : askForToken(account);
+}
+
+/**
+ * @param {string} token
+ * @returns {Promise<string | undefined>} the id of its principal, if it is valid
+ */
+async function ownerOf(token) {
+  const headers = { Authorization: `Bearer ${token}` };
+  const response = await fetch("/restante/v1/whoami", { headers, signal: AbortSignal.timeout(30_000) });
+  return response.status === 401 ? undefined : (await jsonOf(response)).principalId;
+}
+
+/**
  * Your page would ask its identity provider here. The sign-up service cannot renew a token: it could read mail with it.
  *
  * @param {Account} account
@@ -169,13 +186,19 @@ async function principalOf(name) {
 function askForToken(account) {
   element("renew").hidden = false;
   return (enteredToken ??= new Promise((resolve) =>
-    onSubmit("renew", () => {
-      account.token = input("token").value.trim();
+    onSubmit("renew", async () => {
+      const token = input("token").value.trim();
+      const owner = await ownerOf(token);
+      if (owner !== account.principalId) {
+        const problem = owner ? "belongs to another device" : "is not valid";
+        throw new Error(`This token ${problem}. Enter a new token of ${account.name}.`);
+      }
+      account.token = token;
       store.saveAccount(account);
       input("token").value = "";
       element("renew").hidden = true;
       enteredToken = undefined;
-      resolve(account.token);
+      resolve(token);
     }),
   ));
 }
@@ -190,6 +213,7 @@ async function erase(device, account) {
   if (response.status !== 401) await jsonOf(response);
   else if (!confirm("The token is not valid, so the server has erased nothing. Remove the device here?")) return;
   device.close();
+  await texts.removeAll();
   store.forget(account);
   location.hash = "";
 }
@@ -211,39 +235,45 @@ async function jsonOf(response) {
 }
 
 /**
- * @param {Account} account
- * @param {Message} message
- */
-function save(account, message) {
-  store.saveMessage(account, message);
-  showMessages(account);
-}
-
-/**
- * Changes only the new and changed messages, so that a screen reader does not repeat the others.
+ * Changes only the new and changed messages, so that a screen reader does not repeat the others. Scrolls only if the
+ * reader is at the end.
  *
  * @param {Account} account
  */
 function showMessages(account) {
   const list = element("messages");
-  const messages = new Map(store.messages(account).map((message) => [store.keyOf(account, message), message]));
+  const atEnd = list.scrollHeight - list.scrollTop - list.clientHeight < 2;
+  const messages = new Map(texts.messages().map((message) => [store.keyOf(account, message), message]));
+  const waiting = [...messages.values()].filter(({ state }) => state === "sending");
+  const full = new Set(waiting.filter(({ messageId }) => delayedByFullMailbox.has(messageId)).map(({ peer }) => peer));
+  element("waiting").hidden = connected || waiting.length === 0 || element("compose").hidden;
   [...list.children].filter(({ id }) => !messages.has(id)).forEach((item) => item.remove());
+  let next = list.firstChild;
   for (const [id, message] of messages) {
-    const item = document.getElementById(id) ?? list.appendChild(Object.assign(create("article", ""), { id }));
-    const caption = captionOf(message);
+    const item = document.getElementById(id) ?? Object.assign(create("article", ""), { id });
+    if (item !== next) list.insertBefore(item, next);
+    next = item.nextSibling;
+    const caption = captionOf(message, full.has(message.peer));
     if (item.dataset.caption === caption) continue;
     const time = new Date(message.at).toLocaleTimeString([], { timeStyle: "short" });
     item.className = message.state;
     item.dataset.caption = caption;
     item.replaceChildren(create("small", `${time} · ${caption}`), create("p", message.text));
+    if (message.state === "failed") {
+      const onclick = () => texts.remove(message).catch(showError);
+      item.append(Object.assign(create("button", "Remove"), { className: "quiet", onclick }));
+    }
   }
-  list.scrollTop = list.scrollHeight;
+  if (atEnd) list.scrollTop = list.scrollHeight;
 }
 
-/** @param {Message} message */
-function captionOf({ state, peer, failure }) {
+/**
+ * @param {Message} message
+ * @param {boolean} full whether the mailbox of its peer is full
+ */
+function captionOf({ state, peer, failure }, full) {
   return {
-    sending: `Sending to ${peer}… ${delays.get(peer) ?? ""}`.trim(),
+    sending: `Sending to ${peer}…${full ? " The mailbox is full. This page tries again." : ""}`,
     sent: `Sent to ${peer}`,
     failed: `Not sent to ${peer}. ${failure}`,
     received: `From ${peer}`,

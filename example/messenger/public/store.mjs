@@ -1,5 +1,6 @@
 // Keeps the devices of this browser and their messages in localStorage. Each message has its own key, so a redelivered
-// message is stored once, and two tabs cannot overwrite each other's messages.
+// message is stored once, and two tabs cannot overwrite each other's messages. A text that is not sent yet is in the
+// outbox instead: see texts.mjs.
 
 /** As many messages as a mailbox holds, so that a tab can show all that have waited for it. */
 const MAX_HISTORY = 200;
@@ -27,8 +28,48 @@ export function saveAccount(account) {
   localStorage.setItem(`messenger/account/${account.name}`, JSON.stringify(account));
 }
 
+/**
+ * Returns the secret of the sign-up for a name, which stays the same until the sign-up ends.
+ *
+ * @param {string} name
+ */
+export function beginSignUp(name) {
+  const secret = localStorage.getItem(`messenger/sign-up/${name}`) ?? crypto.randomUUID();
+  localStorage.setItem(`messenger/sign-up/${name}`, secret);
+  return secret;
+}
+
+/** @param {string} name */
+export function hasSignUp(name) {
+  return localStorage.getItem(`messenger/sign-up/${name}`) !== null;
+}
+
+/** @param {string} name */
+export function endSignUp(name) {
+  localStorage.removeItem(`messenger/sign-up/${name}`);
+}
+
+/**
+ * Returns the device to which this tab has written last.
+ *
+ * @param {Account} account
+ */
+export function recipient(account) {
+  return sessionStorage.getItem(`messenger/to/${account.principalId}`);
+}
+
+/**
+ * @param {Account} account
+ * @param {string} name
+ */
+export function saveRecipient(account, name) {
+  sessionStorage.setItem(`messenger/to/${account.principalId}`, name);
+}
+
 /** @param {Account} account */
 export function forget(account) {
+  sessionStorage.removeItem(`messenger/to/${account.principalId}`);
+  endSignUp(account.name);
   messages(account).forEach((message) => localStorage.removeItem(keyOf(account, message)));
   localStorage.removeItem(`messenger/account/${account.name}`);
 }
@@ -38,7 +79,9 @@ export function forget(account) {
  * @returns {(Message & {position: number})[]} the oldest first
  */
 export function messages(account) {
-  return readAll(`messenger/${account.principalId}/`).sort((a, b) => a.position - b.position);
+  // Two tabs can give out the same position.
+  const all = readAll(`messenger/${account.principalId}/`);
+  return all.sort((a, b) => a.position - b.position || a.at.localeCompare(b.at));
 }
 
 /**
@@ -55,6 +98,17 @@ export function saveMessage(account, message) {
   for (const old of all.filter(({ state }) => state !== "sending").slice(0, -MAX_HISTORY)) {
     localStorage.removeItem(keyOf(account, old));
   }
+}
+
+/**
+ * Removes a message, unless it has got another state meanwhile.
+ *
+ * @param {Account} account
+ * @param {Message} message
+ */
+export function removeMessage(account, message) {
+  const key = keyOf(account, message);
+  if (JSON.parse(localStorage.getItem(key) ?? "{}").state === message.state) localStorage.removeItem(key);
 }
 
 /**

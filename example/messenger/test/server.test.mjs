@@ -17,6 +17,7 @@ describe("the messenger's server", { timeout: 120_000 }, () => {
   test("serves only its page, valid names and the routes of its mailboxes", async (t) => {
     const { url } = await setUp(t);
     const statuses = { "/": 200, "/start.mjs": 404, "/restante/v1/principals": 404, "/devices/a/b": 400 };
+    Object.assign(statuses, { "/client/js/outbox.mjs": 200, "/client/js/package.json": 404 });
     for (const [path, status] of Object.entries(statuses)) assert.equal((await fetch(url + path)).status, status, path);
     const [response] = await once(get(url, { headers: { Host: "other.invalid" } }), "response");
     assert.equal(response.resume().statusCode, 403);
@@ -29,6 +30,34 @@ describe("the messenger's server", { timeout: 120_000 }, () => {
     assert.equal(stream.token, undefined);
     await (await page).body.cancel();
     await stream.closed;
+  });
+
+  test("repeats the token of a sign-up only for the same secret", async (t) => {
+    const { url, next } = await setUp(t);
+    const signUp = (secret) => fetch(`${url}/devices/bob`, { method: "PUT", headers: { "Idempotency-Key": secret } });
+    const secret = crypto.randomUUID();
+    const first = signUp(secret);
+    const enrolment = await next();
+    const during = signUp(secret);
+    enrolment.answer({ principalId: "p", token: "once" });
+    for (const response of [await first, await during, await signUp(secret)]) {
+      assert.deepEqual(await response.json(), { name: "bob", principalId: "p", token: "once" });
+    }
+    const other = signUp(crypto.randomUUID());
+    (await next()).answer({ principalId: "p" });
+    assert.equal((await other).status, 409);
+    assert.equal((await signUp("1")).status, 400);
+  });
+
+  test("tries a sign-up again that has failed", async (t) => {
+    const { url, next } = await setUp(t);
+    const request = { method: "PUT", headers: { "Idempotency-Key": crypto.randomUUID() } };
+    const failed = fetch(`${url}/devices/bob`, request);
+    (await next()).refuse(503, "UNAVAILABLE", true);
+    assert.equal((await failed).status, 503);
+    const repeated = fetch(`${url}/devices/bob`, request);
+    (await next()).answer({ principalId: "p", token: "once" });
+    assert.equal((await (await repeated).json()).token, "once");
   });
 
   test("lets no device erase another one", async (t) => {

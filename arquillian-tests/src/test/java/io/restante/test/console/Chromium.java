@@ -1,6 +1,7 @@
 package io.restante.test.console;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 public final class Chromium implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = Integer.getInteger("restante.browser.patience", 60_000);
 
+  /** Chromium refuses to run in its sandbox as root. */
+  private static final boolean SANDBOX = !System.getProperty("user.name").equals("root");
+
   private final Playwright playwright =
       Playwright.create(
           new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -28,8 +32,7 @@ public final class Chromium implements AutoCloseable {
           .launch(
               new BrowserType.LaunchOptions()
                   .setExecutablePath(program())
-                  // Chromium refuses to run in its sandbox as root.
-                  .setChromiumSandbox(!System.getProperty("user.name").equals("root")));
+                  .setChromiumSandbox(SANDBOX));
 
   /** Opens a page that shares nothing with other pages. */
   public Page newPage(Browser.NewContextOptions options) {
@@ -37,6 +40,18 @@ public final class Chromium implements AutoCloseable {
     Page page = browser.newContext(options).newPage();
     page.setDefaultTimeout(TIMEOUT_MILLIS);
     return page;
+  }
+
+  /** Starts another browser, which keeps its data in the directory. */
+  public BrowserContext openProfile(Path directory) {
+    PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
+    BrowserType.LaunchPersistentContextOptions options =
+        new BrowserType.LaunchPersistentContextOptions()
+            .setExecutablePath(program())
+            .setChromiumSandbox(SANDBOX);
+    BrowserContext context = playwright.chromium().launchPersistentContext(directory, options);
+    context.setDefaultTimeout(TIMEOUT_MILLIS);
+    return context;
   }
 
   @Override

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.Route;
 import io.restante.test.console.Chromium;
 import io.restante.test.fixture.TestDomain;
@@ -26,8 +28,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +51,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class MessengerIT {
   private static final Path GUIDE = Path.of("../docs/guides/devices.md");
   private static final String DOMAIN = "/domains/messenger";
+  private static final String RESTANTE = "**/restante/v1/**";
   private static final String MARKUP = "<img src=x onerror=alert(1)> <b>Grüße</b> &amp;";
 
   private final List<Program> processes = new ArrayList<>();
@@ -224,6 +229,177 @@ class MessengerIT {
   }
 
   @Test
+  void browserThatIsKilledOfflineSendsEachStoredTextOnce(@TempDir Path profile) throws IOException {
+    tokenOf(DOMAIN, "depot");
+    try (BrowserContext first = chromium.openProfile(profile)) {
+      tab(first, "").signUp("driver");
+    }
+    BrowserContext offline = chromium.openProfile(profile);
+    offline.route("**/mailboxes/**", MessengerIT::loseResponseOfSubmit);
+    tab(offline, "#driver").send("depot", "1", "2", "3").hasStoredItsTexts();
+    offline.waitForCondition(() -> pendingCount("depot") == 1);
+
+    kill(profile);
+
+    try (BrowserContext online = chromium.openProfile(profile)) {
+      tab(online, "#driver").send("depot", "4").has("sent", "1", "2", "3", "4");
+    }
+    assertThat(textsIn("depot")).containsExactly("1", "2", "3", "4");
+  }
+
+  @Test
+  void textsOfTwoTabsInAnOutageArriveInOrderWithoutAReload() {
+    tokenOf(DOMAIN, "of-two-tabs");
+    MessengerTab first = tab().signUp("grace");
+    browser.route(RESTANTE, Route::abort);
+    first.reload().send("of-two-tabs", "1").hasStoredItsTexts();
+    MessengerTab second = tab().continueAs("grace").send("of-two-tabs", "2").hasStoredItsTexts();
+    first.send("of-two-tabs", "3").hasStoredItsTexts();
+    second.has("sending", "1", "2", "3");
+
+    browser.unroute(RESTANTE);
+
+    first.has("sent", "1", "2", "3");
+    second.has("sent", "1", "2", "3");
+    assertThat(textsIn("of-two-tabs")).containsExactly("1", "2", "3");
+  }
+
+  @Test
+  void reloadDuringASendKeepsTheRecipient() {
+    tokenOf(DOMAIN, "earlier");
+    MessengerTab heidi = tab().signUp("heidi").send("earlier", "1").has("sent", "1");
+    browser.route(RESTANTE, Route::abort);
+
+    heidi.send("later", "2").reload();
+
+    heidi.has("sending", "2").hasRecipient("later");
+    tab().continueAs("heidi").hasRecipient("later");
+  }
+
+  @Test
+  void tokenOfAnotherDeviceIsRefusedAlsoIfItIsStored() {
+    MessengerTab ivan = tab().signUp("ivan");
+    String foreign = tokenOf(DOMAIN, "foreign");
+    ivan.page()
+        .evaluate(
+            """
+            token => {
+              const key = "messenger/account/ivan";
+              localStorage[key] = JSON.stringify({ ...JSON.parse(localStorage[key]), token });
+            }""",
+            foreign);
+
+    ivan.reload().shows("Your token has expired").send("ivan", "1");
+    ivan.enter("#token", foreign).shows("belongs to another device");
+    ivan.enter("#token", "rst_wrong").shows("This token is not valid");
+    ivan.enter("#token", tokenOf(DOMAIN, "ivan"));
+
+    ivan.hasStatus("Online").has("received", "1");
+  }
+
+  @Test
+  void reloadDuringTheSignUpKeepsTheName() {
+    MessengerTab judy = tab();
+    AtomicInteger enrolled = new AtomicInteger();
+    // The service enrols the device, and the page gets no response.
+    judy.page()
+        .route(
+            "**/devices/judy",
+            route -> {
+              if (enrolled.get() == 0) {
+                enrolled.set(route.fetch().status());
+              } else {
+                route.resume();
+              }
+            });
+    judy.enter("#name", "judy").page().waitForCondition(() -> enrolled.get() == 200);
+
+    judy.reload();
+
+    judy.hasStatus("Online").send("judy", "1").has("received", "1");
+  }
+
+  @Test
+  void outageHasOneNoticeAndItsRetriesDoNotScroll() {
+    MessengerTab karl = tab().signUp("karl");
+    String[] texts = IntStream.range(0, 12).mapToObj(Integer::toString).toArray(String[]::new);
+    AtomicInteger attempts = new AtomicInteger();
+    browser.route("**/events?*", Route::abort);
+    browser.route(
+        "**/envelopes",
+        route -> {
+          attempts.incrementAndGet();
+          route.fulfill(new Route.FulfillOptions().setStatus(502));
+        });
+    karl.reload().send("karl", texts).has("sending", texts).shows("There is no connection");
+    assertThat(karl.page().evaluate("messages.scrollTop > 0")).isEqualTo(true);
+
+    karl.page().evaluate("messages.scrollTop = 0");
+    int earlier = attempts.get();
+    karl.page().waitForCondition(() -> attempts.get() >= earlier + 2);
+
+    assertThat(karl.page().evaluate("messages.scrollTop")).isEqualTo(0);
+    assertThat(karl.page().locator("article small").allTextContents())
+        .hasSize(texts.length)
+        .allMatch(caption -> caption.endsWith("Sending to karl…"));
+    karl.inspect("outage");
+  }
+
+  @Test
+  void textsThatWaitInLocalStorageAreSentOnceAndFirst() {
+    tokenOf(DOMAIN, "of-old-page");
+    MessengerTab lena = tab().signUp("lena").send("of-old-page", "1").has("sent", "1");
+    // The state in which earlier releases have left their texts. The first one has arrived.
+    lena.page()
+        .evaluate(
+            """
+            () => {
+              const key = Object.keys(localStorage).find(other => other.includes("/own/"));
+              const first = { ...JSON.parse(localStorage[key]), state: "sending" };
+              localStorage[key] = JSON.stringify(first);
+              const second = { ...first, messageId: "second", text: "2", position: 99 };
+              localStorage[key.replace(first.messageId, "second")] = JSON.stringify(second);
+            }""");
+
+    lena.reload().send("of-old-page", "3").has("sent", "1", "2", "3");
+
+    assertThat(textsIn("of-old-page")).containsExactly("1", "2", "3");
+  }
+
+  @Test
+  void rejectedTextStaysUntilItIsRemovedAndIsNotSentBehindLaterOnes() {
+    MessengerTab mia = tab().signUp("mia").send("late", "1").has("failed", "1");
+    tokenOf(DOMAIN, "late");
+
+    mia.reload().send("late", "2").has("sent", "2").has("failed", "1");
+
+    assertThat(textsIn("late")).containsExactly("2");
+    mia.page().getByText("Remove").click();
+    mia.has("failed").reload().has("sent", "2").has("failed");
+  }
+
+  @Test
+  void connectionsToIndexedDbShareTheLimitsOfTheOutbox() {
+    Object outcomes =
+        tab()
+            .page()
+            .evaluate(
+                """
+                async () => {
+                  const { IndexedDbStore } = await import("/client/js/indexeddb-store.mjs");
+                  const [a, b] = [new IndexedDbStore("limits"), new IndexedDbStore("limits")];
+                  const limits = { maxSubmits: 2, maxBytes: 10 };
+                  const add = (store, id, bytes) => store.add({ id, bytes }, limits).then(Boolean);
+                  const added = await Promise.all([add(a, "1", 6), add(b, "2", 6)]);
+                  const small = [await add(a, "3", 1), await add(b, "3", 1), await add(b, "4", 1)];
+                  await b.delete((await a.list())[0].key);
+                  return [added.sort(), small, await add(a, "5", 9)].join(" ");
+                }""");
+
+    assertThat(outcomes).isEqualTo("false,true true,true,false true");
+  }
+
+  @Test
   void signUpServiceHasOnlyTheGrantsForDevices() throws IOException {
     RestClient service = admin.withToken(Files.readString(data.resolve("messenger-token")));
 
@@ -246,9 +422,46 @@ class MessengerIT {
   }
 
   private MessengerTab tab() {
-    Page page = browser.newPage();
-    page.navigate(address);
+    return tab(browser, "");
+  }
+
+  private MessengerTab tab(BrowserContext context, String fragment) {
+    Page page = context.newPage();
+    page.navigate(address + fragment);
     return new MessengerTab(page);
+  }
+
+  /** Fails each request. Restante stores a submit nevertheless. */
+  private static void loseResponseOfSubmit(Route route) {
+    try {
+      if (route.request().method().equals("POST")) {
+        route.fetch();
+      }
+      route.abort();
+    } catch (PlaywrightException e) {
+      System.out.println("The browser was killed during a request: " + e.getMessage());
+    }
+  }
+
+  /** Sends SIGKILL to all processes of the browser that has this profile open. */
+  private static void kill(Path profile) throws IOException {
+    String lock = Files.readSymbolicLink(profile.resolve("SingletonLock")).toString();
+    long pid = Long.parseLong(find("-(\\d+)$", lock));
+    ProcessHandle main =
+        ProcessHandle.current().descendants().filter(p -> p.pid() == pid).findAny().orElseThrow();
+    List<ProcessHandle> children = main.descendants().toList();
+    main.destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
+    patiently().until(() -> !main.isAlive());
+  }
+
+  private List<String> textsIn(String mailbox) {
+    RestClient device = admin.withToken(tokenOf(DOMAIN, mailbox));
+    JsonNode page = device.get(DOMAIN + "/mailboxes/" + mailbox + "/envelopes").expect(200).json();
+    return page.findValuesAsText("body").stream()
+        .map(body -> new String(Base64.getDecoder().decode(body), UTF_8))
+        .map(json -> find("\"text\":\"(.*)\"", json))
+        .toList();
   }
 
   private String tokenOf(String domainPath, String device) {

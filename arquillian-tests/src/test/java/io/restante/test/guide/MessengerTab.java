@@ -54,6 +54,23 @@ record MessengerTab(Page page) {
     return this;
   }
 
+  /** Waits until the outbox has all typed texts, which localStorage has for a moment. */
+  MessengerTab hasStoredItsTexts() {
+    String typed = "Object.values(localStorage).some(json => json.includes('\"sending\"'))";
+    page.waitForCondition(() -> Boolean.FALSE.equals(page.evaluate(typed)));
+    return this;
+  }
+
+  MessengerTab reload() {
+    page.reload();
+    return this;
+  }
+
+  MessengerTab hasRecipient(String name) {
+    assertThat(page.locator("#to")).hasValue(name);
+    return this;
+  }
+
   MessengerTab shows(String text) {
     assertThat(page.getByText(text)).isVisible();
     return this;
