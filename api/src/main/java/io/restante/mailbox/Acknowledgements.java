@@ -10,5 +10,11 @@ public enum Acknowledgements {
   /**
    * Senders learn that an envelope was finalized, but not whether it was committed or discarded.
    */
-  FINALIZED
+  FINALIZED,
+  /**
+   * Includes {@link #FINALIZED}. Senders also learn the {@link EnvelopeOutcome} of the envelopes
+   * that they submit while the mailbox has this value, and can use {@link Submission#reportTo} and
+   * {@link Submission#replaceKey}.
+   */
+  OUTCOME
 }

@@ -2,7 +2,8 @@ package io.restante.mailbox;
 
 /**
  * The reason why a recipient discards an envelope. There is no free text, so a reason cannot
- * contain parts of the body. The sender does not learn the reason.
+ * contain parts of the body. The sender learns the reason only with {@link
+ * Acknowledgements#OUTCOME}.
  */
 public enum DiscardReason {
   UNSUPPORTED_CONTENT(1),

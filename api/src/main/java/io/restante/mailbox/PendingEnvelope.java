@@ -17,6 +17,8 @@ import java.time.Instant;
  * @param protocolVersion the version of the content, as the sender set it
  * @param contentType the content type, as the sender set it, or null
  * @param body the body, or null for an acknowledgement
+ * @param outcomeVisible whether the sender can learn the {@link EnvelopeOutcome}, with the reason
+ *     of a discard
  */
 public record PendingEnvelope(
     String sender,
@@ -27,7 +29,32 @@ public record PendingEnvelope(
     Instant expiresAt,
     int protocolVersion,
     String contentType,
-    byte[] body) {
+    byte[] body,
+    boolean outcomeVisible) {
+
+  /** Creates an envelope whose sender cannot learn the outcome. */
+  public PendingEnvelope(
+      String sender,
+      String messageId,
+      long sequence,
+      EnvelopeKind kind,
+      Instant acceptedAt,
+      Instant expiresAt,
+      int protocolVersion,
+      String contentType,
+      byte[] body) {
+    this(
+        sender,
+        messageId,
+        sequence,
+        kind,
+        acceptedAt,
+        expiresAt,
+        protocolVersion,
+        contentType,
+        body,
+        false);
+  }
   /** Returns the identity with which the envelope is finalized. */
   public EnvelopeIdentity identity() {
     return new EnvelopeIdentity(sender, messageId);

@@ -24,6 +24,13 @@ import java.util.Objects;
  *     the envelope is finalized, or null. The sender must be allowed to receive from it. Must be
  *     null if the mailbox sends no acknowledgements
  * @param wake false if the envelope must cause no call of a webhook
+ * @param reportTo the name of a queue in the same domain that gets an {@link OutcomeReport} for the
+ *     envelope, or null. The sender needs {@code queue:enqueue} on it, and the mailbox {@link
+ *     Acknowledgements#OUTCOME}. Must be null with {@code acknowledgeTo}
+ * @param replaceKey a key with the form of a message id, or null. The envelope replaces the pending
+ *     envelope of the same sender with this key. The recipient may have pulled that one already.
+ *     The mailbox needs {@link Acknowledgements#OUTCOME} and {@link Retention#TIMED}. Must be null
+ *     with {@code acknowledgeTo}
  */
 public record Submission(
     MailboxAddress mailbox,
@@ -33,7 +40,9 @@ public record Submission(
     String contentType,
     Long ttlSeconds,
     String acknowledgeTo,
-    boolean wake) {
+    boolean wake,
+    String reportTo,
+    String replaceKey) {
   /** The default version of the content. */
   public static final int DEFAULT_PROTOCOL_VERSION = 1;
 
@@ -58,6 +67,39 @@ public record Submission(
     if (acknowledgeTo != null) {
       Identifiers.require("acknowledgeTo", acknowledgeTo);
     }
+    if (reportTo != null) {
+      Identifiers.require("reportTo", reportTo);
+    }
+    if (replaceKey != null) {
+      Ids.require("replaceKey", replaceKey);
+    }
+    if (acknowledgeTo != null && (reportTo != null || replaceKey != null)) {
+      throw new ValidationFailedException(
+          "acknowledgeTo", "must be absent with reportTo and with replaceKey");
+    }
+  }
+
+  /** Creates a submission that asks for no report, and replaces nothing. */
+  public Submission(
+      MailboxAddress mailbox,
+      String messageId,
+      byte[] body,
+      int protocolVersion,
+      String contentType,
+      Long ttlSeconds,
+      String acknowledgeTo,
+      boolean wake) {
+    this(
+        mailbox,
+        messageId,
+        body,
+        protocolVersion,
+        contentType,
+        ttlSeconds,
+        acknowledgeTo,
+        wake,
+        null,
+        null);
   }
 
   /** Creates a submission that wakes its recipient. */
@@ -84,13 +126,61 @@ public record Submission(
    */
   public Submission acknowledgedTo(String ownMailbox) {
     return new Submission(
-        mailbox, messageId, body, protocolVersion, contentType, ttlSeconds, ownMailbox, wake);
+        mailbox,
+        messageId,
+        body,
+        protocolVersion,
+        contentType,
+        ttlSeconds,
+        ownMailbox,
+        wake,
+        reportTo,
+        replaceKey);
+  }
+
+  /** Returns the same submission with a report of its outcome to a queue of the same domain. */
+  public Submission reportedTo(String queue) {
+    return new Submission(
+        mailbox,
+        messageId,
+        body,
+        protocolVersion,
+        contentType,
+        ttlSeconds,
+        acknowledgeTo,
+        wake,
+        queue,
+        replaceKey);
+  }
+
+  /** Returns the same submission, which replaces the sender's pending envelope with this key. */
+  public Submission replacing(String key) {
+    return new Submission(
+        mailbox,
+        messageId,
+        body,
+        protocolVersion,
+        contentType,
+        ttlSeconds,
+        acknowledgeTo,
+        wake,
+        reportTo,
+        key);
   }
 
   /** Returns the same submission without a call of a webhook. Streams and pulls still get it. */
   public Submission withoutWake() {
     return new Submission(
-        mailbox, messageId, body, protocolVersion, contentType, ttlSeconds, acknowledgeTo, false);
+        mailbox,
+        messageId,
+        body,
+        protocolVersion,
+        contentType,
+        ttlSeconds,
+        acknowledgeTo,
+        false,
+        reportTo,
+        replaceKey);
   }
 
   private static boolean isPrintableAscii(String text) {

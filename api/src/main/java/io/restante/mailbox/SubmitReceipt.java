@@ -26,6 +26,10 @@ public record SubmitReceipt(
     /** The recipient has not finalized the envelope. */
     PENDING,
     /** The recipient has committed or discarded the envelope. */
-    FINALIZED
+    FINALIZED,
+    /** The envelope has expired. Only an envelope with {@link Submission#reportTo} shows this. */
+    EXPIRED,
+    /** A later envelope with the same {@link Submission#replaceKey} has replaced the envelope. */
+    REPLACED
   }
 }
