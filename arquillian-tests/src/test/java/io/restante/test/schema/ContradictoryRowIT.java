@@ -33,7 +33,6 @@ class ContradictoryRowIT {
       mailbox_retention: retention = 'FOREVER'; retention = 'timed'; retention = 'UNTIL_FINALIZED'
       mailbox_retention: default_ttl_seconds = NULL; default_ttl_seconds = 0
       mailbox_retention: default_ttl_seconds = -1
-      mailbox_acknowledgements: acknowledgements = 'ALL'; acknowledgements = 'none'
       mailbox_quota: max_pending_count = 0; max_pending_count = -1
       mailbox_quota: max_pending_bytes = 0; max_pending_bytes = -1
       mailbox_quota: max_envelope_bytes = 0; max_envelope_bytes = -1

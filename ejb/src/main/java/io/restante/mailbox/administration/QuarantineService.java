@@ -39,7 +39,7 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>is neither read nor finalized, and takes no room in the mailbox
  *   <li>keeps its identity, so that a repeated submit is a duplicate
- *   <li>expires like any other envelope
+ *   <li>expires and is replaced like any other envelope
  *   <li>returns to its old sequence when it is released. Readers that are beyond this sequence find
  *       it only if they read from the beginning again
  * </ul>
@@ -119,11 +119,11 @@ public class QuarantineService {
     record(caller, address, "envelope.release", sequence);
   }
 
-  /** Deletes a quarantined envelope. Its sender may submit it again. */
+  /** Deletes a quarantined envelope. Without a report, its sender may submit it again. */
   public void drop(Caller caller, MailboxAddress address, long sequence) {
     long id = require(caller, address);
     Instant now = clock.instant();
-    change(id, mailboxes -> quarantine.remove(quarantined(id, sequence, now)));
+    change(id, mailboxes -> mailboxes.dropQuarantined(quarantined(id, sequence, now)));
     record(caller, address, "envelope.drop", sequence);
   }
 

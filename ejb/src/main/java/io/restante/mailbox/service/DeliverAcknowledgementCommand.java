@@ -1,5 +1,6 @@
 package io.restante.mailbox.service;
 
+import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.resource.ResourceId;
@@ -67,8 +68,9 @@ record DeliverAcknowledgementCommand(long eventId, AcknowledgementOutboxEvent ac
     if (mailboxes.pending(identity).isPresent() || mailboxes.quarantined(identity).isPresent()) {
       return Optional.empty();
     }
+    EnvelopeDraft draft = acknowledgement.draft();
     try {
-      mailboxes.requireRoom(target, acknowledgement.draft(), () -> mailboxes.domainOf(target));
+      mailboxes.requireRoom(target, draft, draft.room(), () -> mailboxes.domainOf(target));
     } catch (RestanteException refusal) {
       if (refusal.code() != ErrorCode.MAILBOX_FULL) {
         throw refusal;
@@ -76,7 +78,7 @@ record DeliverAcknowledgementCommand(long eventId, AcknowledgementOutboxEvent ac
       return Optional.of(new Full(target.defaultTimeToLive(mailboxes.config().maxTtl())));
     }
     mailboxes.tombstone(identity).ifPresent(mailboxes::forget);
-    mailboxes.accept(target, acknowledgement.draft());
+    mailboxes.accept(target, draft);
     return Optional.empty();
   }
 }

@@ -1,5 +1,8 @@
 package io.restante.mailbox.service;
 
+import java.util.function.LongSupplier;
+import io.restante.engine.resource.ResourceDirectory;
+import io.restante.queue.QueueAddress;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
@@ -41,6 +44,7 @@ public class EnvelopeCommands {
 
   @Inject private AccessControl access;
   @Inject private MailboxDirectory directory;
+  @Inject private ResourceDirectory<QueueAddress, ? extends ResourceDirectory.Entry> queues;
   @Inject private EnvelopeEncryption encryption;
   @Inject private MailboxStore store;
   @Inject private ReceiverActivity receivers;
@@ -64,13 +68,12 @@ public class EnvelopeCommands {
       throw new ValidationFailedException(
           "items", "must not have the same messageId twice for one mailbox");
     }
-    Map<MailboxAddress, RequestDecision<MailboxEntry>> targets = new HashMap<>();
-    Map<MailboxAddress, RequestDecision<Long>> ackTargets = new HashMap<>();
+    Targets targets = new Targets();
     return new SubmitCommand(
         caller.principalId(),
         requestId,
         submissions.stream()
-            .map(submission -> item(caller, submission, targets, ackTargets))
+            .map(submission -> item(caller, submission, targets))
             .toList(),
         ItemOrder.NONE,
         replay);
@@ -88,7 +91,7 @@ public class EnvelopeCommands {
 
   private SubmitCommand.Item acceptable(Caller caller, Submission submission) {
     SubmitCommand.Item item =
-        item(caller, RequestDecision.of(submission), new HashMap<>(), new HashMap<>());
+        item(caller, RequestDecision.of(submission), new Targets());
     if (item.refusal() != null) {
       throw item.refusal();
     }
@@ -151,37 +154,37 @@ public class EnvelopeCommands {
     directory.require(mailbox);
   }
 
-  /**
-   * Checks a submission and encrypts its body.
-   *
-   * @param targets the results for the mailboxes that the request submits to. Each mailbox is
-   *     looked up once, and each refusal is audited once
-   * @param ackTargets the same for the mailboxes that receive the acknowledgements
-   */
-  private SubmitCommand.Item item(
-      Caller caller,
-      RequestDecision<Submission> wanted,
-      Map<MailboxAddress, RequestDecision<MailboxEntry>> targets,
-      Map<MailboxAddress, RequestDecision<Long>> ackTargets) {
+  /** The resources that a request names. Each is looked up once, and each refusal audited once. */
+  private static final class Targets {
+    final Map<MailboxAddress, RequestDecision<MailboxEntry>> mailboxes = new HashMap<>();
+    final Map<MailboxAddress, RequestDecision<Long>> acknowledgeTo = new HashMap<>();
+    final Map<QueueAddress, RequestDecision<Long>> reportTo = new HashMap<>();
+  }
+
+  private SubmitCommand.Item item(Caller caller, RequestDecision<Submission> wanted, Targets targets) {
     if (wanted.refusal() != null) {
       return SubmitCommand.Item.refused(wanted.refusal());
     }
     Submission submission = wanted.result();
+    String domain = submission.mailbox().domain();
     RequestDecision<MailboxEntry> target =
-        targets.computeIfAbsent(
-            submission.mailbox(),
-            mailbox -> RequestDecision.from(() -> requireSubmitter(caller, mailbox)));
+        once(targets.mailboxes, submission.mailbox(), mailbox -> requireSubmitter(caller, mailbox));
     if (target.refusal() != null) {
       return SubmitCommand.Item.refused(target.refusal());
     }
     RequestDecision<Long> acknowledgeTo =
         submission.acknowledgeTo() == null
             ? RequestDecision.of(null)
-            : ackTargets.computeIfAbsent(
-                new MailboxAddress(submission.mailbox().domain(), submission.acknowledgeTo()),
-                mailbox -> RequestDecision.from(() -> acknowledgeTo(caller, mailbox)));
+            : once(targets.acknowledgeTo, new MailboxAddress(domain, submission.acknowledgeTo()), mailbox -> acknowledgeTo(caller, mailbox));
     if (acknowledgeTo.refusal() != null) {
       return SubmitCommand.Item.refused(acknowledgeTo.refusal());
+    }
+    RequestDecision<Long> reportTo =
+        submission.reportTo() == null
+            ? RequestDecision.of(null)
+            : once(targets.reportTo, new QueueAddress(domain, submission.reportTo()), queue -> reportTo(caller, queue));
+    if (reportTo.refusal() != null) {
+      return SubmitCommand.Item.refused(reportTo.refusal());
     }
     MailboxEntry mailbox = target.result();
     return new SubmitCommand.Item(
@@ -189,22 +192,42 @@ public class EnvelopeCommands {
         submission,
         encryption.store(caller.principalId(), submission, mailbox),
         acknowledgeTo.result(),
+        reportTo.result(),
         null);
   }
 
-  /**
-   * Returns the id of the mailbox that receives the acknowledgement. A mailbox from which the
-   * sender may not receive is refused like one that does not exist.
-   */
+  private static <A, T> RequestDecision<T> once(Map<A, RequestDecision<T>> known, A address, Function<A, T> lookup) {
+    return known.computeIfAbsent(address, same -> RequestDecision.from(() -> lookup.apply(same)));
+  }
+
+  /** Returns the id of the mailbox that receives the acknowledgement. */
   private long acknowledgeTo(Caller caller, MailboxAddress target) {
+    return reference(
+        "acknowledgeTo",
+        "must be a mailbox of the same domain from which you may receive",
+        () -> requireReceiver(caller, target));
+  }
+
+  /** Returns the id of the queue that receives the report. */
+  private long reportTo(Caller caller, QueueAddress target) {
+    return reference(
+        "reportTo",
+        "must be a queue of the same domain on which you have queue:enqueue",
+        () -> {
+          access.require(caller, Capability.QUEUE_ENQUEUE, target);
+          return queues.require(target).id();
+        });
+  }
+
+  /** Refuses a resource that the sender may not use like one that does not exist. */
+  private static long reference(String field, String rule, LongSupplier lookup) {
     try {
-      return requireReceiver(caller, target);
+      return lookup.getAsLong();
     } catch (RestanteException e) {
       if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.FORBIDDEN) {
         throw e;
       }
-      throw new ValidationFailedException(
-          "acknowledgeTo", "must be a mailbox of the same domain from which you may receive");
+      throw new ValidationFailedException(field, rule);
     }
   }
 

@@ -1,5 +1,8 @@
 package io.restante.mailbox.service;
 
+import io.restante.mailbox.store.ReplaceKey;
+import io.restante.mailbox.OutcomeReport;
+import io.restante.mailbox.DiscardReason;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.command.UnitOfWorkParticipant;
 import io.restante.engine.command.UnitOfWorkSavepoint;
@@ -58,7 +61,9 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final MailboxStores stores;
   private final UnitOfWork work;
   private final SenderCounters senders;
-  private final ReferencedMailboxes referenced;
+  private final References acknowledgeTo;
+  private final References reportTo;
+  private final ReplaceKeys replaceKeys;
   private final WakeUpIntents wakeUps;
   private final Set<Identity> expected = new HashSet<>();
   private final Map<Identity, MailboxAddress> finalizing = new HashMap<>();
@@ -76,6 +81,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final SortedSet<Long> changed = new TreeSet<>();
   private final Map<Identity, StoredEnvelope> accepted = new LinkedHashMap<>();
   private final List<EnvelopeHead> toDelete = new ArrayList<>();
+  private final List<EnvelopeHead> toDeleteFromQuarantine = new ArrayList<>();
   private final Map<Identity, Tombstone> newTombstones = new LinkedHashMap<>();
   private final Set<Identity> forgotten = new LinkedHashSet<>();
   private RestanteException contradiction;
@@ -84,7 +90,9 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     this.stores = stores;
     this.work = work;
     this.senders = new SenderCounters(stores.senders());
-    this.referenced = new ReferencedMailboxes(stores.mailboxes());
+    this.acknowledgeTo = new References(ResourceKind.MAILBOX, stores.mailboxes()::existing);
+    this.reportTo = new References(ResourceKind.QUEUE, stores.reportQueues()::existing);
+    this.replaceKeys = new ReplaceKeys(stores.replaceKeys());
     this.wakeUps = new WakeUpIntents(stores.wakeUps(), senders);
   }
 
@@ -104,9 +112,19 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     senders.expect(identity, bytes);
   }
 
-  /** Declares the mailbox of an {@code acknowledgeTo}, which is not locked. */
-  void expectReferenced(long mailboxId) {
-    referenced.expect(mailboxId);
+  /** Declares the key of a new envelope, and so the envelope that it replaces. */
+  void expectReplacing(ReplaceKey key) {
+    replaceKeys.expect(key);
+  }
+
+  /** Returns the mailboxes that get acknowledgements for new envelopes. */
+  References acknowledgeTo() {
+    return acknowledgeTo;
+  }
+
+  /** Returns the queues that get reports for new envelopes. */
+  References reportTo() {
+    return reportTo;
   }
 
   /** Declares an envelope whose body no command needs. */
@@ -136,17 +154,14 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   @Override
   public Stream<ResourceId> deletedReferences() {
-    return referenced.deleted().stream().map(ResourceKind.MAILBOX::resource);
-  }
-
-  /** Returns true if a mailbox of {@link #expectReferenced} was deleted. The id may be null. */
-  boolean isDeletedReference(Long mailboxId) {
-    return referenced.deleted().contains(mailboxId);
+    return Stream.concat(acknowledgeTo.deleted(), reportTo.deleted());
   }
 
   @Override
   public void read() {
-    referenced.read(mailboxes.keySet());
+    acknowledgeTo.read(mailboxes.keySet());
+    reportTo.read(Set.of());
+    expected.addAll(replaceKeys.read());
     long share = PageByteLimit.PULL.limit() / Math.max(1, finalizing.size());
     EnvelopeStore.LookupResult found =
         stores.envelopes().find(expected, finalizing.keySet(), share);
@@ -170,12 +185,14 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   /** Removes expired envelopes whose identities the commands name. */
   private void removeExpired() {
-    List<EnvelopeHead> found =
-        heads.values().stream()
-            .filter(head -> head.isExpired(time().deletionTime()) && isConsistent(head.mailboxId()))
-            .toList();
+    List<EnvelopeHead> found = heads.values().stream().filter(this::isToExpire).toList();
     expire(found);
     found.forEach(head -> expired.add(head.identity()));
+    quarantined.values().stream().filter(this::isToExpire).toList().forEach(this::expireQuarantined);
+  }
+
+  private boolean isToExpire(EnvelopeHead head) {
+    return head.isExpired(time().deletionTime()) && isConsistent(head.mailboxId());
   }
 
   /** Returns true if a declared envelope was removed before the first command. */
@@ -233,10 +250,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     return Optional.ofNullable(heads.get(identity));
   }
 
-  /** Returns a quarantined envelope, unless it has expired. */
   Optional<EnvelopeHead> quarantined(Identity identity) {
-    return Optional.ofNullable(quarantined.get(identity))
-        .filter(head -> !head.isExpired(time().deletionTime()));
+    return Optional.ofNullable(quarantined.get(identity));
   }
 
   Optional<Tombstone> tombstone(Identity identity) {
@@ -264,15 +279,18 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   /**
    * Requires that the mailbox, and the share of the sender, have room for an envelope.
    *
+   * @param room the room that the envelope needs
    * @param domain the domain of the mailbox, for the log. The name of a mailbox is personal
    * @throws RestanteException MAILBOX_FULL if one has none. The error does not say which
    */
-  void requireRoom(Mailbox mailbox, EnvelopeDraft draft, Supplier<String> domain) {
-    long bytes = draft.body().length();
+  void requireRoom(Mailbox mailbox, EnvelopeDraft draft, MailboxSpace room, Supplier<String> domain) {
+    if (room.equals(MailboxSpace.NONE)) {
+      return;
+    }
     boolean isWithinShare =
         draft.kind() == EnvelopeKind.ACK
-            || senders.hasRoom(mailbox, draft.sender(), new MailboxSpace(1, bytes));
-    if (!isWithinShare || !mailbox.hasRoomFor(bytes)) {
+            || senders.hasRoom(mailbox, draft.sender(), room);
+    if (!isWithinShare || !mailbox.hasRoomFor(room.envelopes(), room.bytes())) {
       String name = domain.get();
       FULL_LOG.warn(
           name,
@@ -289,6 +307,16 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     }
   }
 
+  /** Returns the room that a new envelope adds, if it replaces a pending one at once. */
+  MailboxSpace addedRoom(Mailbox mailbox, EnvelopeDraft draft) {
+    return draft
+        .replaceKey(mailbox.id())
+        .flatMap(replaceKeys::holder)
+        .flatMap(this::pending)
+        .map(old -> new MailboxSpace(0, Math.max(0, draft.body().length() - old.bodyBytes())))
+        .orElseGet(draft::room);
+  }
+
   /** Removes up to {@code limit} expired envelopes of the mailbox. Returns how many. */
   public int sweepExpired(Mailbox mailbox, int limit) {
     writeEnvelopes();
@@ -303,18 +331,46 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     if (!mailbox.hasQuarantined()) {
       return 0;
     }
-    int removed = stores.quarantine().removeExpired(mailbox.id(), time().deletionTime(), limit);
-    mailbox.leftQuarantine(removed);
-    return removed;
+    writeEnvelopes();
+    List<EnvelopeHead> found = stores.quarantine().expired(mailbox.id(), time().deletionTime(), limit);
+    found.forEach(this::expireQuarantined);
+    writeEnvelopes();
+    return found.size();
   }
 
-  /** Stores a new envelope. The caller has checked that the mailbox allows it and has room. */
+  private void expireQuarantined(EnvelopeHead envelope) {
+    removeQuarantined(envelope);
+    recordExpiry(envelope);
+  }
+
+  /**
+   * Deletes a quarantined envelope. If its sender waits for a report, it is discarded. Otherwise
+   * its identity can be used again.
+   */
+  public void dropQuarantined(EnvelopeHead envelope) {
+    removeQuarantined(envelope);
+    if (envelope.reportTo() != null) {
+      record(envelope, Tombstone.discarded(envelope, DiscardReason.OTHER, time().laterTime()));
+    }
+  }
+
+  private void removeQuarantined(EnvelopeHead envelope) {
+    quarantined.remove(envelope.identity());
+    toDeleteFromQuarantine.add(envelope);
+    replaceKeys.remove(envelope);
+  }
+
+  /**
+   * Stores a new envelope, and replaces the envelope with its declared key. The caller has checked
+   * that the mailbox allows it and has room.
+   */
   EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft) {
     return accept(mailbox, draft, false);
   }
 
   /** Does the same for an envelope whose request may be a broadcast: see {@link WakeUpIntents}. */
   EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft, boolean isBroadcast) {
+    draft.replaceKey(mailbox.id()).flatMap(replaceKeys::holder).ifPresent(this::replace);
     wakeUps.add(mailbox, draft, isBroadcast);
     StoredEnvelope envelope = mailbox.accept(draft, time().laterTime(), config().maxTtl());
     EnvelopeHead head = envelope.head();
@@ -323,7 +379,20 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     senders.add(mailbox, head);
     changed.add(mailbox.id());
     withNewEnvelopes.add(mailbox.id());
+    replaceKeys.add(head);
     return head;
+  }
+
+  /** Replaces a quarantined envelope too, because its release would deliver an outdated body. */
+  private void replace(Identity old) {
+    Instant now = time().laterTime();
+    pending(old).ifPresent(head -> finalizeWith(head, Tombstone.replaced(head, now)));
+    quarantined(old)
+        .ifPresent(
+            head -> {
+              removeQuarantined(head);
+              record(head, Tombstone.replaced(head, now));
+            });
   }
 
   /**
@@ -332,9 +401,28 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
    */
   boolean finalizeWith(EnvelopeHead envelope, Tombstone tombstone) {
     removePending(envelope);
+    replaceKeys.remove(envelope);
+    record(envelope, tombstone);
+    return acknowledge(tombstone);
+  }
+
+  /** Stores the tombstone of a removed envelope, and its report if the sender asked for one. */
+  private void record(EnvelopeHead envelope, Tombstone tombstone) {
     newTombstones.put(tombstone.identity(), tombstone);
     tombstones.put(tombstone.identity(), tombstone);
-    return acknowledge(tombstone);
+    if (envelope.reportTo() != null) {
+      OutcomeReport report = tombstone.report(mailbox(envelope.mailboxId()).name());
+      work.add(
+          new ReportOutboxEvent(envelope.reportTo(), envelope.sender(), envelope.mailboxId(), report)
+              .intent(now()));
+    }
+  }
+
+  /** Only an envelope with a report gets a tombstone, so that a retry causes no second report. */
+  private void recordExpiry(EnvelopeHead envelope) {
+    if (envelope.reportTo() != null) {
+      record(envelope, Tombstone.expired(envelope, time().laterTime()));
+    }
   }
 
   /**
@@ -364,10 +452,12 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     }
   }
 
-  /** Removes pending envelopes without tombstones, and counts them as expired. */
+  /** Removes pending envelopes, and counts them as expired. */
   public void expire(List<EnvelopeHead> envelopes) {
     for (EnvelopeHead envelope : envelopes) {
       removePending(envelope);
+      replaceKeys.remove(envelope);
+      recordExpiry(envelope);
       mailbox(envelope.mailboxId()).countExpired();
       work.afterCommit(stores.expired()::increment);
     }
@@ -428,12 +518,15 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     ids.stream().filter(this::exists).forEach(id -> mailboxes.get(id).addToSavepoint(savepoint));
     senders.addToSavepoint(savepoint);
     wakeUps.addToSavepoint(savepoint);
+    replaceKeys.addToSavepoint(savepoint);
     savepoint.keep(heads);
     savepoint.keep(tombstones);
     savepoint.keep(withNewEnvelopes);
     savepoint.keep(changed);
     savepoint.keep(accepted);
     savepoint.keep(toDelete);
+    savepoint.keep(quarantined);
+    savepoint.keep(toDeleteFromQuarantine);
     savepoint.keep(newTombstones);
     savepoint.keep(forgotten);
     RestanteException earlier = contradiction;
@@ -446,6 +539,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
       throw contradiction;
     }
     senders.write();
+    replaceKeys.write();
     writeEnvelopes();
     stores.envelopes().deleteTombstones(forgotten);
     forgotten.clear();
@@ -459,7 +553,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     withNewEnvelopes.forEach(id -> work.notifyConsumers(ResourceKind.MAILBOX.resource(id)));
   }
 
-  /** Removes a pending envelope without a tombstone. */
+  /** Removes a pending envelope without a tombstone. It keeps its {@link ReplaceKey}. */
   public void removePending(EnvelopeHead envelope) {
     Mailbox mailbox = mailbox(envelope.mailboxId());
     try {
@@ -489,6 +583,10 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private void writeEnvelopes() {
     stores.envelopes().delete(toDelete);
     toDelete.clear();
+    if (!toDeleteFromQuarantine.isEmpty()) {
+      stores.quarantine().remove(toDeleteFromQuarantine);
+      toDeleteFromQuarantine.clear();
+    }
     stores.envelopes().insert(accepted.values());
     accepted.clear();
   }

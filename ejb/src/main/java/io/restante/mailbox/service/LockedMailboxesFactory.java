@@ -1,5 +1,7 @@
 package io.restante.mailbox.service;
 
+import io.restante.mailbox.store.ReportQueueStore;
+import io.restante.mailbox.store.ReplaceKeyStore;
 import io.restante.engine.command.ParticipantFactory;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.resource.ResourceKind;
@@ -39,6 +41,8 @@ class LockedMailboxesFactory implements ParticipantFactory {
   @Inject private EnvelopeDecryption decryption;
   @Inject private SenderStore senders;
   @Inject private WakeUpStore wakeUps;
+  @Inject private ReplaceKeyStore replaceKeys;
+  @Inject private ReportQueueStore reportQueues;
   @Inject private MailboxConfig config;
   @Inject private MeterFactory meters;
   private MailboxStores stores;
@@ -54,6 +58,7 @@ class LockedMailboxesFactory implements ParticipantFactory {
             decryption,
             senders,
             wakeUps,
+ replaceKeys, reportQueues,
             config,
             meters.counter(EXPIRED));
     LOG.infof("Settings of mailboxes: %s.", config);

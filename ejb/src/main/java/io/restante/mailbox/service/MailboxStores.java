@@ -1,5 +1,7 @@
 package io.restante.mailbox.service;
 
+import io.restante.mailbox.store.ReportQueueStore;
+import io.restante.mailbox.store.ReplaceKeyStore;
 import io.micrometer.core.instrument.Counter;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeStore;
@@ -19,5 +21,7 @@ record MailboxStores(
     EnvelopeDecryption decryption,
     SenderStore senders,
     WakeUpStore wakeUps,
+    ReplaceKeyStore replaceKeys,
+    ReportQueueStore reportQueues,
     MailboxConfig config,
     Counter expired) {}

@@ -1,5 +1,6 @@
 package io.restante.mailbox.service;
 
+import io.restante.mailbox.store.OutcomeTracking;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.command.prepared.CommitPart;
@@ -56,7 +57,8 @@ public class PreparedEnvelopes implements CommitPart.Reader {
             facts.text(4),
             facts.get(5, Long::valueOf),
             facts.get(6, Long::valueOf),
-            !"false".equals(facts.text(7))),
+            !"false".equals(facts.text(7)),
+ "true".equals(facts.text(8)) ? new OutcomeTracking(facts.get(9, Long::valueOf), facts.text(10)) : null),
         row.body().purpose());
   }
 
@@ -74,6 +76,8 @@ public class PreparedEnvelopes implements CommitPart.Reader {
         return Optional.empty();
       }
       EnvelopeDraft draft = command.draft(mailboxes, item);
+      // The whole size, because the envelope that it replaces may be gone at the finish.
+      mailboxes.requireRoom(mailboxes.mailbox(item.mailboxId()), draft, draft.room(), item::domain);
       return Optional.of(
           new Submitted(
               ResourceKind.MAILBOX.resource(item.mailboxId()),
@@ -97,6 +101,7 @@ public class PreparedEnvelopes implements CommitPart.Reader {
     @Override
     public PreparedPartRow row() {
       StoredBody body = draft.body();
+      OutcomeTracking tracking = draft.tracking();
       return new PreparedPartRow(
           resource,
           null,
@@ -110,8 +115,14 @@ public class PreparedEnvelopes implements CommitPart.Reader {
               draft.contentType(),
               draft.ttlSeconds(),
               draft.acknowledgeTo(),
-              draft.wake()),
+              draft.wake(),
+ tracking != null, tracking == null ? null : tracking.reportTo(), tracking == null ? null : tracking.replaceKey()),
           new PreparedPartRow.Body(purpose, body.encryptionKey(), body.bytes()));
+    }
+
+    @Override
+    public void declare(UnitOfWork work) {
+      draft.replaceKey(resource.id()).ifPresent(LockedMailboxes.of(work)::expectReplacing);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.restante.mailbox.service;
 
+import io.restante.mailbox.store.OutcomeTracking;
+import io.restante.mailbox.store.ReplaceKey;
+import java.time.Duration;
 import io.restante.access.audit.AuditEntry;
 import io.restante.engine.command.ItemOrder;
 import io.restante.engine.command.ItemsCommand;
@@ -43,6 +46,7 @@ record SubmitCommand(
    * @param submission null if the envelope is refused
    * @param body the body as it will be stored, or null if the envelope is refused
    * @param acknowledgeTo the id of the mailbox that receives the acknowledgement, or null
+   * @param reportTo the id of the queue that receives the report, or null
    * @param refusal why the envelope was refused before the transaction, or null
    */
   record Item(
@@ -50,9 +54,14 @@ record SubmitCommand(
       Submission submission,
       StoredBody body,
       Long acknowledgeTo,
+      Long reportTo,
       RestanteException refusal) {
     static Item refused(RestanteException refusal) {
-      return new Item(0, null, null, null, refusal);
+      return new Item(0, null, null, null, null, refusal);
+    }
+
+    String domain() {
+      return submission.mailbox().domain();
     }
 
     private boolean isUndecided() {
@@ -84,20 +93,27 @@ record SubmitCommand(
   @Override
   public void declare(UnitOfWork work) {
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
-    items.stream()
-        .filter(Item::isUndecided)
-        .forEach(item -> mailboxes.expectSubmitted(identity(item), item.body().length()));
-    acknowledgeTo().forEach(mailboxes::expectReferenced);
+    items.stream().filter(Item::isUndecided).forEach(item -> declare(mailboxes, item));
+  }
+
+  private void declare(LockedMailboxes mailboxes, Item item) {
+    mailboxes.expectSubmitted(identity(item), item.body().length());
+    mailboxes.acknowledgeTo().expect(item.acknowledgeTo());
+    mailboxes.reportTo().expect(item.reportTo());
+    if (item.submission().replaceKey() != null) {
+      mailboxes.expectReplacing(new ReplaceKey(item.mailboxId(), sender, item.submission().replaceKey()));
+    }
   }
 
   @Override
   public boolean usesDeleted(UnitOfWork work) {
+    LockedMailboxes mailboxes = LockedMailboxes.of(work);
     return ItemsCommand.super.usesDeleted(work)
-        || acknowledgeTo().anyMatch(LockedMailboxes.of(work)::isDeletedReference);
-  }
-
-  private Stream<Long> acknowledgeTo() {
-    return items.stream().map(Item::acknowledgeTo).filter(Objects::nonNull);
+        || items.stream()
+            .anyMatch(
+                item ->
+                    mailboxes.acknowledgeTo().isDeleted(item.acknowledgeTo())
+                        || mailboxes.reportTo().isDeleted(item.reportTo()));
   }
 
   @Override
@@ -153,12 +169,21 @@ record SubmitCommand(
     }
     Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
     return duplicate(mailboxes, item)
-        .orElseGet(
-            () ->
-                receipt(
-                    mailbox,
-                    mailboxes.accept(mailbox, draft(mailboxes, item), isBroadcast),
-                    false));
+        .orElseGet(() -> receipt(mailbox, accept(mailboxes, item, isBroadcast), false));
+  }
+
+  private EnvelopeHead accept(LockedMailboxes mailboxes, Item item, boolean isBroadcast) {
+    Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
+    EnvelopeDraft draft = draft(mailboxes, item);
+    // A prepared envelope replaces at its finish, so it would replace this later one.
+    if (item.submission().replaceKey() != null && mailbox.reservations().ofKey(sender).messages() > 0) {
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE,
+          "An earlier transaction of yours is still sending to this mailbox. Nothing was changed. Try again.",
+          Duration.ofSeconds(1));
+    }
+    mailboxes.requireRoom(mailbox, draft, mailboxes.addedRoom(mailbox, draft), item::domain);
+    return mailboxes.accept(mailbox, draft, isBroadcast);
   }
 
   /**
@@ -184,20 +209,24 @@ record SubmitCommand(
     return Optional.empty();
   }
 
-  /** Returns a new envelope, if the mailbox has room for it. */
+  /** Returns a new envelope. The caller checks whether the mailbox has room for it. */
   EnvelopeDraft draft(LockedMailboxes mailboxes, Item item) {
     Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
-    if (mailboxes.isDeletedReference(item.acknowledgeTo())) {
+    if (mailboxes.acknowledgeTo().isDeleted(item.acknowledgeTo())) {
       throw new RestanteException(
           ErrorCode.UNAVAILABLE,
           "The mailbox of acknowledgeTo was deleted just now. Nothing was changed. Try again.");
     }
+    if (mailboxes.reportTo().isDeleted(item.reportTo())) {
+      throw new RestanteException(
+          ErrorCode.UNAVAILABLE,
+          "The queue of reportTo was deleted just now. Nothing was changed. Try again.");
+    }
     mailboxes.requireFree(identity(item));
     mailbox.requireCanFit(item.body().length());
-    EnvelopeDraft draft =
-        EnvelopeDraft.of(sender, item.submission(), item.body(), item.acknowledgeTo());
-    mailboxes.requireRoom(mailbox, draft, () -> item.submission().mailbox().domain());
-    return draft;
+    OutcomeTracking tracking =
+        mailbox.showsOutcomes() ? new OutcomeTracking(item.reportTo(), item.submission().replaceKey()) : null;
+    return EnvelopeDraft.of(sender, item.submission(), item.body(), item.acknowledgeTo(), tracking);
   }
 
   private Identity identity(Item item) {
@@ -218,7 +247,7 @@ record SubmitCommand(
         head.acceptedAt(),
         head.expiresAt(),
         duplicate,
-        mailbox.sendsAcknowledgements() ? SubmitReceipt.State.PENDING : null,
+        head.outcomeVisible() || mailbox.sendsAcknowledgements() ? SubmitReceipt.State.PENDING : null,
         acknowledger(mailbox, head.sender(), head.acknowledgeTo()));
   }
 
@@ -228,8 +257,20 @@ record SubmitCommand(
         tombstone.acceptedAt(),
         tombstone.expiresAt(),
         true,
-        mailbox.sendsAcknowledgements() ? SubmitReceipt.State.FINALIZED : null,
+        state(mailbox, tombstone),
         acknowledger(mailbox, tombstone.identity().sender(), tombstone.acknowledgeTo()));
+  }
+
+  /** FINALIZED ends the retries of a sender, so only the recipient's decision may show it. */
+  private static SubmitReceipt.State state(Mailbox mailbox, Tombstone tombstone) {
+    if (tombstone.outcome() == null) {
+      return mailbox.sendsAcknowledgements() ? SubmitReceipt.State.FINALIZED : null;
+    }
+    return switch (tombstone.outcome()) {
+      case ACKNOWLEDGED, DISCARDED -> SubmitReceipt.State.FINALIZED;
+      case REPLACED -> SubmitReceipt.State.REPLACED;
+      case EXPIRED -> SubmitReceipt.State.EXPIRED;
+    };
   }
 
   private static String acknowledger(Mailbox mailbox, String sender, Long acknowledgeTo) {

@@ -39,7 +39,7 @@ final class WakeUpIntents {
 
   /** Returns true if a new envelope brings its mailbox, or its sender, near a limit. */
   private boolean comesNearLimit(Mailbox mailbox, EnvelopeDraft draft) {
-    MailboxSpace more = new MailboxSpace(1, draft.body().length());
+    MailboxSpace more = draft.room();
     MailboxSpace before = mailbox.pending();
     return (!mailbox.isNearQuota(before) && mailbox.isNearQuota(before.plus(more)))
         || (draft.kind() == EnvelopeKind.MESSAGE

@@ -1,5 +1,6 @@
 package io.restante.mailbox.store;
 
+import java.util.Optional;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.Submission;
 import io.restante.platform.keys.KeyedDigest;
@@ -12,6 +13,7 @@ import java.time.Instant;
  * @param ttlSeconds null for the default of the mailbox
  * @param acknowledgeTo the id of the mailbox that receives the acknowledgement, or null
  * @param wake false if the sender wants no call of a webhook
+ * @param tracking null if the sender cannot learn the outcome
  */
 public record EnvelopeDraft(
     String sender,
@@ -22,11 +24,12 @@ public record EnvelopeDraft(
     String contentType,
     Long ttlSeconds,
     Long acknowledgeTo,
-    boolean wake) {
+    boolean wake,
+    OutcomeTracking tracking) {
   private static final byte[] NO_BODY = {};
 
   public static EnvelopeDraft of(
-      String sender, Submission submission, StoredBody body, Long acknowledgeTo) {
+      String sender, Submission submission, StoredBody body, Long acknowledgeTo, OutcomeTracking tracking) {
     return new EnvelopeDraft(
         sender,
         submission.messageId(),
@@ -36,7 +39,7 @@ public record EnvelopeDraft(
         submission.contentType(),
         submission.ttlSeconds(),
         acknowledgeTo,
-        submission.wake());
+        submission.wake(), tracking);
   }
 
   /** Returns the acknowledgement of a finalized envelope. It is not acknowledged itself. */
@@ -50,7 +53,16 @@ public record EnvelopeDraft(
         null,
         null,
         null,
-        true);
+        true, null);
+  }
+
+  /** Returns the room that the envelope takes. */
+  public MailboxSpace room() {
+    return new MailboxSpace(1, body.length());
+  }
+
+  public Optional<ReplaceKey> replaceKey(long mailboxId) {
+    return ReplaceKey.of(mailboxId, sender, tracking);
   }
 
   EnvelopeHead toHead(long mailboxId, long sequence, Instant acceptedAt, Instant expiresAt) {
@@ -67,6 +79,6 @@ public record EnvelopeDraft(
         acceptedAt,
         expiresAt,
         body.encryptionKey(),
-        acknowledgeTo);
+        acknowledgeTo, tracking);
   }
 }

@@ -1,5 +1,6 @@
 package io.restante.mailbox.store;
 
+import java.util.Optional;
 import io.restante.mailbox.EnvelopeKind;
 import jakarta.json.stream.JsonGenerator;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.time.Instant;
  * @param bodyBytes the size of the submitted body
  * @param encryptionKey the id of the key of its body, or null if the body is not encrypted
  * @param acknowledgeTo the id of the mailbox that receives the acknowledgement, or null
+ * @param tracking null if the sender cannot learn the outcome
  */
 public record EnvelopeHead(
     long mailboxId,
@@ -25,9 +27,23 @@ public record EnvelopeHead(
     Instant acceptedAt,
     Instant expiresAt,
     Long encryptionKey,
-    Long acknowledgeTo) {
+    Long acknowledgeTo,
+    OutcomeTracking tracking) {
   public Identity identity() {
     return new Identity(mailboxId, sender, messageId);
+  }
+
+  public boolean outcomeVisible() {
+    return tracking != null;
+  }
+
+  /** Returns the id of the queue that gets the report, or null. */
+  public Long reportTo() {
+    return tracking == null ? null : tracking.reportTo();
+  }
+
+  public Optional<ReplaceKey> replaceKey() {
+    return ReplaceKey.of(mailboxId, sender, tracking);
   }
 
   void writeKeyTo(JsonGenerator json) {

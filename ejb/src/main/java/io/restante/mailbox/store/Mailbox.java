@@ -270,7 +270,12 @@ public class Mailbox {
   }
 
   public boolean sendsAcknowledgements() {
-    return acknowledgements == Acknowledgements.FINALIZED;
+    return acknowledgements != Acknowledgements.NONE;
+  }
+
+  /** Returns true if the senders of new envelopes can learn their outcomes. */
+  public boolean showsOutcomes() {
+    return acknowledgements == Acknowledgements.OUTCOME;
   }
 
   /**
@@ -308,6 +313,18 @@ public class Mailbox {
           ErrorCode.UNSUPPORTED_CAPABILITY,
           "The mailbox sends no acknowledgements. Submit without acknowledgeTo, or ask for the"
               + " setting acknowledgements: FINALIZED on this mailbox.");
+    }
+    if (submission.reportTo() != null && !showsOutcomes()) {
+      throw new RestanteException(
+          ErrorCode.UNSUPPORTED_CAPABILITY,
+          "The mailbox reports no outcomes. Submit without reportTo, or ask for the setting"
+              + " acknowledgements: OUTCOME on this mailbox.");
+    }
+    if (submission.replaceKey() != null && !(showsOutcomes() && retention == Retention.TIMED)) {
+      throw new RestanteException(
+          ErrorCode.UNSUPPORTED_CAPABILITY,
+          "The mailbox replaces no envelopes. Submit without replaceKey, or ask for the settings"
+              + " acknowledgements: OUTCOME and retention: TIMED on this mailbox.");
     }
   }
 
@@ -355,11 +372,6 @@ public class Mailbox {
   /** Returns true if this room nearly fills the share of one sender. */
   public boolean isNearShare(MailboxSpace taken) {
     return taken.isNear(maxPendingCountPerSender, maxPendingBytesPerSender, maxEnvelopeBytes);
-  }
-
-  /** Returns true if the mailbox has room for one more envelope of this size. */
-  public boolean hasRoomFor(long bytes) {
-    return hasRoomFor(1, bytes);
   }
 
   public boolean hasRoomFor(long envelopes, long bytes) {
@@ -424,14 +436,6 @@ public class Mailbox {
   public void setFirstSequence(long sequence) {
     firstSequence = sequence;
     firstSequenceOutdated = false;
-  }
-
-  /**
-   * Subtracts envelopes that were removed from quarantine. The statement that removed them has
-   * already updated the row.
-   */
-  public void leftQuarantine(int removed) {
-    quarantinedCount -= removed;
   }
 
   /** Adds an envelope that was released from quarantine, also if the mailbox is full. */

@@ -38,6 +38,9 @@ public class MailboxContentEraser {
       new SqlStatement(
           "UPDATE mailbox SET quarantined_count = quarantined_count - LEAST(quarantined_count, ?)"
               + " WHERE id = ?");
+  private static final SqlStatement DELETE_REPLACE_KEYS =
+      new SqlStatement("DELETE FROM envelope_replaceable WHERE mailbox_id = ? LIMIT ?");
+
   private static final SqlStatement DELETE_TOMBSTONES =
       new SqlStatement("DELETE FROM tombstone WHERE mailbox_id = ? LIMIT ?");
 
@@ -46,15 +49,19 @@ public class MailboxContentEraser {
   @Inject private SenderStore senders;
 
   /**
-   * Deletes one full batch of envelopes or tombstones.
+   * Deletes one full batch of envelopes, of their keys, or of tombstones.
    *
    * @return false if no table has a full batch. Then one transaction can delete the mailbox
    */
   public boolean eraseFullBatch(long mailboxId) {
     return erasePending(mailboxId)
         || eraseQuarantined(mailboxId)
-        || DELETE_TOMBSTONES.execute(entities, mailboxId, BoundedSweep.BATCH_SIZE)
-            == BoundedSweep.BATCH_SIZE;
+        || deletesFullBatch(DELETE_REPLACE_KEYS, mailboxId)
+        || deletesFullBatch(DELETE_TOMBSTONES, mailboxId);
+  }
+
+  private boolean deletesFullBatch(SqlStatement delete, long mailboxId) {
+    return delete.execute(entities, mailboxId, BoundedSweep.BATCH_SIZE) == BoundedSweep.BATCH_SIZE;
   }
 
   private boolean erasePending(long mailboxId) {

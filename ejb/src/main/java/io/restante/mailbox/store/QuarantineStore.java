@@ -1,5 +1,6 @@
 package io.restante.mailbox.store;
 
+import java.util.stream.Collectors;
 import io.restante.engine.encryption.KeyUseStore;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
@@ -38,16 +39,13 @@ public class QuarantineStore {
               + OF_SEQUENCE);
 
   private static final SqlStatement REMOVE =
-      new SqlStatement("DELETE FROM quarantined_envelope" + OF_SEQUENCE);
+      new SqlStatement(
+          "DELETE e FROM " + EnvelopeStore.KEYS + EnvelopeStore.OF_KEYS.formatted(EnvelopeTable.QUARANTINED.sqlName()));
 
   private static final SqlStatement REMOVE_IDENTITY =
       new SqlStatement(
           "DELETE FROM quarantined_envelope WHERE mailbox_id = ? AND sender = ?"
               + " AND message_id = ?");
-
-  private static final SqlStatement REMOVE_EXPIRED =
-      new SqlStatement(
-          "DELETE FROM quarantined_envelope WHERE mailbox_id = ? AND expires_at <= ? LIMIT ?");
 
   private static final SqlStatement REMOVE_ALL =
       new SqlStatement("DELETE FROM quarantined_envelope WHERE mailbox_id = ?");
@@ -65,6 +63,9 @@ public class QuarantineStore {
   private static final String HEADS = "SELECT " + StoredEnvelope.WITHOUT_BODY + " FROM ";
 
   private static final String HEAD = HEADS + "quarantined_envelope e" + OF_SEQUENCE;
+
+  private static final String EXPIRED =
+      HEADS + "quarantined_envelope e WHERE e.mailbox_id = ? AND e.expires_at <= ? LIMIT ?";
 
   private static final String HEADS_OF_IDENTITIES =
       HEADS
@@ -104,19 +105,23 @@ public class QuarantineStore {
   public void release(EnvelopeHead envelope) {
     confirmKey(EnvelopeTable.PENDING, envelope);
     RELEASE.execute(entities, envelope.mailboxId(), envelope.sequence());
-    remove(envelope);
+    remove(List.of(envelope));
   }
 
-  public void remove(EnvelopeHead envelope) {
-    int removed = REMOVE.execute(entities, envelope.mailboxId(), envelope.sequence());
-    addToCounter(envelope.mailboxId(), -removed);
+  /** Deletes envelopes, and subtracts them from the counters of their mailboxes. */
+  public void remove(Collection<EnvelopeHead> envelopes) {
+    envelopes.stream()
+        .collect(Collectors.groupingBy(EnvelopeHead::mailboxId))
+        .forEach(
+            (mailboxId, heads) ->
+                addToCounter(
+                    mailboxId,
+                    -REMOVE.execute(entities, JsonList.of(heads, EnvelopeHead::writeKeyTo))));
   }
 
-  /** Removes up to {@code limit} expired envelopes of a mailbox. Returns how many. */
-  public int removeExpired(long mailboxId, Instant now, int limit) {
-    int removed = REMOVE_EXPIRED.execute(entities, mailboxId, now, limit);
-    addToCounter(mailboxId, -removed);
-    return removed;
+  /** Returns up to {@code limit} expired envelopes of a mailbox. */
+  public List<EnvelopeHead> expired(long mailboxId, Instant now, int limit) {
+    return StoredEnvelope.heads(entities, EXPIRED, mailboxId, now, limit);
   }
 
   /** Deletes the rows of a mailbox that is being deleted. */

@@ -73,6 +73,15 @@ public class StoredEnvelope {
   @Column(name = "wake")
   private boolean wake;
 
+  @Column(name = "outcome_visible")
+  private boolean outcomeVisible;
+
+  @Column(name = "report_to")
+  private Long reportTo;
+
+  @Column(name = "replace_key")
+  private String replaceKey;
+
   @Immutable
   @Column(name = "body")
   private byte[] body;
@@ -99,6 +108,9 @@ public class StoredEnvelope {
     this.encryptionKey = head.encryptionKey();
     this.acknowledgeTo = head.acknowledgeTo();
     this.wake = wake;
+    this.outcomeVisible = head.outcomeVisible();
+    this.reportTo = head.reportTo();
+    this.replaceKey = head.replaceKey().map(ReplaceKey::text).orElse(null);
     this.body = body;
   }
 
@@ -131,7 +143,8 @@ public class StoredEnvelope {
         acceptedAt,
         expiresAt,
         encryptionKey,
-        acknowledgeTo);
+        acknowledgeTo,
+        outcomeVisible ? new OutcomeTracking(reportTo, replaceKey) : null);
   }
 
   /** Returns the body as it is stored, or null if it was not read because of its size. */
@@ -151,6 +164,6 @@ public class StoredEnvelope {
         head.expiresAt(),
         head.protocolVersion(),
         head.contentType(),
-        head.kind() == EnvelopeKind.ACK ? null : clear);
+        head.kind() == EnvelopeKind.ACK ? null : clear, outcomeVisible);
   }
 }

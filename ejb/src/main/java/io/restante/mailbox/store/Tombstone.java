@@ -1,5 +1,9 @@
 package io.restante.mailbox.store;
 
+import io.restante.mailbox.OutcomeReport;
+import java.util.stream.Stream;
+import java.util.List;
+import io.restante.mailbox.EnvelopeOutcome;
 import io.restante.mailbox.DiscardReason;
 import io.restante.platform.database.entity.EntityRows;
 import jakarta.persistence.Column;
@@ -10,8 +14,11 @@ import java.time.Instant;
 import org.hibernate.annotations.Immutable;
 
 /**
- * The record of a finalized envelope: whether it was committed or discarded. A repeated submit is
- * recognized by it. It never changes.
+ * The record of an envelope that has left its mailbox: whether it was committed or discarded. A
+ * repeated submit is recognized by it. It never changes.
+ *
+ * <p>Only a marked envelope has an {@link #outcome}. A replaced or expired envelope is stored as
+ * discarded with the reason OTHER, because a change of the table's CHECK would copy the table.
  */
 @Entity
 @Immutable
@@ -21,6 +28,14 @@ public class Tombstone {
 
   private static final int COMMITTED = 0;
   private static final int DISCARDED = 1;
+
+  /** The stored code of an outcome is its place in this list, from 1. */
+  private static final List<EnvelopeOutcome> OUTCOMES =
+      List.of(
+          EnvelopeOutcome.ACKNOWLEDGED,
+          EnvelopeOutcome.DISCARDED,
+          EnvelopeOutcome.REPLACED,
+          EnvelopeOutcome.EXPIRED);
 
   @EmbeddedId private Identity identity;
 
@@ -50,22 +65,26 @@ public class Tombstone {
   @Column(name = "acknowledge_to")
   private Long acknowledgeTo;
 
+  @Column(name = "outcome")
+  private Integer outcome;
+
   protected Tombstone() {}
 
-  private Tombstone(EnvelopeHead envelope, Integer discardReason, Instant now) {
+  private Tombstone(EnvelopeHead envelope, EnvelopeOutcome outcome, DiscardReason reason, Instant now) {
     this.identity = envelope.identity();
     this.sequence = envelope.sequence();
     this.digest = envelope.digest();
     this.acceptedAt = envelope.acceptedAt();
     this.expiresAt = envelope.expiresAt();
     this.acknowledgeTo = envelope.acknowledgeTo();
-    this.finalization = discardReason == null ? COMMITTED : DISCARDED;
-    this.discardReason = discardReason;
+    this.finalization = reason == null ? COMMITTED : DISCARDED;
+    this.discardReason = reason == null ? null : reason.code();
+    this.outcome = envelope.outcomeVisible() ? OUTCOMES.indexOf(outcome) + 1 : null;
     this.finalizedAt = now;
   }
 
   public static Tombstone committed(EnvelopeHead envelope, Instant now) {
-    return new Tombstone(envelope, null, now);
+    return new Tombstone(envelope, EnvelopeOutcome.ACKNOWLEDGED, null, now);
   }
 
   /** Has no {@code acknowledgeTo}, so that a repeated submit is not acknowledged either. */
@@ -76,7 +95,15 @@ public class Tombstone {
   }
 
   public static Tombstone discarded(EnvelopeHead envelope, DiscardReason reason, Instant now) {
-    return new Tombstone(envelope, reason.code(), now);
+    return new Tombstone(envelope, EnvelopeOutcome.DISCARDED, reason, now);
+  }
+
+  public static Tombstone replaced(EnvelopeHead envelope, Instant now) {
+    return new Tombstone(envelope, EnvelopeOutcome.REPLACED, DiscardReason.OTHER, now);
+  }
+
+  public static Tombstone expired(EnvelopeHead envelope, Instant now) {
+    return new Tombstone(envelope, EnvelopeOutcome.EXPIRED, DiscardReason.OTHER, now);
   }
 
   public Identity identity() {
@@ -98,6 +125,41 @@ public class Tombstone {
   /** Returns the id of the mailbox that receives the acknowledgement, or null. */
   public Long acknowledgeTo() {
     return acknowledgeTo;
+  }
+
+  /** Returns when the envelope was removed. An expired envelope is removed after its expiry. */
+  public Instant finalizedAt() {
+    return finalizedAt;
+  }
+
+  /** Returns the outcome, or null if the envelope was not marked. */
+  public EnvelopeOutcome outcome() {
+    return outcome == null ? null : OUTCOMES.get(outcome - 1);
+  }
+
+  /** Returns the reason if the outcome is DISCARDED, and otherwise null. */
+  public DiscardReason discardReason() {
+    return outcome() == EnvelopeOutcome.DISCARDED
+        ? Stream.of(DiscardReason.values())
+            .filter(reason -> reason.code() == discardReason)
+            .findAny()
+            .orElseThrow()
+        : null;
+  }
+
+  /** Returns the time of the outcome. A shorter time to live can end an envelope before its expiry. */
+  public Instant outcomeAt() {
+    return isExpiry() && expiresAt.isBefore(finalizedAt) ? expiresAt : finalizedAt;
+  }
+
+  /** Returns the report of a marked envelope. */
+  public OutcomeReport report(String mailbox) {
+    return new OutcomeReport(mailbox, identity.messageId(), outcome(), discardReason(), outcomeAt());
+  }
+
+  /** Returns true if the envelope has expired. For its recipient, it has no tombstone. */
+  public boolean isExpiry() {
+    return outcome() == EnvelopeOutcome.EXPIRED;
   }
 
   public boolean isCommitted() {

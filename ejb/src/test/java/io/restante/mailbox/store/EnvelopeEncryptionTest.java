@@ -153,7 +153,7 @@ class EnvelopeEncryptionTest {
   private static StoredEnvelope envelope(String sender, String messageId, StoredBody stored) {
     EnvelopeDraft draft =
         new EnvelopeDraft(
-            sender, messageId, EnvelopeKind.MESSAGE, stored, 1, null, null, null, true);
+            sender, messageId, EnvelopeKind.MESSAGE, stored, 1, null, null, null, true, null);
     return new StoredEnvelope(draft.toHead(1, 1, Instant.EPOCH, null), stored.bytes(), true);
   }
 }

@@ -39,6 +39,6 @@ class MailboxContentEraserTest {
         Instant.EPOCH,
         null,
         null,
-        null);
+        null, null);
   }
 }

@@ -35,7 +35,7 @@ class MailboxSoundnessTest {
 
     assertRecoveryRequired(
         accept(new Mailbox(1, "other", MailboxSettings.defaults(), NOW), "b", 4));
-    assertThat(mailbox.hasRoomFor(0)).isTrue();
+    assertThat(mailbox.hasRoomFor(1, 0)).isTrue();
     assertThat(mailbox.isEmpty()).isFalse();
   }
 
@@ -87,7 +87,7 @@ class MailboxSoundnessTest {
                 "s",
                 Submission.of(new MailboxAddress("d", "m"), id, new byte[bytes]),
                 StoredBody.clear(new byte[bytes], KeyedDigest.NONE),
-                null),
+                null, null),
             NOW,
             Duration.ofDays(30))
         .head();

@@ -69,12 +69,12 @@ class MailboxTest {
                 Retention.TIMED, 60L, 2, 1_024, 1_024, Acknowledgements.NONE, true));
     mailbox.accept(draft(submission("a", null, 1_000, 1)), NOW, MAX_TTL);
 
-    assertThat(mailbox.hasRoomFor(24)).isTrue();
-    assertThat(mailbox.hasRoomFor(25)).isFalse();
+    assertThat(mailbox.hasRoomFor(1, 24)).isTrue();
+    assertThat(mailbox.hasRoomFor(1, 25)).isFalse();
     EnvelopeHead second = mailbox.accept(draft(submission("b", null, 0, 1)), NOW, MAX_TTL).head();
-    assertThat(mailbox.hasRoomFor(0)).isFalse();
+    assertThat(mailbox.hasRoomFor(1, 0)).isFalse();
     mailbox.release(second);
-    assertThat(mailbox.hasRoomFor(0)).isTrue();
+    assertThat(mailbox.hasRoomFor(1, 0)).isTrue();
   }
 
   @Test
@@ -164,6 +164,6 @@ class MailboxTest {
 
   private static EnvelopeDraft draft(Submission submission) {
     return EnvelopeDraft.of(
-        "s", submission, StoredBody.clear(submission.body(), KeyedDigest.NONE), null);
+        "s", submission, StoredBody.clear(submission.body(), KeyedDigest.NONE), null, null);
   }
 }
