@@ -16,6 +16,7 @@ import io.restante.test.harness.LiveSettings;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
+import io.restante.test.mailbox.ReportedJobs;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.topic.RestTopic;
@@ -115,6 +116,23 @@ record McpToolsIT(TestDomain domain) {
       assertThat(rest("/queues/a").path("maxAttempts").asInt()).isEqualTo(3);
       assertThat(client.call("whoami", "{}")).isEqualTo(domain.admin().get("/whoami").json());
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("revisions")
+  void committedEnvelopeReplacesAndIsReported(String revision) {
+    ReportedJobs jobs = ReportedJobs.in(domain);
+    String fields =
+        "'idempotencyKey': '?', 'envelopes': [{'mailbox': '?', 'messageId': '?', 'body': '',"
+            + " 'replaceKey': 'job', 'reportTo': '?'}]";
+    try (SdkClient client = SdkClient.connect(revision, TestServer.adminToken())) {
+      for (String id : List.of("old", "new")) {
+        String key = TestDomain.unique("key");
+        client.call("commit", of(fields, key, jobs.mailbox().name(), id, jobs.reports().name()));
+      }
+    }
+
+    jobs.requireReplacement("old", "new");
   }
 
   @ParameterizedTest

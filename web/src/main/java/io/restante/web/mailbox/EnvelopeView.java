@@ -24,7 +24,8 @@ public record EnvelopeView(
     String contentType,
     @Schema(type = SchemaType.STRING, implementation = String.class, format = "byte") byte[] body,
     Integer bodyBytes,
-    Boolean damaged) {
+    Boolean damaged,
+    Boolean outcomeVisible) {
   static EnvelopeView of(PendingEnvelope envelope) {
     return new EnvelopeView(
         envelope.sender(),
@@ -37,7 +38,8 @@ public record EnvelopeView(
         envelope.contentType(),
         envelope.body(),
         null,
-        null);
+        null,
+        envelope.outcomeVisible() ? true : null);
   }
 
   private static EnvelopeView of(EnvelopeInspection.InspectedEnvelope envelope) {
@@ -53,7 +55,8 @@ public record EnvelopeView(
         head.contentType(),
         null,
         head.bodyBytes(),
-        envelope.damaged());
+        envelope.damaged(),
+        null);
   }
 
   /**

@@ -15,6 +15,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param acknowledgeTo a mailbox of the same domain from which the sender receives. The
  *     acknowledgement is delivered there
  * @param wake false if the envelope must cause no call of a webhook
+ * @param reportTo a queue of the same domain that gets the report of the outcome
+ * @param replaceKey the key of the sender's pending envelope that this envelope replaces
  */
 @Schema(name = "SubmitItem")
 public record SubmitRequest(
@@ -25,7 +27,9 @@ public record SubmitRequest(
     String contentType,
     Long ttlSeconds,
     String acknowledgeTo,
-    Boolean wake) {
+    Boolean wake,
+    String reportTo,
+    String replaceKey) {
   public SubmitRequest {
     body = body == null ? null : Base64Text.standard(body);
   }
@@ -46,7 +50,9 @@ public record SubmitRequest(
         contentType,
         ttlSeconds,
         acknowledgeTo,
-        !Boolean.FALSE.equals(wake));
+        !Boolean.FALSE.equals(wake),
+        reportTo,
+        replaceKey);
   }
 
   /** Returns the bytes of a body, or null for null. */

@@ -10,6 +10,7 @@ import io.restante.record.service.RecordChange;
 import io.restante.schedule.ScheduleAddress;
 import io.restante.scheduling.saga.SagaRequest;
 import io.restante.web.mailbox.MailboxRequest;
+import io.restante.web.mailbox.SubmitRequest;
 import io.restante.web.saga.SagaMember;
 import io.restante.web.topic.cloudevents.StructuredForm;
 import jakarta.ws.rs.POST;
@@ -82,6 +83,16 @@ class FingerprintsTest {
     Object request = Json.read(new ByteArrayInputStream(all.getBytes(UTF_8)), MailboxRequest.class);
 
     assertThat(Json.fingerprint(request)).isEqualTo(hashOf(all));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",\"replaceKey\":\"a\"", ",\"reportTo\":\"a\""})
+  void fingerprintOfAnEnvelopeHasOnlyTheFieldsThatWereSent(String field) {
+    String sent = "{\"body\":\"AP8=\",\"messageId\":\"m\"" + field + "}";
+
+    Object request = Json.read(new ByteArrayInputStream(sent.getBytes(UTF_8)), SubmitRequest.class);
+
+    assertThat(Json.fingerprint(request)).isEqualTo(hashOf(sent));
   }
 
   /** A method such as {@code isPlain()} is a field of the hash, too. */

@@ -20,6 +20,7 @@ import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
+import io.restante.test.mailbox.ReportedJobs;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.proxy.Fault;
 import io.restante.test.queue.RestQueue;
@@ -179,6 +180,20 @@ abstract class OutboxContract extends UpgradeContract {
     assertThat(outbox.list(SENT, 0, 10))
         .extracting(OutboxItem::target)
         .containsExactly(eve.domain() + "/mailboxes/" + eve.name());
+  }
+
+  @Test
+  void aRepeatedEnvelopeThatWasReplacedEndsAndReplacesNothing() throws SQLException {
+    ReportedJobs jobs = ReportedJobs.in(domain);
+    Outbox outbox = outbox().start();
+    for (String id : List.of("old", "new", "old")) {
+      outbox.send(envelope(jobs.mailbox(), id).replacing("job").reportedTo(jobs.reports().name()));
+    }
+
+    awaitTransfers(outbox);
+
+    assertThat(database.column("SELECT id FROM restante_outbox")).isEmpty();
+    jobs.requireReplacement("old", "new");
   }
 
   @Test

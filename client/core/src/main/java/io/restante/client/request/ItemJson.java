@@ -82,7 +82,9 @@ public final class ItemJson {
         .with("contentType", envelope.contentType())
         .with("ttlSeconds", envelope.ttlSeconds())
         .with("acknowledgeTo", envelope.acknowledgeTo())
-        .with("wake", envelope.wake() ? null : false);
+        .with("wake", envelope.wake() ? null : false)
+        .with("reportTo", envelope.reportTo())
+        .with("replaceKey", envelope.replaceKey());
   }
 
   /** Returns the domain of the items of a request. */
@@ -175,7 +177,8 @@ public final class ItemJson {
         json.instant("expiresAt"),
         json.integer("protocolVersion"),
         json.text("contentType"),
-        json.bytes("body"));
+        json.bytes("body"),
+        json.flag("outcomeVisible"));
   }
 
   static Protection protection(JsonObject json) {
