@@ -11,6 +11,7 @@ import io.restante.amqp.peer.Frames;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.TestServer;
+import io.restante.test.mailbox.ReportedJobs;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import java.io.IOException;
@@ -260,10 +261,30 @@ class FramesIT {
   }
 
   @Test
+  void envelopeReplacesIsReportedAndHasTheMark() {
+    ReportedJobs jobs = ReportedJobs.in(domain);
+    ApplicationProperties fields =
+        new ApplicationProperties(
+            Map.of("restanteReplaceKey", "job", "restanteReportTo", jobs.reports().name()));
+    peer.sendTo(0, jobs.mailbox().path());
+    for (String id : List.of("old", "new")) {
+      assertThat(peer.transferAndWait(0, id(id), fields, TEXT)).isInstanceOf(Accepted.class);
+    }
+
+    peer.receiveFrom(1, jobs.mailbox().path(), 10);
+    peer.expect(Transfer.class);
+
+    assertThat(peer.section(Data.class).getValue()).hasToString("text");
+    assertThat(peer.section(MessageAnnotations.class).getValue())
+        .containsEntry(Symbol.valueOf("x-opt-restante-outcome-visible"), true);
+    jobs.requireReplacement("old", "new");
+  }
+
+  @Test
   void mailboxTakesBytesAndItsReceiverAcknowledgesOrDiscards() {
     RestMailbox mailbox = domain.mailbox();
     peer.sendTo(0, mailbox.path());
-    assertThat(peer.rejectionOf(0, TEXT).getDescription()).contains("must be bytes");
+    assertThat(peer.rejectionOf(0, new AmqpValue(1)).getDescription()).contains("must be bytes");
     for (String id : List.of("accepted", "rejected", "released")) {
       assertThat(peer.transferAndWait(0, id(id), new Data(new Binary(id.getBytes(UTF_8)))))
           .isInstanceOf(Accepted.class);

@@ -13,6 +13,7 @@ import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
 import io.restante.test.jms.Application;
+import io.restante.test.mailbox.ReportedJobs;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.QueueRows;
 import io.restante.test.queue.RestQueue;
@@ -79,6 +80,62 @@ class PreparedResourcesIT extends OnH2 {
     held.abort();
 
     mailbox.submit("second").expect(201);
+  }
+
+  @Test
+  void preparedEnvelopeReplacesOnlyAtItsFinish() {
+    ReportedJobs jobs = ReportedJobs.in(domain);
+    ledger.commit(job(jobs, "old"));
+    patiently().until(() -> jobs.mailbox().count() == 1);
+
+    ledger.hold(job(jobs, "aborted")).abort();
+    Held held = ledger.hold(job(jobs, "new"));
+    assertThat(jobs.mailbox().pendingIds()).containsExactly("old");
+    assertThat(jobs.reports().counter("storedMessages")).isZero();
+    held.commit();
+
+    patiently().until(() -> jobs.mailbox().pendingIds().contains("new"));
+    assertThat(jobs.mailbox().pull("").text()).contains("text/plain; charset=utf-8");
+    jobs.requireReplacement("old", "new");
+  }
+
+  @Test
+  void envelopeWithoutAnOwnDatasourceReplacesOnlyIfItsTransactionCommits() {
+    ReportedJobs jobs = ReportedJobs.in(domain);
+    ledger.commit(withoutRow(job(jobs, "old")));
+
+    assertThat(ledger.run(withoutRow(job(jobs, "aborted")) + ";fail"))
+        .contains("RollbackException");
+    assertThat(jobs.mailbox().pendingIds()).containsExactly("old");
+    ledger.commit(withoutRow(job(jobs, "new")));
+
+    jobs.requireReplacement("old", "new");
+  }
+
+  @Test
+  void sessionBeanReplacesOnlyIfItsTransactionCommits() {
+    ReportedJobs jobs = ReportedJobs.in(domain);
+    String sender = domain.principalWith("mailbox:submit", "queue:enqueue").id();
+    String submit =
+        "submit %s %s %s %s job "
+            .formatted(sender, domain.domain(), jobs.mailbox().name(), jobs.reports().name());
+    ledger.commit(submit + "old");
+
+    assertThat(ledger.run(submit + "aborted;fail")).contains("RollbackException");
+    assertThat(jobs.mailbox().pendingIds()).containsExactly("old");
+    ledger.commit(submit + "new");
+
+    jobs.requireReplacement("old", "new");
+  }
+
+  private String job(ReportedJobs jobs, String id) {
+    return steps(
+        "send %s x restanteReplaceKey=job restanteReportTo=%s _AMQ_DUPL_ID=%s",
+        jobs.mailbox(), jobs.reports().name(), id);
+  }
+
+  private static String withoutRow(String steps) {
+    return steps.replace(";row Shop x", "");
   }
 
   @Test

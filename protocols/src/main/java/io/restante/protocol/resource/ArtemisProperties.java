@@ -18,8 +18,9 @@ import org.apache.qpid.proton.amqp.Binary;
  */
 record ArtemisProperties(String id, long deliveryTime) {
 
+  static final String DUPLICATE_ID = "_AMQ_DUPL_ID";
+
   private static final String PREFIX = "_AMQ_";
-  private static final String DUPLICATE_ID = "_AMQ_DUPL_ID";
   private static final String DELIVERY_TIME = "_AMQ_SCHED_DELIVERY";
 
   /** A bean that sends a dead letter again also sends the properties of its move. */

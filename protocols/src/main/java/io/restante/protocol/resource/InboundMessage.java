@@ -73,13 +73,10 @@ public record InboundMessage(
     if (notBefore != null && !(target instanceof TopicAddress)) {
       throw ErrorConditions.unsupported("Only queues and topics delay a message. Use a schedule.");
     }
-    if (sent.applicationProperties().containsKey(ReplaceKeys.PROPERTY)) {
-      WarningOnce.log(
-          "Only a queue replaces messages. Topics and mailboxes ignore "
-              + ReplaceKeys.PROPERTY
-              + ".");
-    }
     if (target instanceof TopicAddress topic) {
+      if (sent.applicationProperties().containsKey(ReplaceKeys.PROPERTY)) {
+        WarningOnce.log("A topic replaces no events, and ignores " + ReplaceKeys.PROPERTY + ".");
+      }
       OutgoingEvent event = EventContent.ofAmqp(topic, id, sender.publisher().mark(sent));
       if (notBefore == null) {
         return new InboundMessage(null, event, null, to, artemis.id() != null);
@@ -169,22 +166,10 @@ public record InboundMessage(
 
   private static Submission envelope(
       MailboxAddress mailbox, String id, AmqpMessage sent, Instant now) {
-    byte[] body =
-        sent.data()
-            .orElseThrow(
-                () ->
-                    new ValidationFailedException(
-                        "body", "must be bytes for a mailbox: data, or a BytesMessage"));
     Instant expiresAt = sent.neverExpires() ? AbsoluteExpiry.LAST : expiresAt(sent, now, null);
-    String type = Objects.toString(sent.properties().getContentType(), "");
-    return new Submission(
-        mailbox,
-        id,
-        body,
-        Submission.DEFAULT_PROTOCOL_VERSION,
-        type.isEmpty() ? null : type,
-        expiresAt == null ? null : Duration.between(now, expiresAt).plusMillis(999).toSeconds(),
-        null);
+    Long ttlSeconds =
+        expiresAt == null ? null : Duration.between(now, expiresAt).plusMillis(999).toSeconds();
+    return InboundEnvelopes.of(mailbox, id, sent, ttlSeconds);
   }
 
   /** A number is no id, because programs count from 1 again after each start. */

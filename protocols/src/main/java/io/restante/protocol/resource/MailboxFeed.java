@@ -140,6 +140,7 @@ final class MailboxFeed extends CursorFeed {
             .expires(envelope.expiresAt(), services.clock().instant())
             .annotate("kind", envelope.kind().name())
             .annotate("protocol-version", envelope.protocolVersion())
+            .annotate("outcome-visible", envelope.outcomeVisible() ? true : null)
             .annotate("damaged", envelope.body() == null ? true : null);
     message.properties().setUserId(new Binary(envelope.sender().getBytes(UTF_8)));
     message.properties().setContentType(Symbol.valueOf(envelope.contentType()));

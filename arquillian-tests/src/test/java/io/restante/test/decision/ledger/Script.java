@@ -9,7 +9,6 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -68,6 +67,7 @@ final class Script {
         case "inbox" -> SessionBeans.complete(words[1]);
         case "find" -> SessionBeans.find(words[1]);
         case "enqueue" -> SessionBeans.enqueue(words[1], words[2].split(" ", 2));
+        case "submit" -> SessionBeans.submit(words[1], words[2].split(" ", -1));
         case "artemis" -> sendToArtemis(words[1]);
         case "showId" -> showId(words[1]);
         case "receive" -> receive(words[1]);
@@ -149,11 +149,7 @@ final class Script {
     options.forEach(producer::setProperty);
     String text = words[0].repeat(Integer.parseInt(options.getOrDefault("repeat", "1")));
     for (int i = Integer.parseInt(options.getOrDefault("times", "1")); i > 0; i--) {
-      if (target.contains("mailboxes/")) {
-        producer.send(jms.createQueue(target), text.getBytes(StandardCharsets.UTF_8));
-      } else {
-        producer.send(jms.createQueue(target), text);
-      }
+      producer.send(jms.createQueue(target), text);
     }
   }
 

@@ -6,6 +6,9 @@ import io.restante.inbox.InboxClaim;
 import io.restante.inbox.InboxMessage;
 import io.restante.inbox.InboxScope;
 import io.restante.inbox.MessageId;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Mailboxes;
+import io.restante.mailbox.Submission;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.Queues;
@@ -33,6 +36,19 @@ final class SessionBeans {
     if (inbox.find(SCOPE, new MessageId(id)).isEmpty()) {
       throw new IllegalStateException("The inbox lacks " + id);
     }
+  }
+
+  /**
+   * @param words the domain, the mailbox, the queue for the report, the replace key and the id
+   */
+  static void submit(String principal, String[] words) throws NamingException {
+    InitialContext.<Mailboxes>doLookup(
+            "java:global/restante/restante-ejb/MailboxesBean!io.restante.mailbox.Mailboxes")
+        .submit(
+            new Caller(principal),
+            Submission.of(new MailboxAddress(words[0], words[1]), words[4], new byte[] {1})
+                .reportedTo(words[2])
+                .replacing(words[3]));
   }
 
   static void enqueue(String principal, String[] queueAndId) throws NamingException {
