@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs commands against a node that gives prepared answers, in their order. */
 abstract class StubbedNodeCase {
   final Queue<JsonObject> answers = new ConcurrentLinkedQueue<>();
+  final List<String> requests = new CopyOnWriteArrayList<>();
   final List<JsonObject> posts = new CopyOnWriteArrayList<>();
   final ByteArrayOutputStream out = new ByteArrayOutputStream();
   final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -64,6 +65,7 @@ abstract class StubbedNodeCase {
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
+      requests.add(exchange.getRequestURI().toString().replace("/restante/v1", ""));
       if (exchange.getRequestMethod().equals("POST")) {
         posts.add(JsonObject.parse(new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
       }

@@ -115,11 +115,17 @@ public final class Api implements AutoCloseable {
 
   /** Returns the items of all pages, up to a limit. */
   public List<JsonObject> pages(Supplier<Request> list, String field, int limit) {
+    return pages(list, field, limit, item -> true);
+  }
+
+  /** Returns the wanted items of all pages, up to a limit. */
+  public List<JsonObject> pages(
+      Supplier<Request> list, String field, int limit, Predicate<JsonObject> wanted) {
     List<JsonObject> items = new ArrayList<>();
     whilePages(
         list,
         page -> {
-          items.addAll(page.objects(field));
+          page.objects(field).stream().filter(wanted).forEach(items::add);
           if (page.flag("hasMore")) {
             terminal.progress("Read " + items.size() + " " + field + ".");
           }
@@ -203,14 +209,18 @@ public final class Api implements AutoCloseable {
   }
 
   /**
-   * Returns the id of a sender of envelopes. Only an administrator may give a name: that of a
-   * principal, or of a device in the domain.
+   * Returns the id of a sender of envelopes. Each caller may give its own name. An administrator
+   * may give that of any principal, or of a device in the domain.
    */
   public String senderId(String domain, String sender) {
     if (sender.matches("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32}")) {
       return sender;
     }
-    if (!isAdministrator(whoami())) {
+    JsonObject caller = whoami();
+    if (sender.equals(caller.text("name"))) {
+      return caller.text("principalId");
+    }
+    if (!isAdministrator(caller)) {
       throw Failure.invalid(
           "Only administrators can name a sender. For its id, see: restantectl list senders MAILBOX");
     }

@@ -6,6 +6,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.SenderNames;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
@@ -38,12 +39,15 @@ import picocli.CommandLine.Parameters;
       "  restantectl list groups prices",
       "  restantectl list consumers orders",
       "  restantectl list senders bob",
+      "  restantectl list pending-envelopes --accepted-before 1h",
       "  restantectl list devices --seen-before 90d",
       "  restantectl list sagas --state TIMED_OUT --json",
       "  restantectl list tokens shop"
     })
 final class ListCommand implements Action {
   private static final Map<String, String> COLUMNS = columns();
+
+  private static final String PENDING = "pending-envelopes";
 
   /** The kind of the thing whose name each of these lists needs. */
   private static final Map<String, Kind> OWNERS =
@@ -84,7 +88,8 @@ final class ListCommand implements Action {
   @Option(
       names = "--sender",
       paramLabel = "SENDER",
-      description = "For envelopes and senders: an id, or for administrators a name.")
+      description =
+          "For envelopes, pending-envelopes and senders: an id, or for administrators a name.")
   String sender;
 
   @Option(names = "--by-size", description = "For senders: the most bytes first.")
@@ -95,6 +100,13 @@ final class ListCommand implements Action {
       paramLabel = "TIME",
       description = "For devices and mailboxes: not seen since then, or for a length such as 90d.")
   String seenBefore;
+
+  @Option(
+      names = "--accepted-before",
+      paramLabel = "TIME",
+      description =
+          "For pending-envelopes: accepted before then, or older than a length such as 1h.")
+  String acceptedBefore;
 
   @Option(names = "--subject", paramLabel = "SUBJECT", description = "For principals: the subject.")
   String subject;
@@ -120,8 +132,12 @@ final class ListCommand implements Action {
               ? "Name the %s: restantectl list %s NAME".formatted(OWNERS.get(list).word(), list)
               : "list " + list + " takes no name. Use --prefix or --domain.");
     }
-    if (sender != null && !List.of("envelopes", "senders").contains(list)) {
-      throw Failure.invalid("Only list envelopes and list senders take --sender.");
+    if (sender != null && !List.of("envelopes", PENDING, "senders").contains(list)) {
+      throw Failure.invalid(
+          "Only list envelopes, list pending-envelopes and list senders take --sender.");
+    }
+    if (acceptedBefore != null && !list.equals(PENDING)) {
+      throw Failure.invalid("Only list pending-envelopes takes --accepted-before.");
     }
     if (bySize && !list.equals("senders")) {
       throw Failure.invalid("Only list senders takes --by-size.");
@@ -139,6 +155,9 @@ final class ListCommand implements Action {
     if (list.equals("consumers")) {
       return consumers(session);
     }
+    if (list.equals(PENDING)) {
+      return pendingEnvelopes(session);
+    }
     List<JsonObject> items = items(list, session.api(), session.domain());
     if (list.equals("pushes") && !session.json()) {
       items = items.stream().map(push -> push.with("fails", failureOf(push))).toList();
@@ -151,6 +170,31 @@ final class ListCommand implements Action {
         session.terminal().note("The state of pushes is unknown: " + failure.codeName() + ".");
       }
     }
+    return ExitCode.OK;
+  }
+
+  private ExitCode pendingEnvelopes(Session session) {
+    if (state != null) {
+      throw Failure.invalid("list pending-envelopes takes no --state.");
+    }
+    // A cursor is bound to the time, so all pages need the same one.
+    Instant before = TimeArguments.past("--accepted-before", acceptedBefore);
+    Api api = session.api();
+    String domain = session.domain();
+    String senderId = sender == null ? null : api.senderId(domain, sender);
+    List<JsonObject> envelopes =
+        api.pages(
+            filtered(
+                () ->
+                    Request.get("/domains/{}/pending-envelopes", domain)
+                        .query("acceptedBefore", before)),
+            "envelopes",
+            limit,
+            envelope -> senderId == null || senderId.equalsIgnoreCase(envelope.text("sender")));
+    session.table(
+        "envelopes",
+        COLUMNS.get(PENDING),
+        session.json() ? envelopes : SenderNames.add(api, envelopes));
     return ExitCode.OK;
   }
 
@@ -370,6 +414,10 @@ final class ListCommand implements Action {
             + " WAITING-FOR=waitingFor");
     all.put(
         "envelopes", "sequence sender ID=messageId BYTES=bodyBytes ACCEPTED=acceptedAt damaged");
+    all.put(
+        PENDING,
+        "mailbox ID=messageId ACCEPTED=acceptedAt EXPIRES=expiresAt SEEN=lastSeenAt sender"
+            + " NAME=senderName");
     all.put(
         "senders",
         "name PENDING=pendingCount BYTES=pendingBytes OLDEST=oldestAcceptedAt ID=sender");

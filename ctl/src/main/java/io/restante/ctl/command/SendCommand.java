@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
       "  restantectl send topics/log --payloads --text --type line --file server.log",
       "  date | restantectl send hello --text -",
       "  restantectl send topics/prices --type price.changed --key lamp 12.50",
-      "  restantectl send mailboxes/bob --file photo.jpg --type image/jpeg"
+      "  restantectl send mailboxes/bob --file photo.jpg --type image/jpeg",
+      "  restantectl send mailboxes/driver-17 --file job.json --replace-key job-4711 --report-to outcomes"
     })
 final class SendCommand implements Action {
   /** The largest envelope. The server has lower limits for the other kinds. */
@@ -127,8 +128,14 @@ final class SendCommand implements Action {
   @Option(
       names = "--replace-key",
       paramLabel = "KEY",
-      description = "Replace the waiting message with this key.")
+      description = "Replace the waiting message, or your pending envelope, with this key.")
   String replaceKey;
+
+  @Option(
+      names = "--report-to",
+      paramLabel = "QUEUE",
+      description = "The queue that gets the outcome of this envelope.")
+  String reportTo;
 
   @Option(
       names = "--not-before",
@@ -178,8 +185,18 @@ final class SendCommand implements Action {
                 .formatted(id, to)
             + (receipt.has("replaced")
                 ? " It replaces " + String.join(", ", receipt.texts("replaced")) + "."
-                : ""));
+                : "")
+            + (to.kind() == Kind.MAILBOX ? endOfEnvelope(receipt) : ""));
     return ExitCode.OK;
+  }
+
+  /** Without this sentence, a duplicate would look like an envelope that is on its way. */
+  private static String endOfEnvelope(JsonObject receipt) {
+    return switch (Objects.requireNonNullElse(receipt.text("state"), "")) {
+      case "EXPIRED" -> " It has expired.";
+      case "REPLACED" -> " A later envelope has replaced it.";
+      default -> "";
+    };
   }
 
   private ExitCode sendLines(Session session, Address to, LineConverter items) {
@@ -201,6 +218,7 @@ final class SendCommand implements Action {
                 priority,
                 fairnessKey,
                 replaceKey,
+                reportTo,
                 notBefore,
                 expiresAt)
             .anyMatch(Objects::nonNull)) {
@@ -213,7 +231,9 @@ final class SendCommand implements Action {
   private void requireOptionsOf(Kind kind) {
     if (kind != Kind.QUEUE) {
       refuse("--priority or --fairness-key", "a topic or a mailbox", priority, fairnessKey);
-      refuse("--replace-key", "a topic or a mailbox", replaceKey);
+    }
+    if (kind != Kind.MAILBOX) {
+      refuse("--report-to", "a queue or a topic", reportTo);
     }
     if (noWake && kind != Kind.MAILBOX) {
       throw Failure.invalid("Only a send to a mailbox takes --no-wake.");
@@ -221,6 +241,7 @@ final class SendCommand implements Action {
     switch (kind) {
       case QUEUE -> refuse("--type", "a queue", type);
       case TOPIC -> {
+        refuse("--replace-key", "a topic", replaceKey);
         refuse("--not-before or --expires-at", "a topic", notBefore, expiresAt);
         if (type == null) {
           throw Failure.invalid("An event needs a type, such as --type order.placed.");
@@ -271,6 +292,8 @@ final class SendCommand implements Action {
     return JsonObject.of("messageId", messageId)
         .with("contentType", type == null ? contentType : type)
         .with("wake", noWake ? false : null)
+        .with("reportTo", reportTo == null ? null : reportTo.replaceFirst("^queues/", ""))
+        .with("replaceKey", replaceKey)
         .with("body", input.bytes());
   }
 

@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
       "  restantectl show queue orders",
       "  restantectl show group prices/billing --json",
       "  restantectl show message orders order-17 --payload",
+      "  restantectl show envelope driver-17 job-4711 --sender dispatch",
       "  restantectl show event prices 1207 --payload",
       "  restantectl show record stock lamp --payload"
     })
@@ -42,14 +43,15 @@ final class ShowCommand implements Action {
       index = "1",
       paramLabel = "NAME",
       description =
-          "For a group: TOPIC/GROUP. For a message, an event or a record: its queue, topic or collection.")
+          "For a group: TOPIC/GROUP. For a message, an envelope, an event or a record: its queue, mailbox, topic or collection.")
   String name;
 
   @Parameters(
       index = "2",
       arity = "0..1",
       paramLabel = "ID",
-      description = "The id of a message, the position of an event, or the key of a record.")
+      description =
+          "The id of a message or an envelope, the position of an event, or the key of a record.")
   String id;
 
   @Option(
@@ -60,9 +62,15 @@ final class ShowCommand implements Action {
   @Option(names = "--raw", description = "Print only the bytes of a message or an event.")
   boolean raw;
 
+  @Option(
+      names = "--sender",
+      paramLabel = "SENDER",
+      description = "For an envelope: an id, or for administrators a name. Default: you.")
+  String sender;
+
   static final class Kinds extends CompletionCandidates {
     Kinds() {
-      super(KINDS, "message", "event", "record");
+      super(KINDS, "message", "envelope", "event", "record");
     }
   }
 
@@ -73,6 +81,13 @@ final class ShowCommand implements Action {
       throw Failure.invalid(
           "Write: restantectl show " + word + (id == null ? " NAME ID" : " NAME"));
     }
+    if (sender != null && !word.equals("envelope")) {
+      throw Failure.invalid("Only show envelope takes --sender.");
+    }
+    if ((payload || raw) && word.equals("envelope")) {
+      throw Failure.invalid(
+          "show envelope shows no body, so it takes neither --payload nor --raw.");
+    }
     Api api = session.api();
     if (raw) {
       session.terminal().printRaw(Content.bytes(api.call(contentOf(word, session))));
@@ -81,6 +96,8 @@ final class ShowCommand implements Action {
     return session.show(
         switch (word) {
           case "message" -> MessageReport.of(api, session.address(name, Kind.QUEUE), id, payload);
+          case "envelope" ->
+              EnvelopeReport.of(session, session.address(name, Kind.MAILBOX), id, sender);
           case "event" -> shown(api.call(session.address(name, Kind.TOPIC).get("/events/{}", id)));
           case "record" ->
               shown(api.call(session.address(name, Kind.COLLECTION).get("/records/{}", id)));

@@ -26,14 +26,14 @@ public final class LineItems implements LineConverter {
           Kind.QUEUE,
               words("headers orderingKey priority fairnessKey replaceKey notBefore expiresAt"),
           Kind.TOPIC, words("headers type key schemaVersion occurredAt correlationId causationId"),
-          Kind.MAILBOX, words("protocolVersion ttlSeconds acknowledgeTo wake"));
+          Kind.MAILBOX, words("protocolVersion ttlSeconds acknowledgeTo wake reportTo replaceKey"));
 
   private static final List<String> OF_ALL = words("messageId eventId payload body contentType");
 
   /** These describe the earlier delivery, and not the message. */
   private static final List<String> HISTORY =
       words(
-          "attempt attempts fence generation leaseUntil token position sequence publishedAt acceptedAt enqueuedAt sender kind reason detail");
+          "attempt attempts fence generation leaseUntil token position sequence publishedAt acceptedAt enqueuedAt sender kind reason detail outcomeVisible");
 
   private static final List<String> KNOWN =
       Stream.concat(OF_ALL.stream(), FIELDS.values().stream().flatMap(List::stream))

@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
       "  restantectl mailbox discard bob --sender newsletter",
       "  restantectl set mailbox bob maxPendingCountPerSender=10",
       "  restantectl list envelopes bob",
+      "  restantectl show envelope bob job-4711 --sender dispatch",
       "  restantectl mailbox quarantine bob 17",
       "  restantectl list quarantine bob"
     })
