@@ -1,7 +1,7 @@
 /** The pages, and the grants for which the navigation shows them. */
 
 import { SEE_DEVICE } from "./actions/devices.js";
-import { SEE_QUEUE, SEE_TOPIC } from "./actions/kinds.js";
+import { SEE_MAILBOX, SEE_QUEUE, SEE_TOPIC } from "./actions/kinds.js";
 import { Page } from "./components/page.js";
 import { html } from "./html.js";
 import { AuditPage } from "./pages/audit.js";
@@ -10,6 +10,7 @@ import { CollectionsPage } from "./pages/collections.js";
 import { deadLetterKinds, DeadLettersPage } from "./pages/dead-letters.js";
 import { DevicePage } from "./pages/device.js";
 import { DevicesPage } from "./pages/devices.js";
+import { EnvelopePage } from "./pages/envelope.js";
 import { ForwardsPage } from "./pages/forwards.js";
 import { GroupPage } from "./pages/group.js";
 import { HealthPage } from "./pages/health.js";
@@ -18,6 +19,7 @@ import { MailboxPage } from "./pages/mailbox.js";
 import { MailboxesPage } from "./pages/mailboxes.js";
 import { MessagePage } from "./pages/message.js";
 import { OverviewPage } from "./pages/overview.js";
+import { PendingEnvelopesPage } from "./pages/pending-envelopes.js";
 import { PrincipalPage } from "./pages/principal.js";
 import { PrincipalsPage } from "./pages/principals.js";
 import { QueuePage } from "./pages/queue.js";
@@ -42,7 +44,7 @@ import { T } from "./text.js";
 /** @type {Section[]} */
 export const OF_DOMAIN = [
   { path: "overview", label: T.overview, shown: () => true },
-  { path: "mailboxes", label: T.mailboxes, shown: () => maySome("mailbox:manage", "mailboxes/") },
+  { path: "mailboxes", label: T.mailboxes, shown: () => maySome(SEE_MAILBOX, "mailboxes/") },
   { path: "devices", label: T.devices, shown: () => maySome(SEE_DEVICE, "mailboxes/") },
   { path: "queues", label: T.queues, shown: () => maySome(SEE_QUEUE, "queues/") },
   { path: "dead-letters", label: T.deadLetters, shown: () => deadLetterKinds().length > 0 },
@@ -73,6 +75,8 @@ const PAGES = {
   "topics/*/groups/*": GroupPage,
   mailboxes: MailboxesPage,
   "mailboxes/*": MailboxPage,
+  envelope: EnvelopePage,
+  "pending-envelopes": PendingEnvelopesPage,
   devices: DevicesPage,
   "devices/*": DevicePage,
   webhook: WebhookPage,

@@ -62,6 +62,8 @@ export const T = {
   lag: "Lag",
   lastError: "Last error",
   leased: "Leased",
+  lookUpEnvelope: "Look up an envelope",
+  mailbox: "Mailbox",
   mailboxes: "Mailboxes",
   message: "Message",
   messages: "Messages",
@@ -446,6 +448,13 @@ export const T = {
   submitMeans: "The receiver gets this text as a real envelope, with you as its sender.",
   submitTo: "Submit an envelope to {resource}",
   duplicateEnvelope: "Nothing was submitted. This is a duplicate of the envelope of {time}. Use another message id.",
+  duplicateOfExpired:
+    "Nothing was submitted. This is a duplicate of the envelope of {time}, which has expired. Use another message id.",
+  duplicateOfReplaced:
+    "Nothing was submitted. This is a duplicate of the envelope of {time}, which was replaced. Use another message id.",
+  replaceEnvelopeHint: "Replaces your pending envelope with this key",
+  reportTo: "Report to",
+  reportToHint: "A queue that gets the outcome",
   duplicateEvent:
     "Nothing was published. This is a duplicate of the event of {time}, at position {position}. Use another event id.",
   duplicateMessage:
@@ -909,6 +918,21 @@ export const T = {
   retryCount: "Retry {count}",
   retryInboxMeans:
     "The inbox accepts the next delivery again. It has no bodies, so the sender or the broker must deliver once more.",
+
+  // pages/envelope.js
+  mayHaveBeenPulled: "The receiver may have pulled the envelope before, and may still act on it.",
+  noSuchEnvelope:
+    "No such envelope of this sender is known. It may have expired without a report, its tombstone may be pruned, or you may lack the grant mailbox:inspect.",
+  outcomeIsHidden: "No outcome shows, because Acknowledgements was not set to Outcome at the time of the submit.",
+  senderIsYou: "Default: you",
+  typeEnvelope: "Type the whole name of a mailbox, and the id of an envelope.",
+
+  // pages/pending-envelopes.js
+  acceptedBefore: "Accepted before",
+  mailboxStartsWith: "Mailbox starts with",
+  noPendingEnvelopes: "No envelope is pending in the mailboxes that you may inspect.",
+  pendingEnvelopesAre: "No receiver has finalized these envelopes. A receiver may have pulled them already.",
+  senderMustBeId: "Type the whole id of the sender. Only administrators can type the name of another principal.",
 
   // pages/mailbox.js
   belongsToDevice: "This mailbox belongs to a device. To remove both, erase the device.",

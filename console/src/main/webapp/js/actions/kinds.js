@@ -6,6 +6,7 @@ import { T } from "../text.js";
 /** @import { Field } from "../types.js" */
 
 /** Each of these capabilities allows to see a resource. */
+export const SEE_MAILBOX = ["mailbox:manage", "mailbox:inspect"];
 export const SEE_QUEUE = ["queue:manage", "queue:inspect"];
 export const SEE_TOPIC = ["topic:manage", "topic:read"];
 
@@ -99,7 +100,7 @@ export const MAILBOX_FIELDS = [
   numberField("maxPendingCountPerSender", T.envelopeLimitPerSender, 0),
   numberField("maxPendingBytesPerSender", T.sizeLimitPerSender, 0),
   numberField("maxEnvelopeBytes", T.largestEnvelope, 256 * KIB),
-  choiceField("acknowledgements", T.acknowledgements, ["NONE", "FINALIZED"]),
+  choiceField("acknowledgements", T.acknowledgements, ["NONE", "FINALIZED", "OUTCOME"]),
   { name: "encrypted", label: T.encryptBodies, type: "flag" },
 ];
 

@@ -24,12 +24,12 @@ export function limitLabel(setting) {
 /**
  * @param {string} resource
  * @param {Item} mailbox
- * @returns {Action}
+ * @returns {Action | false}
  */
 export function limitSenders(resource, mailbox) {
   const shares = MAILBOX_FIELDS.filter(({ name }) => name.endsWith("PerSender"));
   const fields = shares.map((field) => ({ ...field, hint: T.limitSendersHint }));
-  return { ...editResource(resource, mailbox, fields), label: T.limitSenders };
+  return may("mailbox:manage", resource) && { ...editResource(resource, mailbox, fields), label: T.limitSenders };
 }
 
 /**

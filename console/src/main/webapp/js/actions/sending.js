@@ -29,6 +29,9 @@ const FORMAT = {
 /** @type {Field} */
 const HEADERS = { name: "headers", label: T.headers, type: "lines", hint: T.headersHint };
 
+/** @type {Record<string, string>} */
+const ENDED_DUPLICATES = { EXPIRED: T.duplicateOfExpired, REPLACED: T.duplicateOfReplaced };
+
 /**
  * @param {Item} queue
  * @returns {Action | false}
@@ -89,9 +92,12 @@ export function publishEvent(topic) {
 
 /**
  * @param {string} resource
+ * @param {Item} mailbox
  * @returns {Action | false}
  */
-export function submitEnvelope(resource) {
+export function submitEnvelope(resource, mailbox) {
+  const marks = mailbox.acknowledgements === "OUTCOME";
+  const replaces = marks && mailbox.retention === "TIMED";
   return (
     may("mailbox:submit", resource) && {
       label: T.submitEnvelope,
@@ -99,14 +105,18 @@ export function submitEnvelope(resource) {
       fields: [
         { ...PAYLOAD, label: T.body },
         { name: "messageId", label: T.messageId, required: true },
+        ...(marks ? [{ name: "reportTo", label: T.reportTo, hint: T.reportToHint }] : []),
+        ...(replaces ? [{ name: "replaceKey", label: T.replaceKey, hint: T.replaceEnvelopeHint }] : []),
       ],
       values: { messageId: newId() },
       describe: () => T.submitMeans,
-      instead: ({ duplicate, acceptedAt }) =>
-        duplicate && rich(T.duplicateEnvelope, { time: html`<${Time} of=${acceptedAt} />` }),
-      call: ({ payload, messageId }) =>
+      instead: ({ duplicate, acceptedAt, state }) =>
+        duplicate && rich(ENDED_DUPLICATES[state] ?? T.duplicateEnvelope, { time: html`<${Time} of=${acceptedAt} />` }),
+      call: ({ payload, messageId, reportTo, replaceKey }) =>
         callOf("POST", `${resource}/envelopes`, {
           messageId,
+          reportTo: reportTo?.replace(/^queues\//, ""),
+          replaceKey,
           contentType: "text/plain; charset=utf-8",
           body: btoa(Array.from(new TextEncoder().encode(payload), (byte) => String.fromCharCode(byte)).join("")),
         }),

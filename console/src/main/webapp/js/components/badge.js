@@ -5,7 +5,7 @@ import { fullPercent, NEARLY_FULL_PERCENT } from "./fullness.js";
 
 /** @type {Record<string, string[]>} the states of each tone. All others are neutral */
 const TONES = {
-  good: ["RUNNING", "ACTIVE", "UP", "OK", "DONE", "SENT", "ACKED", "COMPLETED", "CAUGHT_UP"],
+  good: ["RUNNING", "ACTIVE", "UP", "OK", "DONE", "SENT", "ACKED", "ACKNOWLEDGED", "COMPLETED", "CAUGHT_UP"],
   info: ["READY", "LEASED", "SCHEDULED", "APPLYING", "OPEN"],
   warn: [
     "PAUSED",

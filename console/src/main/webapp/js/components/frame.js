@@ -19,7 +19,9 @@ import { secretAtStake } from "./secret.js";
 
 /** The pages that the navigation does not list. */
 const SECTION_OF_PAGE = new Map([
+  ["envelope", "mailboxes"],
   ["inbox", "dead-letters"],
+  ["pending-envelopes", "mailboxes"],
   ["webhook", "mailboxes"],
 ]);
 

@@ -3,7 +3,7 @@ import { send, withQuery } from "../api.js";
 import { useData } from "../data.js";
 import { NONE } from "../format.js";
 import { html } from "../html.js";
-import { isAdministrator } from "../session.js";
+import { isAdministrator, operator } from "../session.js";
 import { Signal } from "../signal.js";
 import { UserText } from "./user-text.js";
 /** @import { Item } from "../types.js" */
@@ -64,7 +64,7 @@ export function messagePath(queue, id) {
 /**
  * Returns the id of the principal that an operator has typed, by its id, its name, or its name as a device of the
  * present domain. Returns undefined while the name is looked up, and an id that no principal has if there is no such
- * name.
+ * name. An operator who is no administrator can only type the own name.
  *
  * @param {string | undefined} typed
  * @returns {string | undefined}
@@ -74,7 +74,7 @@ export function usePrincipalId(typed) {
   const principal = useNamed(isName && "/principals", "principals", typed);
   const devices = isName && principal === null && address.value.domain && inDomain("devices");
   const device = useNamed(devices, "devices", typed);
-  if (!isName) return typed;
+  if (!isName) return typed !== undefined && typed === operator.value?.name ? operator.value.principalId : typed;
   const found = principal === null ? device : principal;
   return found === null ? "00000000-0000-0000-0000-000000000001" : found?.principalId;
 }

@@ -15,10 +15,12 @@ import { Table } from "./table.js";
  * A list of the API, page by page. The address has the cursors up to the present page.
  *
  * @param {{label: string, path: string | undefined, field: string, columns: Column[], keyOf: (item: Item) => string,
- *     empty: View, noun?: string[], cursor?: string, limit?: number, every?: number, above?: (page: Item) => View}}
- *     props `field` has the items, `noun` counts them, and `cursor` names the parameter of the page
+ *     empty: View, noun?: string[], cursor?: string, limit?: number, every?: number, above?: (page: Item) => View,
+ *     wanted?: (item: Item) => boolean}} props `field` has the items, `noun` counts them, `cursor` names the parameter
+ *     of the page, and `wanted` is a filter that the API lacks
  */
-export function PagedTable({ path, field, noun, cursor = "cursor", limit = 50, every, above, empty, ...table }) {
+export function PagedTable(props) {
+  const { path, field, noun, cursor = "cursor", limit = 50, every, above, empty, wanted, ...table } = props;
   const cursors = address.use().query.getAll(cursor);
   const state = useData(path && withQuery(path, { limit, cursor: cursors.at(-1) }), { every });
   /** @param {string[]} others */
@@ -31,7 +33,11 @@ export function PagedTable({ path, field, noun, cursor = "cursor", limit = 50, e
     <${Loaded} state=${lost ? {} : state}>
       ${(/** @type {Item} */ page) => html`
         ${above?.(page)}
-        <${Table} ...${table} rows=${page[field]} empty=${page.hasMore ? T.nothingSoFar : empty} />
+        <${Table}
+          ...${table}
+          rows=${wanted ? page[field].filter(wanted) : page[field]}
+          empty=${page.hasMore ? T.nothingSoFar : empty}
+        />
         <${Pager}
           page=${cursors.length}
           note=${noun && page.total > 0 && counted(page.total, noun)}

@@ -1,4 +1,5 @@
 import { eraseDevice } from "../actions/devices.js";
+import { SEE_MAILBOX } from "../actions/kinds.js";
 import { inDomain } from "../address.js";
 import { ResourceAudit } from "../components/audit-table.js";
 import { principalState, State } from "../components/badge.js";
@@ -46,7 +47,7 @@ function deviceState(device) {
 function factsOf({ name, principalId, subject, submitTo, mailbox, createdAt }) {
   const resource = `mailboxes/${name}`;
   const seen = mailbox?.receiverSeenAt ? html`<${Time} of=${mailbox.receiverSeenAt} />` : T.neverSeen;
-  const link = may("mailbox:manage", resource) ? html`<${Link} to=${resource} />` : resource;
+  const link = may(SEE_MAILBOX, resource) ? html`<${Link} to=${resource} />` : resource;
   return html`
     <${Panel} title=${T.device}>
       <${Facts}

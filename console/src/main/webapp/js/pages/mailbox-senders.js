@@ -33,6 +33,27 @@ const SORT = {
 };
 
 /**
+ * Returns the filter for a sender.
+ *
+ * @returns {Field}
+ */
+export function senderField() {
+  return { name: "sender", label: isAdministrator() ? T.senderNameOrId : T.senderId };
+}
+
+/**
+ * Returns the id of the sender that the operator has typed. It is undefined without one, and during a look-up.
+ *
+ * @returns {string | undefined}
+ */
+export function useSenderId() {
+  const typed = parameter("sender");
+  const isAcknowledger = ACKNOWLEDGER.test(typed ?? "");
+  const principal = usePrincipalId(isAcknowledger ? undefined : typed);
+  return isAcknowledger ? typed : principal;
+}
+
+/**
  * Returns the path of a list, with the sender that the operator has typed. Returns undefined while a name is looked up.
  *
  * @param {string} list
@@ -40,11 +61,8 @@ const SORT = {
  * @returns {string | undefined}
  */
 export function useSenderPath(list, query) {
-  const typed = parameter("sender");
-  const isAcknowledger = ACKNOWLEDGER.test(typed ?? "");
-  const principal = usePrincipalId(isAcknowledger ? undefined : typed);
-  const sender = isAcknowledger ? typed : principal;
-  return typed && !sender ? undefined : inDomain(list, { ...query, sender });
+  const sender = useSenderId();
+  return parameter("sender") && !sender ? undefined : inDomain(list, { ...query, sender });
 }
 
 /**
@@ -65,7 +83,7 @@ export function Senders({ resource, mailbox }) {
   ];
   return html`
     <${Panel} title=${T.senders} tools=${html`<${Actions} of=${[limitSenders(resource, mailbox)]} />`}>
-      <${Filters} fields=${[{ name: "sender", label: isAdministrator() ? T.senderNameOrId : T.senderId }, SORT]} />
+      <${Filters} fields=${[senderField(), SORT]} />
       <${PagedTable}
         label=${T.senders}
         path=${path}

@@ -91,7 +91,7 @@ export function MailboxPage({ name }) {
           />
           <${Charts} path=${inDomain(`${resource}/samples`)} charts=${MAILBOX_CHARTS} />
           <${Senders} resource=${resource} mailbox=${mailbox} />
-          <${Pending} resource=${resource} />
+          <${Pending} resource=${resource} name=${name} />
           ${mailbox.quarantinedCount > 0 && may("admin", resource) && html`<${Quarantined} resource=${resource} />`}
           <${ResourceAccess} resource=${resource} />
           <${Settings} of=${mailbox} fields=${MAILBOX_FIELDS} />
@@ -109,8 +109,8 @@ export function MailboxPage({ name }) {
 function actionsOf(resource, mailbox) {
   const envelopes = mailbox.pendingCount + mailbox.quarantinedCount;
   return [
-    submitEnvelope(resource),
-    editResource(resource, mailbox, MAILBOX_FIELDS),
+    submitEnvelope(resource, mailbox),
+    may("mailbox:manage", resource) && editResource(resource, mailbox, MAILBOX_FIELDS),
     shortenRetention(mailbox),
     deleteResource(resource, "mailbox:manage", mailbox, envelopes > 0 && counted(envelopes, ENVELOPES)),
   ];
@@ -167,8 +167,8 @@ function NearLimit({ mailbox }) {
   return html`<${Notice} tone=${isShare ? "warn" : "bad"} title=${title}>${isShare ? T.shareMeans : T.quotaMeans}<//>`;
 }
 
-/** @param {{resource: string}} props */
-function Pending({ resource }) {
+/** @param {{resource: string, name: string}} props */
+function Pending({ resource, name }) {
   const path = useSenderPath(`${resource}/envelopes`, { content: false });
   const columns = [
     ...ENVELOPE_COLUMNS,
@@ -179,8 +179,11 @@ function Pending({ resource }) {
     },
     actionColumn((envelope) => [quarantineEnvelope(resource, envelope), discardEnvelope(resource, envelope)]),
   ];
+  const lookUp =
+    may("mailbox:inspect", resource) &&
+    html`<${Link} to="envelope" query=${{ mailbox: name }} text=${T.lookUpEnvelope} />`;
   return html`
-    <${Panel} title=${T.pendingEnvelopes} note=${T.withoutTheirContent}>
+    <${Panel} title=${T.pendingEnvelopes} note=${T.withoutTheirContent} tools=${lookUp}>
       <${PagedTable}
         label=${T.pendingEnvelopes}
         path=${path}

@@ -45,6 +45,13 @@ export function MailboxesPage() {
       empty=${T.noMailboxes}
     >
       ${
+        maySome("mailbox:inspect", "mailboxes/") &&
+        html`<p class="lead">
+          <${Link} to="pending-envelopes" text=${T.pendingEnvelopes} /> ·${" "}
+          <${Link} to="envelope" text=${T.lookUpEnvelope} />
+        </p>`
+      }
+      ${
         maySeeDomainWebhook() &&
         html`<p class="lead">
           <${DomainWebhookLink} />${" "}

@@ -1,4 +1,4 @@
-import { SEE_QUEUE } from "../actions/kinds.js";
+import { SEE_MAILBOX, SEE_QUEUE } from "../actions/kinds.js";
 import { inDomain, pageLink } from "../address.js";
 import { Charts } from "../components/charts.js";
 import { Facts } from "../components/facts.js";
@@ -53,7 +53,7 @@ export function OverviewPage() {
         `}
       <//>
       ${
-        may("mailbox:manage", "mailboxes/*") &&
+        may(SEE_MAILBOX, "mailboxes/*") &&
         html`<${Charts}
           title=${T.historyOfMailboxes}
           path=${inDomain("samples", { of: "mailboxes/*" })}
@@ -80,7 +80,7 @@ function Totals({ totals }) {
   const total = (field, list, sort) => html`<a href=${pageLink(list, { sort })}>${numberText(totals[field])}</a>`;
   const queues = maySome(SEE_QUEUE, "queues/");
   const groups = maySome("group:manage", "topics/");
-  const mailboxes = maySome("mailbox:manage", "mailboxes/");
+  const mailboxes = maySome(SEE_MAILBOX, "mailboxes/");
   return html`<${Facts}
     large
     of=${[
