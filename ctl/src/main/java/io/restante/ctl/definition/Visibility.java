@@ -15,7 +15,7 @@ public final class Visibility {
       List.of(
           new Need("queues/", Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT),
           new Need("queues/", Capability.TRANSFER_OPERATE),
-          new Need("mailboxes/", Capability.MAILBOX_MANAGE),
+          new Need("mailboxes/", Capability.MAILBOX_MANAGE, Capability.MAILBOX_INSPECT),
           new Need("topics/", Capability.TOPIC_READ),
           new Need("topics/", Capability.GROUP_MANAGE),
           new Need("collections/", Capability.RECORD_MANAGE),
