@@ -58,6 +58,7 @@ class HotStatementsIT {
           "compare counters with rows",
           "compare the counters of older resources",
           "examine new grants",
+          "end the grants of devices without a mailbox",
           "store samples",
           "measure the oldest due work",
           // Each second, it looks for one queue in each domain.
