@@ -567,7 +567,7 @@ export const T = {
 
   // components/dead-outbox-events.js
   failedOutboxEvents: "Failed outbox events",
-  noDeadEvents: "No acknowledgement and no webhook call has failed for good.",
+  noDeadEvents: "No acknowledgement, report or webhook call has failed for good.",
 
   // components/dependents.js
   deadLetterRouteOf: "The dead-letter route of {owner}",
@@ -877,7 +877,7 @@ export const T = {
   noConnections: "No client is connected.",
   nodes: "Nodes",
   opened: "Opened",
-  outboxIs: "Acknowledgements and webhook calls that follow a commit",
+  outboxIs: "Acknowledgements, reports and webhook calls that follow a commit",
   outboxIsEmpty: "No event waits in the outbox.",
   reEncryption: "Re-encryption",
   role: "Role",

@@ -47,6 +47,7 @@ class BackupIT {
           "delete finished outbox events",
           "reconcile outbox events",
           "count outbox events",
+          "count waiting reports",
           "purge the inbox",
           "apply due transitions of messages",
           "take in messages of applications",

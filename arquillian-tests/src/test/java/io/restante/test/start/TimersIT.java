@@ -35,6 +35,7 @@ class TimersIT {
       publish outbox events, *
       reconcile outbox events, 9/10
       count outbox events, 8/10
+      count waiting reports, 6/10
       measure the oldest due work, 9/10
       apply due transitions of messages, *
       take in messages of applications, *

@@ -1,5 +1,6 @@
 package io.restante.engine.outbox;
 
+import io.restante.error.ErrorCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -77,10 +78,16 @@ public final class AttemptResult {
    * event.
    */
   public static AttemptResult noRoom(long eventId, Duration timeToLive, Duration leastPause) {
+    return noRoom(eventId, ErrorCode.MAILBOX_FULL, timeToLive, leastPause);
+  }
+
+  /** Does the same for a target that has refused the event with another code. */
+  public static AttemptResult noRoom(
+      long eventId, ErrorCode refusal, Duration timeToLive, Duration leastPause) {
     return of(
         eventId,
         (event, now) -> {
-          event.awaitRoom(timeToLive, now);
+          event.awaitRoom(refusal, timeToLive, now);
           event.notBefore(now.plus(leastPause));
         });
   }

@@ -16,7 +16,8 @@ import java.util.TreeSet;
 /**
  * Deletes the dead outbox events of deleted subjects, and the events with their references, which
  * have the names of the subjects. {@link StaleReferenceCleaner} then removes the references from
- * the brokers. All other events have only ids, and end by themselves.
+ * the brokers. It also deletes the reports that are not done, which have the name of their mailbox.
+ * All other events have only ids, and end by themselves.
  */
 @ApplicationScoped
 public class DeadOutboxEventEraser {
@@ -24,7 +25,9 @@ public class DeadOutboxEventEraser {
       new SqlStatement(
           """
           SELECT id FROM outbox FORCE INDEX (outbox_due)
-            WHERE event_type IN ('ACKNOWLEDGEMENT', 'WEBHOOK') AND due_at IS NULL AND state = 'DEAD'
+            WHERE (event_type IN ('ACKNOWLEDGEMENT', 'REPORT', 'WEBHOOK')
+                  AND due_at IS NULL AND state = 'DEAD'
+                OR event_type = 'REPORT' AND due_at IS NOT NULL)
               AND subject_type = ? AND subject_id IN
                 (SELECT k.id FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k)
           UNION ALL SELECT id FROM outbox FORCE INDEX (outbox_due)

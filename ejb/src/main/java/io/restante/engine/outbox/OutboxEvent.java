@@ -237,8 +237,8 @@ final class OutboxEvent {
    *
    * @param timeToLive counts from the creation of the event. Null if it waits without end
    */
-  void awaitRoom(Duration timeToLive, Instant now) {
-    lastError = NO_ROOM;
+  void awaitRoom(ErrorCode refusal, Duration timeToLive, Instant now) {
+    lastError = refusal.name();
     if (timeToLive == null || now.isBefore(createdAt.plus(timeToLive))) {
       returnUncounted(now);
     } else {

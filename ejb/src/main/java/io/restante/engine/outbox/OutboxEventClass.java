@@ -11,7 +11,8 @@ public enum OutboxEventClass {
   ACKNOWLEDGEMENT(OutboxEventType.ACKNOWLEDGEMENT, ""),
   WAKE_UP(OutboxEventType.WEBHOOK, "detail <> '" + OutboxIntent.BROADCAST + "' AND "),
   BROADCAST(OutboxEventType.WEBHOOK, "detail = '" + OutboxIntent.BROADCAST + "' AND "),
-  DEAD_LETTER(OutboxEventType.DEAD_LETTER, "");
+  DEAD_LETTER(OutboxEventType.DEAD_LETTER, ""),
+  REPORT(OutboxEventType.REPORT, "");
 
   /**
    * No index separates the two classes of webhook events, so a search for wake-ups passes those of

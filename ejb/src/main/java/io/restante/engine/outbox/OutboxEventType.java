@@ -11,7 +11,13 @@ public enum OutboxEventType {
   WEBHOOK("webhook"),
 
   /** Publishes the reference to a dead letter, so that administrators see it. */
-  DEAD_LETTER(null);
+  DEAD_LETTER(null),
+
+  /**
+   * Stores the outcome of an envelope as a message in a queue. It shares the queues of
+   * acknowledgements in Artemis, so it needs no configuration of the server.
+   */
+  REPORT("ack");
 
   private final String kind;
 

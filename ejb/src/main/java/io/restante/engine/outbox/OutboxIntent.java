@@ -10,7 +10,8 @@ import java.time.Instant;
  *
  * @param subjectType the type of the subject, such as {@code mailbox}
  * @param subjectId the id of the subject
- * @param detail JSON with ids only, at most 1,024 ASCII characters
+ * @param detail JSON of at most 1,024 ASCII characters. If it has the name of a mailbox, {@link
+ *     DeadOutboxEventEraser} must find the event
  * @param dueAt the event is not published before this time
  * @param coalesceKey null, or at most 64 ASCII characters. If an event with this key is waiting,
  *     this one is not stored. All transactions that insert the same key must first take the same

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -106,6 +107,17 @@ public class OutboxService {
   /** Does {@link Outbox#finish} in a transaction of its own. */
   public void finish(List<AttemptResult> results) {
     outbox.finish(results, clock.instant());
+  }
+
+  /**
+   * Marks events as done that will never have an effect. Locks them by ascending id.
+   *
+   * @return the ids of the events that were not finished before
+   */
+  public SortedSet<Long> drop(SortedSet<Long> ids) {
+    SortedSet<Long> open = new TreeSet<>(outbox.lockOpen(ids));
+    outbox.done(open, clock.instant());
+    return open;
   }
 
   /**

@@ -54,12 +54,14 @@ class OutboxStore {
   private static final SqlStatement LOCK_UNFINISHED =
       new SqlStatement("SELECT o.id FROM " + IDS + " WHERE o.finished_at IS NULL FOR UPDATE");
 
+  /** A finished report does not keep the name of its mailbox. */
   private static final SqlStatement MARK_DONE =
       new SqlStatement(
           "UPDATE "
               + IDS
               + " SET o.state = 'DONE', o.finished_at = ?, o.lease_until = NULL,"
-              + " o.coalesce_key = NULL, o.last_error = NULL");
+              + " o.coalesce_key = NULL, o.last_error = NULL,"
+              + " o.detail = IF(o.event_type = 'REPORT', '{}', o.detail)");
 
   private static final BulkUpdate SAVE =
       new BulkUpdate(
@@ -125,7 +127,9 @@ class OutboxStore {
       new SqlStatement(
           """
           SELECT o.event_type, o.state, COUNT(*),
-              MIN(IF(o.state <> 'DEAD' AND o.last_error = '%s', o.available_at, o.created_at))
+              MIN(IF(o.state <> 'DEAD'
+                  AND (o.last_error = '%s' OR o.event_type = 'REPORT' AND o.last_error IS NOT NULL),
+                o.available_at, o.created_at))
             FROM outbox o FORCE INDEX (outbox_due)
             WHERE o.event_type IN (%s)
               AND (o.due_at >= ? OR (o.due_at IS NULL AND o.state = 'DEAD'))

@@ -91,7 +91,7 @@ public class ErasureSteps {
     return owners.isEmpty() ? Optional.empty() : answers.eraseAfter(after, owners);
   }
 
-  /** Deletes a batch of dead outbox events. Returns true if none is left. */
+  /** Deletes a batch of dead outbox events and waiting reports. Returns true if none is left. */
   public boolean eraseDeadEvents(List<PendingErasure> erasures) {
     return events.erase(
         MailboxNames.SUBJECT_TYPE,
