@@ -21,6 +21,8 @@ public enum Capability {
   MAILBOX_SUBMIT("mailbox:submit"),
   /** Reads and finalizes the envelopes of a mailbox, and registers its webhook. */
   MAILBOX_RECEIVE("mailbox:receive"),
+  /** Shows mailboxes, their senders, and what became of their envelopes, without the bodies. */
+  MAILBOX_INSPECT("mailbox:inspect"),
   /** Creates, changes, shows and deletes mailboxes. */
   MAILBOX_MANAGE("mailbox:manage"),
   /** Sends messages to a queue. */

@@ -116,6 +116,22 @@ class UpgradeIT {
     assertThatThrownBy(() -> Rows.change(START)).hasStackTraceContaining("too_old");
   }
 
+  @Test
+  void grantToInspectMailboxesWaitsForTheEarlierNodeAndThenBarsIt() {
+    String grants = "/principals/" + TestDomain.newDomain().sender().id() + "/grants";
+    RestClient replacing = admin.with("If-Match", "\"2\"");
+    String inspect =
+        "{\"grants\":[{\"domain\":\"*\",\"capability\":\"mailbox:inspect\",\"resource\":\"*\"}]}";
+
+    assertThat(replacing.put(grants, inspect).expect(503).text("detail"))
+        .contains("mailbox:inspect needs a complete upgrade");
+
+    Rows.change("UPDATE node SET status = 'STOPPED' WHERE name = 'released'");
+    replacing.put(grants, inspect).expect(200);
+
+    assertThatThrownBy(() -> Rows.change(START)).hasStackTraceContaining("too_old");
+  }
+
   private static boolean waitsForTheNodes() {
     return Rows.count(
             "SELECT COUNT(*) FROM information_schema.processlist"

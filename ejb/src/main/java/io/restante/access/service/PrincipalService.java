@@ -34,6 +34,7 @@ public class PrincipalService {
   @Inject private LastAdministratorGuard lastAdministrator;
   @Inject private AccessControl access;
   @Inject private DeviceSubjectCheck deviceSubjects;
+  @Inject private GrantUpgradeGuard upgrade;
   @Inject private AuditTrail audit;
   @Inject private ChangeLog changes;
   @Inject private TokenConfig tokens;
@@ -182,7 +183,8 @@ public class PrincipalService {
    * Replaces all grants of a principal.
    *
    * @throws RestanteException REVISION_CONFLICT if the current policy epoch is not the expected
-   *     one; CONFLICT if this would leave the instance without an administrator
+   *     one; CONFLICT if this would leave the instance without an administrator; UNAVAILABLE if a
+   *     grant needs a complete upgrade
    */
   public PrincipalPolicy replaceGrants(
       Caller caller, String principalId, long expectedEpoch, List<Grant> grants) {
@@ -200,6 +202,7 @@ public class PrincipalService {
     grants.stream()
         .filter(grant -> grant.capability() == Capability.METRICS_READ)
         .forEach(this::checkMetricsGrant);
+    upgrade.requireStorable(caller, grants);
     Principal principal = store.lock(principalId);
     principal.changePolicy(expectedEpoch);
     List<Grant> before = store.grantsOf(principal);

@@ -19,8 +19,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 
 /**
- * Shows pending envelopes to those who manage a mailbox, without their content. Takes no lock. It
- * decrypts each body to see whether it is damaged, so a page has the limits of a pull.
+ * Shows pending envelopes to those who manage or inspect a mailbox, without their content. Takes no
+ * lock. It decrypts each body to see whether it is damaged, so a page has the limits of a pull.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -41,9 +41,12 @@ public class EnvelopeInspection {
   public record Page(
       List<InspectedEnvelope> envelopes, long position, boolean hasMore, boolean beyondEnd) {}
 
-  /** Requires that the caller manages the mailbox, and that it exists. Returns its id. */
+  /**
+   * Requires that the caller manages or inspects the mailbox, and that it exists. Returns its id.
+   */
   public long require(Caller caller, MailboxAddress address) {
-    access.require(caller, Capability.MAILBOX_MANAGE, address);
+    access.requireAny(
+        caller, List.of(Capability.MAILBOX_MANAGE, Capability.MAILBOX_INSPECT), address);
     return store.requireId(address);
   }
 

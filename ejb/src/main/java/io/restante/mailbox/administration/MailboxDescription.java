@@ -70,7 +70,7 @@ public class MailboxDescription
 
   @Override
   public List<Capability> readers() {
-    return List.of(Capability.MAILBOX_MANAGE);
+    return List.of(Capability.MAILBOX_MANAGE, Capability.MAILBOX_INSPECT);
   }
 
   @Override

@@ -18,7 +18,7 @@ public class StaleMailboxes {
   @Inject private ReceiverScan scan;
   @Inject private MailboxDescription kind;
 
-  /** Returns a page of the stale mailboxes that the caller may manage. */
+  /** Returns a page of the stale mailboxes that the caller may manage or inspect. */
   public ScannedPage<ListedMailbox> page(Caller caller, ResourceQuery query, Instant seenBefore) {
     ReceiverScan.Source<ListedMailbox> source =
         new ReceiverScan.Source<>(

@@ -1,6 +1,8 @@
 package io.restante.mailbox.service;
 
 import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.access.service.AccessControl;
 import io.restante.engine.body.PageMemory;
 import io.restante.error.NotFoundException;
 import io.restante.mailbox.EnvelopePage;
@@ -42,6 +44,8 @@ public class EnvelopeReader {
 
   @PersistenceContext private EntityManager entities;
   @Inject private EnvelopeCommands commands;
+  @Inject private AccessControl access;
+  @Inject private MailboxDirectory directory;
   @Inject private EnvelopePages pages;
   @Inject private PendingEnvelopeStore pending;
   @Inject @ForExpiry private Clock clock;
@@ -89,8 +93,16 @@ public class EnvelopeReader {
         clock.instant());
   }
 
-  /** Checks a receiver, and counts its envelopes. */
+  /** Counts the envelopes for a caller that may receive from the mailbox, or inspect it. */
   public long count(Caller caller, MailboxAddress mailbox, String sender) {
+    if (!access.allows(caller, Capability.MAILBOX_RECEIVE, mailbox)
+        && access.allows(caller, Capability.MAILBOX_INSPECT, mailbox)) {
+      return directory.withEntry(
+          mailbox,
+          () -> directory.require(mailbox),
+          entry -> count(entry.id(), sender),
+          count -> count == 0);
+    }
     return commands.read(caller, mailbox, id -> count(id, sender), count -> count == 0);
   }
 
