@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.error.RestanteException;
 import jakarta.ejb.Local;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The mailboxes of Restante, for applications on the same server. Bound at {@code
@@ -22,7 +23,8 @@ import java.util.List;
  *   <li><b>Blocking.</b> All calls block. None waits for new envelopes.
  *   <li><b>Retries.</b> All calls but {@link #drain} can be repeated.
  *   <li><b>Grants.</b> The caller needs the same capabilities as over REST: {@code mailbox:submit}
- *       to submit, and {@code mailbox:receive} for all other calls.
+ *       to submit, {@code mailbox:inspect} for {@link #status} and {@link #listPending}, and {@code
+ *       mailbox:receive} for all other calls. {@code mailbox:inspect} also allows {@link #count}.
  * </ul>
  *
  * <p>A refused call throws a {@link RestanteException}, which marks the transaction for rollback.
@@ -67,6 +69,32 @@ public interface Mailboxes {
    * @param sender counts the envelopes of this principal; null counts all
    */
   long count(Caller caller, MailboxAddress mailbox, String sender);
+
+  /**
+   * Returns what became of an envelope. Changes nothing. A caller with {@code mailbox:submit} and
+   * without {@code mailbox:inspect} finds only its own envelopes, and only those that it submitted
+   * while the mailbox had {@link Acknowledgements#OUTCOME}.
+   *
+   * @param sender the id of the principal that submitted the envelope; null for the caller
+   * @return nothing if the mailbox or the envelope never existed, if the envelope has expired
+   *     without {@link Submission#reportTo}, if its record is deleted, or if it is hidden from this
+   *     sender
+   */
+  default Optional<EnvelopeStatus> status(
+      Caller caller, MailboxAddress mailbox, String messageId, String sender) {
+    throw new UnsupportedOperationException("This implementation does not look up envelopes.");
+  }
+
+  /**
+   * Returns a page of the pending envelopes in those mailboxes of a domain on which the caller has
+   * {@code mailbox:inspect}. Changes nothing.
+   *
+   * @throws RestanteException {@code NOT_FOUND} if the domain does not exist, or the caller has no
+   *     grant in it; {@code CURSOR_INVALID}; {@code CURSOR_EXPIRED}
+   */
+  default PendingListPage listPending(Caller caller, PendingListQuery query) {
+    throw new UnsupportedOperationException("This implementation does not list envelopes.");
+  }
 
   /**
    * Commits envelopes that the recipient has processed. Their bodies are deleted, and they are not

@@ -14,9 +14,11 @@ import io.restante.test.route.ApiCalls;
 import io.restante.test.route.MailboxCalls;
 import io.restante.test.route.Route;
 import io.restante.test.route.ScheduleCalls;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -115,6 +117,7 @@ class GrantedRoutesIT {
         own.principal(
             Stream.of(CAPABILITIES)
                 .filter(capability -> !capability.equals(ApiCalls.capability(route)))
+                .filter(capability -> !isForSendersToo(route, capability))
                 .map(capability -> own.grant(capability, "mailboxes/*"))
                 .toArray(TestDomain.Grant[]::new));
 
@@ -124,6 +127,38 @@ class GrantedRoutesIT {
     Refusals.require(present, 403, "FORBIDDEN");
     Refusals.require(absent, 403, "FORBIDDEN");
     assertThat(Refusals.withoutRequestId(absent)).isEqualTo(Refusals.withoutRequestId(present));
+    assertUntouched(mailbox);
+  }
+
+  /** EnvelopeStatusIT tests what a sender finds. */
+  private static boolean isForSendersToo(Route route, String capability) {
+    return route.template().equals(MailboxCalls.STATUS) && capability.equals("mailbox:submit");
+  }
+
+  @Test
+  void inspectorReadsNoBodyAndChangesNothing() {
+    RestMailbox mailbox = mailboxWithMail(own);
+    RestClient inspector = own.principal(own.grant("mailbox:inspect", mailbox.resource())).client();
+    List<Route> allowed =
+        Stream.of("", "/samples", "/senders", "/envelopes/count", "/envelopes/status")
+            .map(
+                path ->
+                    new Route("GET", "/restante/v1/domains/{domain}/mailboxes/{mailbox}" + path))
+            .toList();
+
+    assertThat(routes())
+        .containsAll(allowed)
+        .allSatisfy(
+            route ->
+                ApiCalls.send(inspector, route, at(mailbox))
+                    .expect(allowed.contains(route) ? 200 : 403));
+
+    Reply heads = mailbox.as(inspector).pull("content=false");
+    assertThat(RestMailbox.ids(heads)).containsExactly("mail");
+    assertThat(heads.json().findValues("body")).isEmpty();
+    Reply list = inspector.get("/domains/" + own.domain() + "/mailboxes").expect(200);
+    assertThat(list.json().findValuesAsText("mailbox")).containsExactly(mailbox.name());
+    assertThat(mailbox.get().json().has("receiverSeenAt")).isFalse();
     assertUntouched(mailbox);
   }
 

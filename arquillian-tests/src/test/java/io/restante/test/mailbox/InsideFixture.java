@@ -53,6 +53,11 @@ public final class InsideFixture {
     return properties.getProperty("receiver");
   }
 
+  /** Returns the id of a principal that may inspect every mailbox of the domain. */
+  public String inspector() {
+    return properties.getProperty("inspector");
+  }
+
   private List<String> list(String name) {
     return List.of(properties.getProperty(name).split(","));
   }

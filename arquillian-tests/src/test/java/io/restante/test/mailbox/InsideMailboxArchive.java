@@ -26,6 +26,7 @@ public final class InsideMailboxArchive {
             "\n",
             "domain=" + domain.domain(),
             "receiver=" + domain.receiver().id(),
+            "inspector=" + domain.principalWith("mailbox:inspect").id(),
             "mailboxes="
                 + Stream.generate(
                         () ->

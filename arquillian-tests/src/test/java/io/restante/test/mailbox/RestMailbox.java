@@ -91,6 +91,15 @@ public final class RestMailbox extends RestResource<RestMailbox> {
     return caller.get(path() + "/envelopes/count").expect(200).json().path("count").asLong();
   }
 
+  /** Looks up an envelope of the caller. */
+  public Reply status(String messageId) {
+    return caller.get(path() + "/envelopes/status?messageId=" + messageId);
+  }
+
+  public Reply status(String messageId, String sender) {
+    return status(messageId + "&sender=" + sender);
+  }
+
   /** Returns the item that names an envelope in an acknowledgement. */
   public static Map<String, String> identity(String sender, String messageId) {
     return Map.of("sender", sender, "messageId", messageId);

@@ -319,6 +319,8 @@ class HotStatementsIT {
     mailbox.count();
     mailbox.acknowledge(sender.id(), "message-1", "message-2");
     mailbox.discard(sender.id(), "message-3", "OTHER").expect(200);
+    mailbox.status("message-4", sender.id()).expect(200);
+    fixture.admin().get("/domains/" + fixture.domain() + "/pending-envelopes").expect(200);
     // After every 50th removed envelope, the mailbox looks up the first one that is left.
     mailbox.drain(50).expect(200);
   }

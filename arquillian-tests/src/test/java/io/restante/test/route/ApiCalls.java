@@ -47,8 +47,12 @@ public final class ApiCalls {
 
   private static final Map<String, String> REQUIRED_QUERIES =
       Map.of(
-          "/restante/v1/domains/{domain}/stale-mailboxes", "?seenBefore=2999-01-01T00:00:00Z",
-          "/restante/v1/domains/{domain}/dependents", "?resource=mailboxes/any");
+          "/restante/v1/domains/{domain}/stale-mailboxes",
+          "?seenBefore=2999-01-01T00:00:00Z",
+          "/restante/v1/domains/{domain}/dependents",
+          "?resource=mailboxes/any",
+          MailboxCalls.STATUS,
+          "?messageId=mail&sender={sender}");
 
   private ApiCalls() {}
 
@@ -73,7 +77,7 @@ public final class ApiCalls {
     if (route.template().contains("{saga}")) {
       client = client.with("If-Match", "\"1\"");
     }
-    String query = REQUIRED_QUERIES.getOrDefault(route.template(), "");
+    String query = Route.fill(REQUIRED_QUERIES.getOrDefault(route.template(), ""), parameters);
     Reply reply =
         client.send(
             route.method(),
@@ -117,6 +121,7 @@ public final class ApiCalls {
     parameters.put("device", "phone");
     parameters.put("broker", "none");
     parameters.put("commit", "none");
+    parameters.put("sender", "00000000-0000-0000-0000-000000000000");
     parameters.putAll(some);
     return parameters;
   }

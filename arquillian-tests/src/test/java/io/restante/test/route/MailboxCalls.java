@@ -10,8 +10,10 @@ public final class MailboxCalls {
   private static final String SUBMIT = "mailbox:submit";
   private static final String RECEIVE = "mailbox:receive";
   private static final String MANAGE = "mailbox:manage";
+  private static final String INSPECT = "mailbox:inspect";
   private static final String ADMIN = "admin";
   private static final String MAILBOX = "/restante/v1/domains/{domain}/mailboxes/{mailbox}";
+  public static final String STATUS = MAILBOX + "/envelopes/status";
   private static final String ENROL = "device:enrol";
   private static final String DEVICES = "/restante/v1/domains/{domain}/devices";
   private static final String QUARANTINE = MAILBOX + "/quarantine";
@@ -48,6 +50,8 @@ public final class MailboxCalls {
               "POST", MAILBOX + "/envelopes", SUBMIT, "{\"messageId\":\"single\",\"body\":\"\"}"),
           new Sample("GET", MAILBOX + "/envelopes", RECEIVE, null),
           new Sample("GET", MAILBOX + "/envelopes/count", RECEIVE, null),
+          new Sample("GET", STATUS, INSPECT, null),
+          new Sample("GET", "/restante/v1/domains/{domain}/pending-envelopes", INSPECT, null),
           new Sample(
               "POST", MAILBOX + "/acknowledgements", RECEIVE, "{\"items\":[" + IDENTITY + "}]}"),
           new Sample(

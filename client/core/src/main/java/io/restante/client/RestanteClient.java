@@ -11,6 +11,7 @@ import io.restante.client.outbox.OutboxBuilder;
 import io.restante.client.request.AdminRequests;
 import io.restante.client.request.CommandRequests;
 import io.restante.client.request.DeviceRequests;
+import io.restante.client.request.EnvelopeRequests;
 import io.restante.client.request.GroupRequests;
 import io.restante.client.request.InboxRequests;
 import io.restante.client.request.MailboxRequests;
@@ -88,6 +89,10 @@ public final class RestanteClient implements AutoCloseable {
 
   public MailboxRequests mailboxes() {
     return new MailboxRequests(transport);
+  }
+
+  public EnvelopeRequests envelopes() {
+    return new EnvelopeRequests(transport);
   }
 
   public DeviceRequests devices() {

@@ -13,9 +13,12 @@ import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.DiscardReceipt;
 import io.restante.mailbox.EnvelopeIdentity;
 import io.restante.mailbox.EnvelopePage;
+import io.restante.mailbox.EnvelopeStatus;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Mailboxes;
 import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.PendingListPage;
+import io.restante.mailbox.PendingListQuery;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
@@ -50,6 +53,8 @@ public class MailboxesBean implements Mailboxes {
   @Inject private CommandTransaction transaction;
   @Inject private TransactionRetry retry;
   @Inject private EnvelopeReader reader;
+  @Inject private EnvelopeStatusReader statuses;
+  @Inject private PendingEnvelopeList pending;
 
   @Override
   public SubmitReceipt submit(Caller caller, Submission submission) {
@@ -69,6 +74,19 @@ public class MailboxesBean implements Mailboxes {
   @FlushInterceptor.Reads
   public long count(Caller caller, MailboxAddress mailbox, String sender) {
     return reader.count(caller, mailbox, sender);
+  }
+
+  @Override
+  @FlushInterceptor.Reads
+  public Optional<EnvelopeStatus> status(
+      Caller caller, MailboxAddress mailbox, String messageId, String sender) {
+    return statuses.find(caller, mailbox, messageId, sender);
+  }
+
+  @Override
+  @FlushInterceptor.Reads
+  public PendingListPage listPending(Caller caller, PendingListQuery query) {
+    return pending.page(caller, query);
   }
 
   @Override

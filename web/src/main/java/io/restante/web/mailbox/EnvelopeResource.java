@@ -3,11 +3,13 @@ package io.restante.web.mailbox;
 import io.restante.access.Caller;
 import io.restante.access.service.AccessRecheck;
 import io.restante.engine.resource.CursorCodec;
+import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.administration.EnvelopeInspection;
 import io.restante.mailbox.service.EnvelopeService;
+import io.restante.mailbox.service.EnvelopeStatusReader;
 import io.restante.platform.flush.FlushBarrier;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
@@ -41,6 +43,7 @@ public class EnvelopeResource {
 
   @Inject private EnvelopeService envelopes;
   @Inject private EnvelopeInspection inspection;
+  @Inject private EnvelopeStatusReader statuses;
   @Inject private CursorCodec cursors;
   @Inject private Authentication authentication;
   @Inject private FlushBarrier barrier;
@@ -69,7 +72,8 @@ public class EnvelopeResource {
       @Parameter(
               description =
                   "If false, the envelopes have `bodyBytes` and `damaged` in place of `body`."
-                      + " Then the request needs `mailbox:manage`, and cannot wait")
+                      + " Then the request needs `mailbox:manage` or `mailbox:inspect`, and cannot"
+                      + " wait")
           @QueryParam("content")
           @DefaultValue("true")
           boolean content) {
@@ -119,6 +123,28 @@ public class EnvelopeResource {
           @QueryParam("sender")
           String sender) {
     return new EnvelopeView.Count(envelopes.count(call.caller(), call.address(), sender));
+  }
+
+  @GET
+  @Path("status")
+  @Operation(
+      operationId = "getEnvelopeStatus",
+      summary = "Show what became of an envelope",
+      description =
+          "Needs `mailbox:inspect`. With only `mailbox:submit`, you find those of your own"
+              + " envelopes that have `outcomeVisible`. All others are `NOT_FOUND`.")
+  public EnvelopeStatusView status(
+      @BeanParam MailboxCall call,
+      @Parameter(description = "The id that the sender gave the envelope", required = true)
+          @QueryParam("messageId")
+          String messageId,
+      @Parameter(description = "The principal id of the sender. Default: your own")
+          @QueryParam("sender")
+          String sender) {
+    return statuses
+        .find(call.caller(), call.address(), messageId, sender)
+        .map(EnvelopeStatusView::of)
+        .orElseThrow(NotFoundException::new);
   }
 
   /**

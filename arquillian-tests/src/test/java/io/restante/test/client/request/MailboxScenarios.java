@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.RestanteClient;
 import io.restante.client.json.JsonObject;
+import io.restante.client.request.EnvelopeRequests;
 import io.restante.client.request.MailboxRequests;
 import io.restante.client.request.Webhook;
 import io.restante.mailbox.AcknowledgeResult;
 import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.EnvelopeIdentity;
+import io.restante.mailbox.EnvelopeOutcome;
+import io.restante.mailbox.EnvelopeState;
+import io.restante.mailbox.EnvelopeStatus;
+import io.restante.mailbox.ListedEnvelope;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.MailboxState;
@@ -30,7 +35,8 @@ import org.junit.jupiter.api.function.Executable;
 /** Calls each route of mailboxes, for {@link EveryRouteIT}. */
 record MailboxScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
-    return Stream.of(this::manage, this::submitAndFinalize, this::quarantine, this::clear);
+    return Stream.of(
+        this::manage, this::submitAndFinalize, this::lookUp, this::quarantine, this::clear);
   }
 
   private void manage() {
@@ -100,6 +106,37 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
     Instant seenAt = mailboxes.find(mailbox).orElseThrow().receiverSeenAt();
     assertThat(mailboxes.listStale(mailbox.domain(), seenAt.plusSeconds(1)))
         .anyMatch(stale -> stale.address().equals(mailbox));
+  }
+
+  private void lookUp() {
+    MailboxAddress mailbox = new MailboxAddress(fixture.domain(), "followed");
+    client.mailboxes().put(mailbox, JsonObject.of("acknowledgements", "OUTCOME"));
+    client.mailboxes().submit(Submission.of(mailbox, "job+1&2", new byte[1]));
+    EnvelopeRequests envelopes = client.envelopes();
+    EnvelopeStatus pending = envelopes.status(mailbox, "job+1&2").orElseThrow();
+    assertThat(pending.state()).isEqualTo(EnvelopeState.PENDING);
+    assertThat(
+            envelopes
+                .listPending(fixture.domain(), pending.acceptedAt().plusMillis(1))
+                .where("prefix", "followed"))
+        .containsExactly(
+            new ListedEnvelope(
+                "followed",
+                pending.sender(),
+                "job+1&2",
+                1,
+                pending.acceptedAt(),
+                pending.expiresAt(),
+                null));
+
+    client
+        .mailboxes()
+        .discard(mailbox, new EnvelopeIdentity(pending.sender(), "job+1&2"), DiscardReason.OTHER);
+
+    EnvelopeStatus discarded = envelopes.status(mailbox, "job+1&2", pending.sender()).orElseThrow();
+    assertThat(discarded.outcome()).isEqualTo(EnvelopeOutcome.DISCARDED);
+    assertThat(discarded.reason()).isEqualTo(DiscardReason.OTHER);
+    assertThat(envelopes.status(mailbox, "never-sent")).isEmpty();
   }
 
   private void quarantine() {
