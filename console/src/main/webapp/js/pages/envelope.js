@@ -47,7 +47,8 @@ export function EnvelopePage() {
 }
 
 /** @param {{of: Item, mailbox: View}} props */
-function Status({ of: { state, outcome, reason, sender, acceptedAt, expiresAt, finalizedAt }, mailbox }) {
+function Status({ of: status, mailbox }) {
+  const { state, outcome, outcomeVisible, reason, sender, acceptedAt, expiresAt, finalizedAt } = status;
   /** @type {(time?: string) => View} */
   const timeOf = (time) => time && html`<${Time} of=${time} />`;
   return html`
@@ -63,7 +64,7 @@ function Status({ of: { state, outcome, reason, sender, acceptedAt, expiresAt, f
         [T.finalized, timeOf(finalizedAt)],
       ]}
     />
-    ${state === "FINALIZED" && !outcome && html`<${Notice}>${T.outcomeIsHidden}<//>`}
+    ${state === "FINALIZED" && !outcomeVisible && html`<${Notice}>${T.outcomeIsHidden}<//>`}
     ${["REPLACED", "EXPIRED"].includes(outcome) && html`<${Notice}>${T.mayHaveBeenPulled}<//>`}
   `;
 }

@@ -14,8 +14,7 @@ import java.time.Instant;
  * @param state whether the envelope still waits
  * @param acceptedAt when the envelope was accepted
  * @param expiresAt the end of its time to live, or null if it has none
- * @param finalizedAt when it left the mailbox, or null. For an expired envelope, this is {@code
- *     expiresAt}, as in its {@link OutcomeReport}
+ * @param finalizedAt when it left the mailbox, or null. It is the time of its {@link OutcomeReport}
  * @param outcomeVisible whether it was submitted while its mailbox had {@link
  *     Acknowledgements#OUTCOME}
  * @param outcome how it left the mailbox, or null. Always null without {@code outcomeVisible}

@@ -12,4 +12,8 @@ import java.time.Instant;
  * @param time the time of the outcome
  */
 public record OutcomeReport(
-    String mailbox, String messageId, EnvelopeOutcome outcome, DiscardReason reason, Instant time) {}
+    String mailbox,
+    String messageId,
+    EnvelopeOutcome outcome,
+    DiscardReason reason,
+    Instant time) {}

@@ -55,6 +55,7 @@ public record PendingEnvelope(
         body,
         false);
   }
+
   /** Returns the identity with which the envelope is finalized. */
   public EnvelopeIdentity identity() {
     return new EnvelopeIdentity(sender, messageId);

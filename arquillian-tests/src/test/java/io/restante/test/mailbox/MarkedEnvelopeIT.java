@@ -67,7 +67,10 @@ class MarkedEnvelopeIT {
     Reply forbidden = mailbox.as(domain.sender()).submit("m", BODY, report).expect(400);
     Reply missing = mailbox.as(sender).submit("m", BODY, Map.of("reportTo", "none")).expect(400);
     Reply unmarked =
-        domain.mailbox(Map.of("acknowledgements", "FINALIZED")).as(sender).submit("m", BODY, report);
+        domain
+            .mailbox(Map.of("acknowledgements", "FINALIZED"))
+            .as(sender)
+            .submit("m", BODY, report);
 
     assertThat(forbidden.text("detail")).contains("reportTo").isEqualTo(missing.text("detail"));
     assertThat(unmarked.code()).isEqualTo("UNSUPPORTED_CAPABILITY");
@@ -77,7 +80,8 @@ class MarkedEnvelopeIT {
   @Test
   void reportAndReplacementExcludeAnAcknowledgementEnvelope() {
     for (String field : List.of("reportTo", "replaceKey")) {
-      Reply refusal = mailbox.submit("m", BODY, Map.of(field, "x", "acknowledgeTo", mailbox.name()));
+      Reply refusal =
+          mailbox.submit("m", BODY, Map.of(field, "x", "acknowledgeTo", mailbox.name()));
 
       assertThat(refusal.expect(400).text("detail")).contains("acknowledgeTo", field);
     }
@@ -117,7 +121,8 @@ class MarkedEnvelopeIT {
     TestServer.advanceClock(Duration.ofSeconds(61));
 
     await().atMost(Duration.ofSeconds(30)).until(() -> queue.counter("storedMessages") == 2);
-    assertThat(queue.receive(Map.of("maxMessages", 10)).expect(200).json().findValuesAsText("outcome"))
+    assertThat(
+            queue.receive(Map.of("maxMessages", 10)).expect(200).json().findValuesAsText("outcome"))
         .containsExactlyInAnyOrder("DISCARDED", "EXPIRED");
     assertThat(mailbox.as(sender).submit("expired", BODY, report).expect(200).text("state"))
         .isEqualTo("EXPIRED");

@@ -105,7 +105,10 @@ class ReplacementIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"maxPendingCount, maxPendingBytes", "maxPendingCountPerSender, maxPendingBytesPerSender"})
+  @CsvSource({
+    "maxPendingCount, maxPendingBytes",
+    "maxPendingCountPerSender, maxPendingBytesPerSender"
+  })
   void replacementNeedsRoomOnlyForWhatItAdds(String count, String bytes) {
     mailbox.put(Map.of(count, 2, bytes, 1_024)).expect(200);
     RestMailbox own = mailbox.as(sender);
@@ -135,7 +138,10 @@ class ReplacementIT {
 
   @Test
   void expiredEnvelopeIsNotReplacedAndLeavesNothing() {
-    mailbox.as(sender).submit("v1", BODY, Map.of("replaceKey", "job-1", "ttlSeconds", 60)).expect(201);
+    mailbox
+        .as(sender)
+        .submit("v1", BODY, Map.of("replaceKey", "job-1", "ttlSeconds", 60))
+        .expect(201);
     TestServer.advanceClock(Duration.ofSeconds(61));
 
     submit("v2").expect(201);

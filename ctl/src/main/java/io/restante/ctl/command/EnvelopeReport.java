@@ -51,7 +51,10 @@ final class EnvelopeReport {
       return null;
     }
     return switch (Objects.requireNonNullElse(status.text("outcome"), "")) {
-      case "" -> "The mailbox had no acknowledgements: OUTCOME at the submit, so no outcome shows.";
+      case "" ->
+          status.flag("outcomeVisible")
+              ? "Its time to live has passed. The outcome follows within seconds."
+              : "The mailbox had no acknowledgements: OUTCOME at the submit, so no outcome shows.";
       case "REPLACED", "EXPIRED" -> "The receiver may have pulled it before.";
       default -> null;
     };

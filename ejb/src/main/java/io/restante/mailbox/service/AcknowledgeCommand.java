@@ -63,7 +63,8 @@ record AcknowledgeCommand(
   }
 
   private AcknowledgeResult decide(LockedMailboxes mailboxes, Identity identity) {
-    Optional<Tombstone> tombstone = mailboxes.tombstone(identity).filter(found -> !found.isExpiry());
+    Optional<Tombstone> tombstone =
+        mailboxes.tombstone(identity).filter(found -> !found.isExpiry());
     if (tombstone.isPresent()) {
       return tombstone.get().isCommitted()
           ? AcknowledgeResult.ALREADY_COMMITTED

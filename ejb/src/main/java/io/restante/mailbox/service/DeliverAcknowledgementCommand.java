@@ -1,12 +1,12 @@
 package io.restante.mailbox.service;
 
-import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
 import java.time.Duration;

@@ -33,7 +33,8 @@ record DiscardCommand(
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
     mailboxes.mailbox(mailboxId);
     Identity identity = Identity.of(mailboxId, envelope);
-    Optional<Tombstone> tombstone = mailboxes.tombstone(identity).filter(found -> !found.isExpiry());
+    Optional<Tombstone> tombstone =
+        mailboxes.tombstone(identity).filter(found -> !found.isExpiry());
     if (tombstone.isPresent()) {
       return new DiscardReceipt(
           tombstone.get().isCommitted()

@@ -1,8 +1,5 @@
 package io.restante.mailbox.service;
 
-import java.util.function.LongSupplier;
-import io.restante.engine.resource.ResourceDirectory;
-import io.restante.queue.QueueAddress;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
@@ -11,6 +8,7 @@ import io.restante.engine.command.ItemOrder;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.pipeline.RequestDecision;
+import io.restante.engine.resource.ResourceDirectory;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -23,6 +21,7 @@ import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxEntry;
 import io.restante.mailbox.store.MailboxStore;
+import io.restante.queue.QueueAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -33,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -72,9 +72,7 @@ public class EnvelopeCommands {
     return new SubmitCommand(
         caller.principalId(),
         requestId,
-        submissions.stream()
-            .map(submission -> item(caller, submission, targets))
-            .toList(),
+        submissions.stream().map(submission -> item(caller, submission, targets)).toList(),
         ItemOrder.NONE,
         replay);
   }
@@ -90,8 +88,7 @@ public class EnvelopeCommands {
   }
 
   private SubmitCommand.Item acceptable(Caller caller, Submission submission) {
-    SubmitCommand.Item item =
-        item(caller, RequestDecision.of(submission), new Targets());
+    SubmitCommand.Item item = item(caller, RequestDecision.of(submission), new Targets());
     if (item.refusal() != null) {
       throw item.refusal();
     }
@@ -161,7 +158,8 @@ public class EnvelopeCommands {
     final Map<QueueAddress, RequestDecision<Long>> reportTo = new HashMap<>();
   }
 
-  private SubmitCommand.Item item(Caller caller, RequestDecision<Submission> wanted, Targets targets) {
+  private SubmitCommand.Item item(
+      Caller caller, RequestDecision<Submission> wanted, Targets targets) {
     if (wanted.refusal() != null) {
       return SubmitCommand.Item.refused(wanted.refusal());
     }
@@ -175,14 +173,20 @@ public class EnvelopeCommands {
     RequestDecision<Long> acknowledgeTo =
         submission.acknowledgeTo() == null
             ? RequestDecision.of(null)
-            : once(targets.acknowledgeTo, new MailboxAddress(domain, submission.acknowledgeTo()), mailbox -> acknowledgeTo(caller, mailbox));
+            : once(
+                targets.acknowledgeTo,
+                new MailboxAddress(domain, submission.acknowledgeTo()),
+                mailbox -> acknowledgeTo(caller, mailbox));
     if (acknowledgeTo.refusal() != null) {
       return SubmitCommand.Item.refused(acknowledgeTo.refusal());
     }
     RequestDecision<Long> reportTo =
         submission.reportTo() == null
             ? RequestDecision.of(null)
-            : once(targets.reportTo, new QueueAddress(domain, submission.reportTo()), queue -> reportTo(caller, queue));
+            : once(
+                targets.reportTo,
+                new QueueAddress(domain, submission.reportTo()),
+                queue -> reportTo(caller, queue));
     if (reportTo.refusal() != null) {
       return SubmitCommand.Item.refused(reportTo.refusal());
     }
@@ -196,7 +200,8 @@ public class EnvelopeCommands {
         null);
   }
 
-  private static <A, T> RequestDecision<T> once(Map<A, RequestDecision<T>> known, A address, Function<A, T> lookup) {
+  private static <A, T> RequestDecision<T> once(
+      Map<A, RequestDecision<T>> known, A address, Function<A, T> lookup) {
     return known.computeIfAbsent(address, same -> RequestDecision.from(() -> lookup.apply(same)));
   }
 

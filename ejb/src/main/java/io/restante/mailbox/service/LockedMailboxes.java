@@ -1,8 +1,5 @@
 package io.restante.mailbox.service;
 
-import io.restante.mailbox.store.ReplaceKey;
-import io.restante.mailbox.OutcomeReport;
-import io.restante.mailbox.DiscardReason;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.command.UnitOfWorkParticipant;
 import io.restante.engine.command.UnitOfWorkSavepoint;
@@ -11,8 +8,10 @@ import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.OutcomeReport;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.mailbox.store.EnvelopeHead;
@@ -23,6 +22,7 @@ import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxSpace;
 import io.restante.mailbox.store.PageByteLimit;
 import io.restante.mailbox.store.PendingEnvelopeStore;
+import io.restante.mailbox.store.ReplaceKey;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.mailbox.store.Tombstone;
 import io.restante.platform.config.RateLimitedLog;
@@ -188,7 +188,10 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     List<EnvelopeHead> found = heads.values().stream().filter(this::isToExpire).toList();
     expire(found);
     found.forEach(head -> expired.add(head.identity()));
-    quarantined.values().stream().filter(this::isToExpire).toList().forEach(this::expireQuarantined);
+    quarantined.values().stream()
+        .filter(this::isToExpire)
+        .toList()
+        .forEach(this::expireQuarantined);
   }
 
   private boolean isToExpire(EnvelopeHead head) {
@@ -283,13 +286,13 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
    * @param domain the domain of the mailbox, for the log. The name of a mailbox is personal
    * @throws RestanteException MAILBOX_FULL if one has none. The error does not say which
    */
-  void requireRoom(Mailbox mailbox, EnvelopeDraft draft, MailboxSpace room, Supplier<String> domain) {
+  void requireRoom(
+      Mailbox mailbox, EnvelopeDraft draft, MailboxSpace room, Supplier<String> domain) {
     if (room.equals(MailboxSpace.NONE)) {
       return;
     }
     boolean isWithinShare =
-        draft.kind() == EnvelopeKind.ACK
-            || senders.hasRoom(mailbox, draft.sender(), room);
+        draft.kind() == EnvelopeKind.ACK || senders.hasRoom(mailbox, draft.sender(), room);
     if (!isWithinShare || !mailbox.hasRoomFor(room.envelopes(), room.bytes())) {
       String name = domain.get();
       FULL_LOG.warn(
@@ -332,7 +335,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
       return 0;
     }
     writeEnvelopes();
-    List<EnvelopeHead> found = stores.quarantine().expired(mailbox.id(), time().deletionTime(), limit);
+    List<EnvelopeHead> found =
+        stores.quarantine().expired(mailbox.id(), time().deletionTime(), limit);
     found.forEach(this::expireQuarantined);
     writeEnvelopes();
     return found.size();
@@ -413,7 +417,8 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     if (envelope.reportTo() != null) {
       OutcomeReport report = tombstone.report(mailbox(envelope.mailboxId()).name());
       work.add(
-          new ReportOutboxEvent(envelope.reportTo(), envelope.sender(), envelope.mailboxId(), report)
+          new ReportOutboxEvent(
+                  envelope.reportTo(), envelope.sender(), envelope.mailboxId(), report)
               .intent(now()));
     }
   }

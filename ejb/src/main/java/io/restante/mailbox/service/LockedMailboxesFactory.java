@@ -1,7 +1,5 @@
 package io.restante.mailbox.service;
 
-import io.restante.mailbox.store.ReportQueueStore;
-import io.restante.mailbox.store.ReplaceKeyStore;
 import io.restante.engine.command.ParticipantFactory;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.resource.ResourceKind;
@@ -11,6 +9,8 @@ import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
+import io.restante.mailbox.store.ReplaceKeyStore;
+import io.restante.mailbox.store.ReportQueueStore;
 import io.restante.mailbox.store.SenderStore;
 import io.restante.mailbox.store.WakeUpStore;
 import io.restante.platform.metrics.MeterFactory;
@@ -58,7 +58,8 @@ class LockedMailboxesFactory implements ParticipantFactory {
             decryption,
             senders,
             wakeUps,
- replaceKeys, reportQueues,
+            replaceKeys,
+            reportQueues,
             config,
             meters.counter(EXPIRED));
     LOG.infof("Settings of mailboxes: %s.", config);

@@ -36,6 +36,7 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -104,7 +105,8 @@ public class MailboxService {
   /** Returns the committed state of a mailbox. Reads outside the caller's transaction. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public SequencedState<MailboxState> get(Caller caller, MailboxAddress address) {
-    access.require(caller, Capability.MAILBOX_MANAGE, address);
+    access.requireAny(
+        caller, List.of(Capability.MAILBOX_MANAGE, Capability.MAILBOX_INSPECT), address);
     return store
         .findId(address)
         .flatMap(store::read)

@@ -1,11 +1,11 @@
 package io.restante.mailbox.service;
 
-import io.restante.engine.pipeline.RequestDecision;
-import io.restante.mailbox.Acknowledgements;
-import io.restante.installation.upgrade.UpgradeService;
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
+import io.restante.engine.pipeline.RequestDecision;
+import io.restante.installation.upgrade.UpgradeService;
+import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.store.Mailbox;
@@ -44,7 +44,8 @@ public class MailboxSetup {
    */
   public void requireStorable(Caller caller, Function<MailboxSettings, MailboxSettings> request) {
     // An invalid request is refused later, with the settings that the mailbox has.
-    MailboxSettings wanted = RequestDecision.from(() -> request.apply(MailboxSettings.defaults())).result();
+    MailboxSettings wanted =
+        RequestDecision.from(() -> request.apply(MailboxSettings.defaults())).result();
     if (wanted != null && wanted.acknowledgements() == Acknowledgements.OUTCOME) {
       upgrade.requireComplete(caller, "The setting acknowledgements: OUTCOME");
     }

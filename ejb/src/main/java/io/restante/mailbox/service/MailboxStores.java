@@ -1,7 +1,5 @@
 package io.restante.mailbox.service;
 
-import io.restante.mailbox.store.ReportQueueStore;
-import io.restante.mailbox.store.ReplaceKeyStore;
 import io.micrometer.core.instrument.Counter;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeStore;
@@ -9,6 +7,8 @@ import io.restante.mailbox.store.MailboxConfig;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
+import io.restante.mailbox.store.ReplaceKeyStore;
+import io.restante.mailbox.store.ReportQueueStore;
 import io.restante.mailbox.store.SenderStore;
 import io.restante.mailbox.store.WakeUpStore;
 

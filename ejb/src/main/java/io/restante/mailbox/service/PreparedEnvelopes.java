@@ -1,6 +1,5 @@
 package io.restante.mailbox.service;
 
-import io.restante.mailbox.store.OutcomeTracking;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.command.prepared.CommitPart;
@@ -14,6 +13,7 @@ import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.mailbox.store.EnvelopeEncryption;
 import io.restante.mailbox.store.Identity;
+import io.restante.mailbox.store.OutcomeTracking;
 import io.restante.mailbox.store.StoredBody;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -58,7 +58,9 @@ public class PreparedEnvelopes implements CommitPart.Reader {
             facts.get(5, Long::valueOf),
             facts.get(6, Long::valueOf),
             !"false".equals(facts.text(7)),
- "true".equals(facts.text(8)) ? new OutcomeTracking(facts.get(9, Long::valueOf), facts.text(10)) : null),
+            "true".equals(facts.text(8))
+                ? new OutcomeTracking(facts.get(9, Long::valueOf), facts.text(10))
+                : null),
         row.body().purpose());
   }
 
@@ -116,7 +118,9 @@ public class PreparedEnvelopes implements CommitPart.Reader {
               draft.ttlSeconds(),
               draft.acknowledgeTo(),
               draft.wake(),
- tracking != null, tracking == null ? null : tracking.reportTo(), tracking == null ? null : tracking.replaceKey()),
+              tracking != null,
+              tracking == null ? null : tracking.reportTo(),
+              tracking == null ? null : tracking.replaceKey()),
           new PreparedPartRow.Body(purpose, body.encryptionKey(), body.bytes()));
     }
 

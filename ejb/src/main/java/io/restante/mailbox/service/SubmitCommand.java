@@ -1,8 +1,5 @@
 package io.restante.mailbox.service;
 
-import io.restante.mailbox.store.OutcomeTracking;
-import io.restante.mailbox.store.ReplaceKey;
-import java.time.Duration;
 import io.restante.access.audit.AuditEntry;
 import io.restante.engine.command.ItemOrder;
 import io.restante.engine.command.ItemsCommand;
@@ -20,15 +17,16 @@ import io.restante.mailbox.store.EnvelopeDraft;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.mailbox.store.Identity;
 import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.store.OutcomeTracking;
+import io.restante.mailbox.store.ReplaceKey;
 import io.restante.mailbox.store.StoredBody;
 import io.restante.mailbox.store.Tombstone;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A command that submits envelopes of one sender. Each has its own result. */
 record SubmitCommand(
@@ -101,7 +99,8 @@ record SubmitCommand(
     mailboxes.acknowledgeTo().expect(item.acknowledgeTo());
     mailboxes.reportTo().expect(item.reportTo());
     if (item.submission().replaceKey() != null) {
-      mailboxes.expectReplacing(new ReplaceKey(item.mailboxId(), sender, item.submission().replaceKey()));
+      mailboxes.expectReplacing(
+          new ReplaceKey(item.mailboxId(), sender, item.submission().replaceKey()));
     }
   }
 
@@ -176,7 +175,8 @@ record SubmitCommand(
     Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
     EnvelopeDraft draft = draft(mailboxes, item);
     // A prepared envelope replaces at its finish, so it would replace this later one.
-    if (item.submission().replaceKey() != null && mailbox.reservations().ofKey(sender).messages() > 0) {
+    if (item.submission().replaceKey() != null
+        && mailbox.reservations().ofKey(sender).messages() > 0) {
       throw new RestanteException(
           ErrorCode.UNAVAILABLE,
           "An earlier transaction of yours is still sending to this mailbox. Nothing was changed. Try again.",
@@ -225,7 +225,9 @@ record SubmitCommand(
     mailboxes.requireFree(identity(item));
     mailbox.requireCanFit(item.body().length());
     OutcomeTracking tracking =
-        mailbox.showsOutcomes() ? new OutcomeTracking(item.reportTo(), item.submission().replaceKey()) : null;
+        mailbox.showsOutcomes()
+            ? new OutcomeTracking(item.reportTo(), item.submission().replaceKey())
+            : null;
     return EnvelopeDraft.of(sender, item.submission(), item.body(), item.acknowledgeTo(), tracking);
   }
 
@@ -247,7 +249,9 @@ record SubmitCommand(
         head.acceptedAt(),
         head.expiresAt(),
         duplicate,
-        head.outcomeVisible() || mailbox.sendsAcknowledgements() ? SubmitReceipt.State.PENDING : null,
+        head.outcomeVisible() || mailbox.sendsAcknowledgements()
+            ? SubmitReceipt.State.PENDING
+            : null,
         acknowledger(mailbox, head.sender(), head.acknowledgeTo()));
   }
 

@@ -1,11 +1,10 @@
 package io.restante.mailbox.status;
 
-import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.EnvelopeIdentity;
-import io.restante.mailbox.EnvelopeOutcome;
 import io.restante.mailbox.EnvelopeState;
 import io.restante.mailbox.EnvelopeStatus;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.store.StoredOutcome;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,7 +12,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +34,7 @@ public class EnvelopeStatusStore {
 
   private static final String TOMBSTONE =
       "SELECT e.sender, e.message_id, 'FINALIZED', e.accepted_at, e.expires_at,"
-          + " e.finalized_at, e.outcome IS NOT NULL,"
-          + " ELT(e.outcome, 'ACKNOWLEDGED', 'DISCARDED', 'REPLACED', 'EXPIRED'),"
-          + " IF(e.outcome = 2, e.discard_reason, NULL), FALSE"
+          + " e.finalized_at, e.outcome, e.discard_reason, e.outcome IS NOT NULL, FALSE"
           + OF_IDENTITY.formatted("tombstone", "PRIMARY");
 
   /** A quarantined envelope comes last, because its identity is free again when it has expired. */
@@ -72,35 +68,31 @@ public class EnvelopeStatusStore {
   private static String unionWith(EnvelopeState state, String table) {
     return " UNION ALL SELECT e.sender, e.message_id, '"
         + state
-        + "', e.accepted_at, e.expires_at, NULL, e.outcome_visible, NULL, NULL,"
+        + "', e.accepted_at, e.expires_at, NULL, NULL, NULL, e.outcome_visible,"
         + " e.report_to IS NOT NULL"
         + OF_IDENTITY.formatted(table, table + "_identity");
   }
 
   private static StatusRow read(ResultRow row) throws SQLException {
+    String sender = row.text();
+    String messageId = row.text();
+    EnvelopeState state = EnvelopeState.valueOf(row.text());
+    Instant acceptedAt = row.instant();
+    Instant expiresAt = row.instant();
+    Instant finalizedAt = row.instant();
+    StoredOutcome end =
+        StoredOutcome.of(row.integerOrNull(), row.integerOrNull(), expiresAt, finalizedAt);
     EnvelopeStatus stored =
         new EnvelopeStatus(
-            row.text(),
-            row.text(),
-            EnvelopeState.valueOf(row.text()),
-            row.instant(),
-            row.instant(),
-            row.instant(),
+            sender,
+            messageId,
+            state,
+            acceptedAt,
+            expiresAt,
+            end.time(),
             row.flag(),
-            outcome(row.text()),
-            reason(row.integer()));
+            end.outcome(),
+            end.reason());
     return new StatusRow(stored, row.flag());
-  }
-
-  private static EnvelopeOutcome outcome(String name) {
-    return name == null ? null : EnvelopeOutcome.valueOf(name);
-  }
-
-  /** Returns null for 0, as which JDBC reads NULL. */
-  private static DiscardReason reason(int code) {
-    return Arrays.stream(DiscardReason.values())
-        .filter(reason -> reason.code() == code)
-        .findFirst()
-        .orElse(null);
   }
 }

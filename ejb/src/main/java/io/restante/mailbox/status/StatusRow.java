@@ -1,6 +1,5 @@
 package io.restante.mailbox.status;
 
-import io.restante.mailbox.EnvelopeOutcome;
 import io.restante.mailbox.EnvelopeState;
 import io.restante.mailbox.EnvelopeStatus;
 import java.time.Instant;
@@ -20,26 +19,24 @@ record StatusRow(EnvelopeStatus stored, boolean isReported) {
    * has acknowledged it in time can commit, and its report would contradict {@code EXPIRED}.
    */
   Optional<EnvelopeStatus> at(Instant now) {
-    if (stored.state() == EnvelopeState.FINALIZED) {
-      boolean hasExpired = stored.outcome() == EnvelopeOutcome.EXPIRED;
-      return Optional.of(hasExpired ? finalizedAt(stored.expiresAt()) : stored);
-    }
-    if (stored.expiresAt() == null || stored.expiresAt().isAfter(now)) {
+    if (stored.state() == EnvelopeState.FINALIZED
+        || stored.expiresAt() == null
+        || stored.expiresAt().isAfter(now)) {
       return Optional.of(stored);
     }
-    return isReported ? Optional.of(finalizedAt(null)) : Optional.empty();
+    return isReported ? Optional.of(withoutOutcome()) : Optional.empty();
   }
 
-  private EnvelopeStatus finalizedAt(Instant time) {
+  private EnvelopeStatus withoutOutcome() {
     return new EnvelopeStatus(
         stored.sender(),
         stored.messageId(),
         EnvelopeState.FINALIZED,
         stored.acceptedAt(),
         stored.expiresAt(),
-        time,
+        null,
         stored.outcomeVisible(),
-        stored.outcome(),
-        stored.reason());
+        null,
+        null);
   }
 }

@@ -1,10 +1,10 @@
 package io.restante.mailbox.store;
 
-import java.util.Optional;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.Submission;
 import io.restante.platform.keys.KeyedDigest;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * An envelope that has no sequence yet.
@@ -29,7 +29,11 @@ public record EnvelopeDraft(
   private static final byte[] NO_BODY = {};
 
   public static EnvelopeDraft of(
-      String sender, Submission submission, StoredBody body, Long acknowledgeTo, OutcomeTracking tracking) {
+      String sender,
+      Submission submission,
+      StoredBody body,
+      Long acknowledgeTo,
+      OutcomeTracking tracking) {
     return new EnvelopeDraft(
         sender,
         submission.messageId(),
@@ -39,7 +43,8 @@ public record EnvelopeDraft(
         submission.contentType(),
         submission.ttlSeconds(),
         acknowledgeTo,
-        submission.wake(), tracking);
+        submission.wake(),
+        tracking);
   }
 
   /** Returns the acknowledgement of a finalized envelope. It is not acknowledged itself. */
@@ -53,7 +58,8 @@ public record EnvelopeDraft(
         null,
         null,
         null,
-        true, null);
+        true,
+        null);
   }
 
   /** Returns the room that the envelope takes. */
@@ -79,6 +85,7 @@ public record EnvelopeDraft(
         acceptedAt,
         expiresAt,
         body.encryptionKey(),
-        acknowledgeTo, tracking);
+        acknowledgeTo,
+        tracking);
   }
 }

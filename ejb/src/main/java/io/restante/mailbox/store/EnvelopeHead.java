@@ -1,9 +1,9 @@
 package io.restante.mailbox.store;
 
-import java.util.Optional;
 import io.restante.mailbox.EnvelopeKind;
 import jakarta.json.stream.JsonGenerator;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * An envelope without its body. It has all that commands need for their decisions.

@@ -1,6 +1,5 @@
 package io.restante.mailbox.store;
 
-import java.util.stream.Collectors;
 import io.restante.engine.encryption.KeyUseStore;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Table {@code quarantined_envelope}: clustered by mailbox and sequence, unique by identity,
@@ -40,7 +40,9 @@ public class QuarantineStore {
 
   private static final SqlStatement REMOVE =
       new SqlStatement(
-          "DELETE e FROM " + EnvelopeStore.KEYS + EnvelopeStore.OF_KEYS.formatted(EnvelopeTable.QUARANTINED.sqlName()));
+          "DELETE e FROM "
+              + EnvelopeStore.KEYS
+              + EnvelopeStore.OF_KEYS.formatted(EnvelopeTable.QUARANTINED.sqlName()));
 
   private static final SqlStatement REMOVE_IDENTITY =
       new SqlStatement(

@@ -164,6 +164,7 @@ public class StoredEnvelope {
         head.expiresAt(),
         head.protocolVersion(),
         head.contentType(),
-        head.kind() == EnvelopeKind.ACK ? null : clear, outcomeVisible);
+        head.kind() == EnvelopeKind.ACK ? null : clear,
+        outcomeVisible);
   }
 }

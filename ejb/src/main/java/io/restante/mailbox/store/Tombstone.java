@@ -1,10 +1,8 @@
 package io.restante.mailbox.store;
 
-import io.restante.mailbox.OutcomeReport;
-import java.util.stream.Stream;
-import java.util.List;
-import io.restante.mailbox.EnvelopeOutcome;
 import io.restante.mailbox.DiscardReason;
+import io.restante.mailbox.EnvelopeOutcome;
+import io.restante.mailbox.OutcomeReport;
 import io.restante.platform.database.entity.EntityRows;
 import jakarta.persistence.Column;
 import jakarta.persistence.EmbeddedId;
@@ -28,14 +26,6 @@ public class Tombstone {
 
   private static final int COMMITTED = 0;
   private static final int DISCARDED = 1;
-
-  /** The stored code of an outcome is its place in this list, from 1. */
-  private static final List<EnvelopeOutcome> OUTCOMES =
-      List.of(
-          EnvelopeOutcome.ACKNOWLEDGED,
-          EnvelopeOutcome.DISCARDED,
-          EnvelopeOutcome.REPLACED,
-          EnvelopeOutcome.EXPIRED);
 
   @EmbeddedId private Identity identity;
 
@@ -70,7 +60,8 @@ public class Tombstone {
 
   protected Tombstone() {}
 
-  private Tombstone(EnvelopeHead envelope, EnvelopeOutcome outcome, DiscardReason reason, Instant now) {
+  private Tombstone(
+      EnvelopeHead envelope, EnvelopeOutcome outcome, DiscardReason reason, Instant now) {
     this.identity = envelope.identity();
     this.sequence = envelope.sequence();
     this.digest = envelope.digest();
@@ -79,7 +70,7 @@ public class Tombstone {
     this.acknowledgeTo = envelope.acknowledgeTo();
     this.finalization = reason == null ? COMMITTED : DISCARDED;
     this.discardReason = reason == null ? null : reason.code();
-    this.outcome = envelope.outcomeVisible() ? OUTCOMES.indexOf(outcome) + 1 : null;
+    this.outcome = envelope.outcomeVisible() ? StoredOutcome.codeOf(outcome) : null;
     this.finalizedAt = now;
   }
 
@@ -127,34 +118,20 @@ public class Tombstone {
     return acknowledgeTo;
   }
 
-  /** Returns when the envelope was removed. An expired envelope is removed after its expiry. */
-  public Instant finalizedAt() {
-    return finalizedAt;
-  }
-
   /** Returns the outcome, or null if the envelope was not marked. */
   public EnvelopeOutcome outcome() {
-    return outcome == null ? null : OUTCOMES.get(outcome - 1);
-  }
-
-  /** Returns the reason if the outcome is DISCARDED, and otherwise null. */
-  public DiscardReason discardReason() {
-    return outcome() == EnvelopeOutcome.DISCARDED
-        ? Stream.of(DiscardReason.values())
-            .filter(reason -> reason.code() == discardReason)
-            .findAny()
-            .orElseThrow()
-        : null;
-  }
-
-  /** Returns the time of the outcome. A shorter time to live can end an envelope before its expiry. */
-  public Instant outcomeAt() {
-    return isExpiry() && expiresAt.isBefore(finalizedAt) ? expiresAt : finalizedAt;
+    return stored().outcome();
   }
 
   /** Returns the report of a marked envelope. */
   public OutcomeReport report(String mailbox) {
-    return new OutcomeReport(mailbox, identity.messageId(), outcome(), discardReason(), outcomeAt());
+    StoredOutcome stored = stored();
+    return new OutcomeReport(
+        mailbox, identity.messageId(), stored.outcome(), stored.reason(), stored.time());
+  }
+
+  private StoredOutcome stored() {
+    return StoredOutcome.of(outcome, discardReason, expiresAt, finalizedAt);
   }
 
   /** Returns true if the envelope has expired. For its recipient, it has no tombstone. */

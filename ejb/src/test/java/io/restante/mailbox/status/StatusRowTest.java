@@ -33,14 +33,6 @@ class StatusRowTest {
   }
 
   @Test
-  void expiryHasTheTimeOfItsReportAndNotThatOfTheRemoval() {
-    Instant removed = EXPIRY.plusSeconds(5);
-    StatusRow row = new StatusRow(status(FINALIZED, removed, EnvelopeOutcome.EXPIRED), false);
-
-    assertThat(row.at(removed)).contains(status(FINALIZED, EXPIRY, EnvelopeOutcome.EXPIRED));
-  }
-
-  @Test
   void acknowledgementOutlastsTheTimeToLive() {
     StatusRow row = new StatusRow(status(FINALIZED, ACCEPTED, EnvelopeOutcome.ACKNOWLEDGED), false);
 

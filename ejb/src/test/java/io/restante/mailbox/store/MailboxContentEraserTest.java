@@ -39,6 +39,7 @@ class MailboxContentEraserTest {
         Instant.EPOCH,
         null,
         null,
-        null, null);
+        null,
+        null);
   }
 }

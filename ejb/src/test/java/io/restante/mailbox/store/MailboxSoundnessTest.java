@@ -87,7 +87,8 @@ class MailboxSoundnessTest {
                 "s",
                 Submission.of(new MailboxAddress("d", "m"), id, new byte[bytes]),
                 StoredBody.clear(new byte[bytes], KeyedDigest.NONE),
-                null, null),
+                null,
+                null),
             NOW,
             Duration.ofDays(30))
         .head();
