@@ -16,7 +16,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/** Caches tokens, subjects and grants. A change of a principal evicts only its own entries. */
+/**
+ * Caches tokens, subjects, grants and the names of applications. A change of a principal evicts
+ * only its own entries.
+ */
 @ApplicationScoped
 class PolicyCache {
   /** This number of grants counts as one more entry for the limit of the cache. */
@@ -28,6 +31,8 @@ class PolicyCache {
   private TrackedCache<TokenHash, TokenOwner> tokens;
   private TrackedCache<String, SubjectOwner> subjects;
   private TrackedCache<String, List<Grant>> grants;
+  private TrackedCache<String, String> applicationIds;
+  private TrackedCache<String, String> applicationNames;
 
   @PostConstruct
   void createCaches() {
@@ -39,6 +44,9 @@ class PolicyCache {
             reader::grants,
             (principalId, held) -> principalId,
             held -> 1 + held.size() / GRANTS_PER_ENTRY);
+    applicationIds = cache(reader::applicationIds, (name, principalId) -> principalId, id -> 1);
+    applicationNames =
+        cache(reader::applicationNames, (principalId, name) -> principalId, name -> 1);
   }
 
   /** Returns the owner of a token, also if the token has expired. */
@@ -57,6 +65,19 @@ class PolicyCache {
 
   List<Grant> grants(Caller caller) {
     return grants.get(caller.principalId()).orElse(List.of());
+  }
+
+  /** Remembers no unknown name, so that a new principal works at once. */
+  Optional<String> applicationId(String name) {
+    Optional<String> id = applicationIds.get(name);
+    if (id.isEmpty()) {
+      applicationIds.invalidate(name);
+    }
+    return id;
+  }
+
+  Optional<String> applicationName(String principalId) {
+    return applicationNames.get(principalId);
   }
 
   private <K, V> TrackedCache<K, V> cache(

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads tokens, subjects and grants for the {@link PolicyCache}, each with one statement for many
- * keys. It runs outside the transaction of the caller, so that the cache has only committed data.
+ * Reads tokens, subjects, grants and names for the {@link PolicyCache}, each with one statement for
+ * many keys. It runs outside the transaction of the caller, so that the cache has only committed
+ * data.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -32,6 +33,12 @@ public class PolicyReader {
       "select p.principalId, g from Principal p"
           + " left join GrantRecord g on g.principal = p.id and p.disabledAt is null"
           + " where p.principalId in :keys order by g.id";
+  private static final String APPLICATION_IDS =
+      "select p.name, p.principalId, p.kind from Principal p"
+          + " where p.name in :keys and p.disabledAt is null";
+  private static final String APPLICATION_NAMES =
+      "select p.principalId, p.name, p.kind from Principal p"
+          + " where p.principalId in :keys and p.disabledAt is null";
 
   @PersistenceContext private EntityManager entities;
 
@@ -71,6 +78,26 @@ public class PolicyReader {
       }
     }
     found.replaceAll((id, held) -> List.copyOf(held));
+    return found;
+  }
+
+  /** Returns the ids of the enabled applications with these names. */
+  public Map<String, String> applicationIds(Collection<String> names) {
+    return ofApplications(APPLICATION_IDS, names);
+  }
+
+  /** Returns the names of the enabled applications with these ids. */
+  public Map<String, String> applicationNames(Collection<String> principalIds) {
+    return ofApplications(APPLICATION_NAMES, principalIds);
+  }
+
+  private Map<String, String> ofApplications(String query, Collection<String> keys) {
+    Map<String, String> found = new HashMap<>();
+    for (Tuple row : select(query, keys)) {
+      if (row.get(2, PrincipalKind.class) == PrincipalKind.APPLICATION) {
+        found.put(row.get(0, String.class), row.get(1, String.class));
+      }
+    }
     return found;
   }
 
