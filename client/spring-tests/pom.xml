@@ -11,11 +11,12 @@
   <artifactId>restante-spring-tests</artifactId>
   <packaging>pom</packaging>
   <name>Restante: tests with Spring Boot</name>
-  <description>Tests of the starter and the JUnit extension on the server zip. Each module runs them on one Spring Boot.</description>
+  <description>Tests of the starter and the JUnit extension on the server zip. Each boot module runs them on one Spring Boot.</description>
 
   <modules>
     <module>boot3</module>
     <module>boot4</module>
+    <module>archives</module>
   </modules>
 
   <properties>

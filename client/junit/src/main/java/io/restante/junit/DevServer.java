@@ -5,11 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.client.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -20,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 final class DevServer {
   /** The launcher ends earlier by itself if the start makes no progress. */
   private static final Duration START_LIMIT = Duration.ofMinutes(30);
+
+  private static final Duration STOP_LIMIT = Duration.ofMinutes(5);
 
   /** The data stays after a failed start, for its logs. A stop by a signal has the code 143. */
   private static final String SCRIPT =
@@ -34,7 +39,7 @@ final class DevServer {
       """;
 
   /** Tests end before the optimizing compiler has paid off. */
-  private static final String SHORT_LIVED =
+  static final String SHORT_LIVED =
       "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC";
 
   private static final String MARIADB = "RESTANTE_MARIADB";
@@ -47,7 +52,8 @@ final class DevServer {
 
   private JsonObject facts;
 
-  DevServer(Path program) throws IOException {
+  /** Starts the server with further environment variables, and returns at once. */
+  DevServer(Path program, Map<String, String> variables) throws IOException {
     data = Files.createTempDirectory("restante-test-");
     output = data.resolve("output.log");
     ProcessBuilder command =
@@ -61,7 +67,8 @@ final class DevServer {
         .or(() -> Optional.ofNullable(System.getenv(MARIADB)))
         .ifPresent(choice -> command.environment().put(MARIADB, choice));
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    command.environment().put("RESTANTE_JAVA_OPTS", SHORT_LIVED);
+    command.environment().putAll(variables);
+    command.environment().merge("RESTANTE_JAVA_OPTS", SHORT_LIVED, (own, ours) -> ours + " " + own);
     shell = command.start();
   }
 
@@ -82,6 +89,33 @@ final class DevServer {
 
   JsonObject facts() {
     return facts;
+  }
+
+  Path data() {
+    return data;
+  }
+
+  Path log() {
+    return data.resolve("wildfly/log/server.log");
+  }
+
+  int managementPort() {
+    return URI.create(facts.text("consoleUrl")).getPort();
+  }
+
+  /** Stops the server, and waits until its data is deleted. */
+  void stop() {
+    try {
+      shell.getOutputStream().close();
+      if (!shell.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+        throw new IllegalStateException("Restante has not stopped. Its logs are in " + data + ".");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      // The server still stops, but the test does not wait for it.
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** The server would take 8080, which the application may need. */

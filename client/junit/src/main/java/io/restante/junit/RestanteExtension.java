@@ -38,7 +38,7 @@ public class RestanteExtension implements BeforeEachCallback, AfterEachCallback,
 
   @Override
   public void afterEach(ExtensionContext test) {
-    find(test).ifPresent(TestRestante::close);
+    find(test).ifPresent(restante -> restante.close(test.getExecutionException()));
   }
 
   @Override

@@ -3,8 +3,11 @@ package io.restante.junit;
 import io.restante.client.RestanteClient;
 import io.restante.client.json.JsonObject;
 import io.restante.client.mapper.PayloadMapper;
+import io.restante.client.request.Enrolment;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.PullQuery;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliverySettlement;
 import io.restante.queue.QueueAddress;
@@ -16,7 +19,10 @@ import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,17 +39,24 @@ import java.util.stream.StreamSupport;
 public final class TestRestante {
   private static final Duration POLL = Duration.ofMillis(10);
 
-  private final Installation installation = Installation.shared();
-  private final String domain = installation.newDomain();
+  private final Installation installation;
+  private final String domain;
+  private final Map<String, RestanteClient> deviceClients = new ConcurrentHashMap<>();
   private final Map<String, Long> lastEvents = new ConcurrentHashMap<>();
-  private final RejectedItems rejected = new RejectedItems(domain);
+  private final RejectedItems rejected;
   private final RestanteClient client;
   private volatile Duration timeout = Duration.ofSeconds(30);
 
+  /** Creates a domain in the shared installation. */
   TestRestante(PayloadMapper mapper) {
-    client =
-        RestanteClient.builder().endpoint(endpoint()).token(this::token).mapper(mapper).build();
-    rejected.watch(client);
+    this(Installation.shared(), Installation.shared().newDomain(), mapper);
+  }
+
+  TestRestante(Installation installation, String domain, PayloadMapper mapper) {
+    this.installation = installation;
+    this.domain = domain;
+    rejected = new RejectedItems(domain);
+    client = newClient(token(), mapper);
   }
 
   /** Returns the base URL, which ends in {@code /restante/v1}. */
@@ -107,6 +120,91 @@ public final class TestRestante {
     MailboxAddress mailbox = new MailboxAddress(domain, name);
     client.mailboxes().put(mailbox);
     return mailbox;
+  }
+
+  /** Creates a mailbox, or changes these of its settings, such as {@code retention}. */
+  public MailboxAddress mailbox(String name, JsonObject settings) {
+    MailboxAddress mailbox = new MailboxAddress(domain, name);
+    client.mailboxes().put(mailbox, settings);
+    return mailbox;
+  }
+
+  /**
+   * Enrols a device with a token.
+   *
+   * @param submitTo the mailboxes to which it may submit: names, or prefixes such as {@code team-*}
+   */
+  public TestDevice device(String name, String... submitTo) {
+    return device(name, JsonObject.EMPTY, submitTo);
+  }
+
+  /** Enrols a device with a token, and with these settings of its mailbox. */
+  public TestDevice device(String name, JsonObject settings, String... submitTo) {
+    Enrolment enrolment =
+        Enrolment.of(new MailboxAddress(domain, name))
+            .withMailbox(settings)
+            .withSubmitTo(List.of(submitTo))
+            .withToken();
+    return new TestDevice(client.devices().enrol(enrolment), this::clientOfDevice);
+  }
+
+  /**
+   * Adds a grant in this domain, such as {@code mailbox:submit} on {@code mailboxes/driver-*}. If
+   * no principal has the name, creates one of the kind {@code APPLICATION}.
+   *
+   * @return the id of the principal
+   */
+  public String grant(String principal, String capability, String resource) {
+    return ApplicationGrants.add(
+        client.principals(),
+        principal,
+        JsonObject.of("domain", domain).with("capability", capability).with("resource", resource));
+  }
+
+  /**
+   * Deploys a WAR, an EAR or a JAR until the end of the test, and waits until its MDBs receive. It
+   * needs {@link RestanteArchiveTest}.
+   *
+   * @throws AssertionError with WildFly's reason if the deployment fails, or with the last error of
+   *     an MDB that does not receive in time
+   */
+  public void deploy(Path archive) {
+    installation.cli().deploy(archive);
+    await(
+        "each MDB to receive",
+        () -> Optional.of(client.admin().beans().objects("beans")),
+        beans -> beans.stream().allMatch(bean -> bean.has("source")));
+  }
+
+  /**
+   * Runs commands of WildFly's CLI as one script, and returns their output. It needs {@link
+   * RestanteArchiveTest}.
+   *
+   * @throws AssertionError with WildFly's reason if a command fails
+   */
+  public String cli(String... commands) {
+    return installation.cli().run(String.join("\n", commands));
+  }
+
+  /** Returns the URL of a path on the server, such as {@code /shop/orders} of a deployed WAR. */
+  public URI url(String path) {
+    return URI.create(endpoint()).resolve("/").resolve(path);
+  }
+
+  /**
+   * Waits for the next envelope of a mailbox, and acknowledges it. Use it for a mailbox that no
+   * device reads.
+   */
+  public PendingEnvelope awaitEnvelope(String mailbox) {
+    MailboxAddress address = new MailboxAddress(domain, mailbox);
+    PullQuery first = new PullQuery(address, 0, 1, null);
+    PendingEnvelope envelope =
+        await(
+            "an envelope in the mailbox " + mailbox,
+            () -> client.mailboxes().pull(first, Duration.ZERO).envelopes().stream().findFirst(),
+            any -> true);
+    client.mailboxes().acknowledge(address, List.of(envelope.identity()));
+    return envelope;
   }
 
   /**
@@ -190,9 +288,25 @@ public final class TestRestante {
     rejected.watch(application);
   }
 
-  void close() {
-    rejected.stop();
-    client.close();
+  void close(Optional<Throwable> testFailure) {
+    try {
+      rejected.stop();
+      deviceClients.values().forEach(RestanteClient::close);
+      client.close();
+    } finally {
+      installation.endTest(testFailure);
+    }
+  }
+
+  private RestanteClient clientOfDevice(String token) {
+    return deviceClients.computeIfAbsent(token, own -> newClient(own, client.mapper()));
+  }
+
+  private RestanteClient newClient(String token, PayloadMapper mapper) {
+    RestanteClient created =
+        RestanteClient.builder().endpoint(endpoint()).token(() -> token).mapper(mapper).build();
+    rejected.watch(created);
+    return created;
   }
 
   private JsonObject awaitState(String queue, String messageId, String state) {

@@ -8,7 +8,10 @@ import io.restante.client.error.RestanteClientException;
 import io.restante.client.json.JsonObject;
 import io.restante.client.monitor.ClientListener;
 import io.restante.junit.RestanteExtension;
+import io.restante.junit.TestDevice;
 import io.restante.junit.TestRestante;
+import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Submission;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.topic.OutgoingEvent;
@@ -59,6 +62,29 @@ class ExtensionIT {
 
     assertThat(restante.awaitEvent("sales").eventId()).isEqualTo("e1");
     assertThat(restante.awaitEvent("sales").eventId()).isEqualTo("e2");
+  }
+
+  @RepeatedTest(2)
+  void aDeviceSubmitsWithItsOwnToken(TestRestante restante) {
+    MailboxAddress reports = restante.mailbox("reports");
+    TestDevice driver =
+        restante.device("driver-17", JsonObject.of("maxPendingCount", 5), "reports");
+    var mailboxes = driver.client().mailboxes();
+
+    mailboxes.submit(Submission.of(reports, "r1", new byte[] {1}));
+    mailboxes.submit(Submission.of(reports, "r2", new byte[] {2}));
+
+    assertThat(restante.awaitEnvelope("reports").sender()).isEqualTo(driver.principalId());
+    assertThat(restante.awaitEnvelope("reports").messageId()).isEqualTo("r2");
+    assertThatThrownBy(() -> mailboxes.submit(Submission.of(driver.mailbox(), "r3", new byte[1])))
+        .hasMessageContaining("mailbox:submit");
+  }
+
+  @Test
+  void aTestCannotChangeTheServerOfOthers(TestRestante restante) {
+    assertThatThrownBy(() -> restante.deploy(Path.of("shop.war")))
+        .hasMessageContaining("@RestanteArchiveTest");
+    assertThatThrownBy(() -> restante.cli("reload")).hasMessageContaining("@RestanteArchiveTest");
   }
 
   @Test
