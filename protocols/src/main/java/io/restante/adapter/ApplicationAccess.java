@@ -6,6 +6,7 @@ import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
 import io.restante.access.service.Grant;
+import io.restante.access.service.PrincipalNames;
 import io.restante.access.service.PrincipalService;
 import io.restante.engine.command.ForeignThreads;
 import io.restante.engine.pipeline.RequestDecision;
@@ -53,6 +54,7 @@ class ApplicationAccess {
   @Inject private StartupGate start;
   @Inject private DispatchGate gate;
   @Inject private PrincipalService principals;
+  @Inject private PrincipalNames names;
   @Inject private AccessControl access;
   @Inject private TransactionRetry retry;
   @Inject private PreparedCommits commits;
@@ -124,9 +126,13 @@ class ApplicationAccess {
       throw new RestanteException(
           ErrorCode.FORBIDDEN,
           "The principal %s lacks the capability %s on %s in the domain %s. Ask an administrator for a grant."
-              .formatted(
-                  caller.principalId(), wanted.text(), resource.resource(), resource.domain()));
+              .formatted(describe(caller), wanted.text(), resource.resource(), resource.domain()));
     }
+  }
+
+  /** Returns the principal for an error: its id, and its name if it is an application. */
+  String describe(Caller caller) {
+    return names.describe(caller);
   }
 
   static RestanteException stopping() {

@@ -84,7 +84,7 @@ public class DestinationResources {
       throw new RestanteException(
           ErrorCode.NOT_FOUND,
           "%s does not exist. Create it, or grant the principal %s the capability %s."
-              .formatted(AmqpAddresses.of(resource), caller.principalId(), wanted.text()));
+              .formatted(AmqpAddresses.of(resource), applications.describe(caller), wanted.text()));
     }
     missing.create(caller, resource);
   }

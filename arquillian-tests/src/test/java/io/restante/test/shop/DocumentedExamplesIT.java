@@ -38,7 +38,7 @@ class DocumentedExamplesIT {
   @Test
   void examplesOfTheClientsArePartsOfTests() throws IOException {
     List<String> classes = read(SHOP.resolveSibling("client"), Integer.MAX_VALUE, ".java");
-    try (Stream<Path> modules = Files.list(ROOT.resolve("client"))) {
+    try (Stream<Path> modules = Files.walk(ROOT.resolve("client"), 2)) {
       for (Path tests :
           modules.map(module -> module.resolve("src/test")).filter(Files::exists).toList()) {
         classes.addAll(read(tests, Integer.MAX_VALUE, ".java"));

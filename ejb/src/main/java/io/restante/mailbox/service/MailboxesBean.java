@@ -2,6 +2,7 @@ package io.restante.mailbox.service;
 
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
+import io.restante.access.service.CallerInterceptor;
 import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
@@ -44,6 +45,7 @@ import org.jboss.logging.MDC;
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({
   StartupGateInterceptor.class,
+  CallerInterceptor.class,
   RefusedWhileRestored.class,
   FlushInterceptor.class,
   CallersConnectionInterceptor.class

@@ -2,6 +2,7 @@ package io.restante.queue.bean;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.access.Caller;
+import io.restante.access.service.CallerInterceptor;
 import io.restante.engine.body.JsonText;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.CommandTransaction;
@@ -52,6 +53,7 @@ import java.util.function.Supplier;
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({
   StartupGateInterceptor.class,
+  CallerInterceptor.class,
   RefusedWhileRestored.class,
   FlushInterceptor.class,
   CallersConnectionInterceptor.class

@@ -1,6 +1,7 @@
 package io.restante.record.service;
 
 import io.restante.access.Caller;
+import io.restante.access.service.CallerInterceptor;
 import io.restante.engine.body.JsonText;
 import io.restante.engine.command.AllOrNothingCommand;
 import io.restante.engine.command.Command;
@@ -32,6 +33,7 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({
   StartupGateInterceptor.class,
+  CallerInterceptor.class,
   RefusedWhileRestored.class,
   FlushInterceptor.class,
   CallersConnectionInterceptor.class

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.CallerInterceptor;
 import io.restante.engine.body.JsonText;
 import io.restante.engine.command.AllOrNothingCommand;
 import io.restante.engine.command.CommandTransaction;
@@ -35,6 +36,7 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({
   StartupGateInterceptor.class,
+  CallerInterceptor.class,
   RefusedWhileRestored.class,
   FlushInterceptor.class,
   CallersConnectionInterceptor.class

@@ -3,6 +3,7 @@ package io.restante.scheduling.schedule;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.access.service.CallerInterceptor;
 import io.restante.error.NotFoundException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Times;
@@ -32,6 +33,7 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({
   StartupGateInterceptor.class,
+  CallerInterceptor.class,
   RefusedWhileRestored.class,
   FlushInterceptor.class,
   CallersConnectionInterceptor.class

@@ -1,6 +1,7 @@
 package io.restante.topic.service;
 
 import io.restante.access.Caller;
+import io.restante.access.service.CallerInterceptor;
 import io.restante.engine.body.JsonText;
 import io.restante.engine.command.AllOrNothingCommand;
 import io.restante.engine.command.Command;
@@ -43,6 +44,7 @@ import java.util.Optional;
 @TransactionAttribute(TransactionAttributeType.SUPPORTS)
 @Interceptors({
   StartupGateInterceptor.class,
+  CallerInterceptor.class,
   RefusedWhileRestored.class,
   FlushInterceptor.class,
   CallersConnectionInterceptor.class
