@@ -8,7 +8,6 @@ import io.restante.engine.command.ItemOrder;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.idempotency.ReplayOptions;
 import io.restante.engine.pipeline.RequestDecision;
-import io.restante.engine.resource.ResourceDirectory;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
@@ -44,7 +43,7 @@ public class EnvelopeCommands {
 
   @Inject private AccessControl access;
   @Inject private MailboxDirectory directory;
-  @Inject private ResourceDirectory<QueueAddress, ? extends ResourceDirectory.Entry> queues;
+  @Inject private ReportQueues queues;
   @Inject private EnvelopeEncryption encryption;
   @Inject private MailboxStore store;
   @Inject private ReceiverActivity receivers;
@@ -220,7 +219,7 @@ public class EnvelopeCommands {
         "must be a queue of the same domain on which you have queue:enqueue",
         () -> {
           access.require(caller, Capability.QUEUE_ENQUEUE, target);
-          return queues.require(target).id();
+          return queues.requireId(target);
         });
   }
 

@@ -1,5 +1,6 @@
 package io.restante.queue.service;
 
+import io.restante.mailbox.service.ReportQueues;
 import io.restante.engine.resource.ResourceDirectory;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.queue.QueueAddress;
@@ -13,11 +14,17 @@ import java.util.stream.Collectors;
 
 /** Finds queues by their address, and caches their entries on this node. */
 @ApplicationScoped
-public class QueueDirectory extends ResourceDirectory<QueueAddress, QueueEntry> {
+public class QueueDirectory extends ResourceDirectory<QueueAddress, QueueEntry>
+    implements ReportQueues {
   @Inject private QueueReader reader;
 
   public QueueDirectory() {
     super(ResourceKind.QUEUE);
+  }
+
+  @Override
+  public long requireId(QueueAddress queue) {
+    return require(queue).id();
   }
 
   @Override
