@@ -26,6 +26,9 @@ final class AddingStatements {
   private static final Pattern BLOCKING_REFERENCE =
       Pattern.compile("REFERENCES (\\w+) \\([^)]*\\)(?! ON DELETE CASCADE)");
 
+  /** This CHECK is dropped, because a wider one would copy a table with a million rows. */
+  private static final String DROPPED_CHECK = "DROP CONSTRAINT IF EXISTS MAILBOX_ACKNOWLEDGEMENTS";
+
   private AddingStatements() {}
 
   /** Returns the statements that may break an old node. */
@@ -42,6 +45,7 @@ final class AddingStatements {
     if (alter.matches()) {
       String changes = withoutParentheses(alter.group(1));
       return WIDENED.matcher(changes).matches()
+          || changes.equals(DROPPED_CHECK)
           || Stream.of(changes.split(" ?, ?", -1))
               .allMatch(
                   change -> INDEX.matcher(change).matches() || COLUMN.matcher(change).matches());

@@ -1,8 +1,8 @@
 package io.restante.queue.service;
 
-import io.restante.mailbox.service.ReportQueues;
 import io.restante.engine.resource.ResourceDirectory;
 import io.restante.engine.resource.ResourceKind;
+import io.restante.mailbox.service.ReportQueues;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.store.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
