@@ -201,6 +201,9 @@ CREATE TABLE `envelope` (
   `encryption_key` int(10) unsigned DEFAULT NULL,
   `body` mediumblob NOT NULL,
   `wake` tinyint(1) NOT NULL DEFAULT 1,
+  `outcome_visible` tinyint(1) NOT NULL DEFAULT 0,
+  `report_to` bigint(20) DEFAULT NULL,
+  `replace_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`mailbox_id`,`sequence`),
   UNIQUE KEY `envelope_identity` (`mailbox_id`,`sender`,`message_id`),
   KEY `envelope_expires_at` (`expires_at`),
@@ -208,6 +211,15 @@ CREATE TABLE `envelope` (
   CONSTRAINT `envelope_sequence` CHECK (`sequence` >= 1),
   CONSTRAINT `envelope_body_bytes` CHECK (`body_bytes` >= 0),
   CONSTRAINT `envelope_expiry` CHECK (`expires_at` is null or `expires_at` > `accepted_at`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `envelope_replaceable` (
+  `mailbox_id` bigint(20) NOT NULL,
+  `sender` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `replace_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `message_id` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  PRIMARY KEY (`mailbox_id`,`sender`,`replace_key`),
+  CONSTRAINT `envelope_replaceable_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `feature` (
@@ -368,7 +380,6 @@ CREATE TABLE `mailbox` (
   KEY `mailbox_inconsistent_since` (`inconsistent_since`),
   CONSTRAINT `mailbox_domain` FOREIGN KEY (`domain_id`) REFERENCES `domain` (`id`),
   CONSTRAINT `mailbox_retention` CHECK (`retention` = 'TIMED' and `default_ttl_seconds` is not null and `default_ttl_seconds` > 0 or `retention` = 'UNTIL_FINALIZED' and `default_ttl_seconds` is null),
-  CONSTRAINT `mailbox_acknowledgements` CHECK (`acknowledgements` in ('NONE','FINALIZED')),
   CONSTRAINT `mailbox_quota` CHECK (`max_pending_count` >= 1 and `max_pending_bytes` >= 1 and `max_envelope_bytes` >= 1),
   CONSTRAINT `mailbox_counters` CHECK (`pending_count` >= 0 and `pending_bytes` >= 0 and `next_sequence` >= 1 and `first_sequence` >= 1),
   CONSTRAINT `mailbox_empty` CHECK (`pending_count` > 0 or `pending_bytes` = 0)
@@ -542,6 +553,9 @@ CREATE TABLE `quarantined_envelope` (
   `acknowledge_to` bigint(20) DEFAULT NULL,
   `quarantined_at` datetime(3) NOT NULL,
   `wake` tinyint(1) NOT NULL DEFAULT 1,
+  `outcome_visible` tinyint(1) NOT NULL DEFAULT 0,
+  `report_to` bigint(20) DEFAULT NULL,
+  `replace_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   PRIMARY KEY (`mailbox_id`,`sequence`),
   UNIQUE KEY `quarantined_envelope_identity` (`mailbox_id`,`sender`,`message_id`),
   KEY `quarantined_envelope_expires_at` (`expires_at`),
@@ -1091,6 +1105,7 @@ CREATE TABLE `tombstone` (
   `accepted_at` datetime(3) NOT NULL,
   `expires_at` datetime(3) DEFAULT NULL,
   `finalized_at` datetime(3) NOT NULL,
+  `outcome` tinyint(4) DEFAULT NULL,
   PRIMARY KEY (`mailbox_id`,`sender`,`message_id`),
   KEY `tombstone_finalized_at` (`finalized_at`),
   CONSTRAINT `tombstone_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`),

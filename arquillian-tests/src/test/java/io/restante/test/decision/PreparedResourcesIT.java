@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.decision.Ledger.Held;
 import io.restante.test.fixture.RestResource;
 import io.restante.test.group.RestGroup;
+import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
@@ -114,16 +115,20 @@ class PreparedResourcesIT extends OnH2 {
 
   @Test
   void sessionBeanReplacesOnlyIfItsTransactionCommits() {
+    host.deploy(
+        Ledger.archive("replacing", Map.of(), "")
+            .addAsWebInfResource(InsideServer.dependencies(), "jboss-deployment-structure.xml"));
+    Ledger beans = new Ledger(host.application("replacing"));
     ReportedJobs jobs = ReportedJobs.in(domain);
     String sender = domain.principalWith("mailbox:submit", "queue:enqueue").id();
     String submit =
         "submit %s %s %s %s job "
             .formatted(sender, domain.domain(), jobs.mailbox().name(), jobs.reports().name());
-    ledger.commit(submit + "old");
+    beans.commit(submit + "old");
 
-    assertThat(ledger.run(submit + "aborted;fail")).contains("RollbackException");
+    assertThat(beans.run(submit + "aborted;fail")).contains("RollbackException");
     assertThat(jobs.mailbox().pendingIds()).containsExactly("old");
-    ledger.commit(submit + "new");
+    beans.commit(submit + "new");
 
     jobs.requireReplacement("old", "new");
   }
