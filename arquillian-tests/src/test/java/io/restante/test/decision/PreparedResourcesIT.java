@@ -101,6 +101,20 @@ class PreparedResourcesIT extends OnH2 {
   }
 
   @Test
+  void laterReplacementCannotOvertakeAPreparedOne() {
+    ReportedJobs jobs = ReportedJobs.in(domain);
+    Map<String, ?> key = Map.of("replaceKey", "job");
+    Held held = ledger.hold(job(jobs, "older"));
+
+    assertThat(jobs.mailbox().submit("newer", new byte[1], key).code()).isEqualTo("UNAVAILABLE");
+    held.commit();
+    patiently().until(() -> jobs.mailbox().count() == 1);
+    jobs.mailbox().submit("newer", new byte[1], key).expect(201);
+
+    assertThat(jobs.mailbox().pendingIds()).containsExactly("newer");
+  }
+
+  @Test
   void envelopeWithoutAnOwnDatasourceReplacesOnlyIfItsTransactionCommits() {
     ReportedJobs jobs = ReportedJobs.in(domain);
     ledger.commit(withoutRow(job(jobs, "old")));

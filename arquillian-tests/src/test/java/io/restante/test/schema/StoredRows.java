@@ -157,6 +157,10 @@ final class StoredRows {
             "INSERT INTO inbox_failure VALUES (NULL, '%s', 'orders', 'm1', NULL, 1, 'x')"
                 .formatted(domain));
       }
+      if (table.equals("envelope_replaceable")) {
+        statement.execute(
+            "INSERT INTO envelope_replaceable VALUES (%d, 's', 'k', 'm')".formatted(mailboxId));
+      }
       if (table.equals("jwt_issuer")) {
         statement.execute("INSERT IGNORE INTO jwt_issuer VALUES (1, 'test')");
       }

@@ -132,6 +132,22 @@ class UpgradeIT {
     assertThatThrownBy(() -> Rows.change(START)).hasStackTraceContaining("too_old");
   }
 
+  @Test
+  void outcomesWaitForTheEarlierNodeAndThenBarIt() {
+    String domain = "/domains/" + TestDomain.newDomain().domain();
+    String outcome = "{\"acknowledgements\":\"OUTCOME\"}";
+
+    assertThat(admin.put(domain + "/mailboxes/m", outcome).expect(503).text("detail"))
+        .contains("OUTCOME needs a complete upgrade");
+    admin.put(domain + "/devices/d", "{\"mailbox\":" + outcome + "}").expect(503);
+    admin.put(domain + "/mailboxes/m", "{\"acknowledgements\":\"FINALIZED\"}").expect(201);
+
+    Rows.change("UPDATE node SET status = 'STOPPED' WHERE name = 'released'");
+    admin.put(domain + "/devices/d", "{\"mailbox\":" + outcome + "}").expect(201);
+
+    assertThatThrownBy(() -> Rows.change(START)).hasStackTraceContaining("too_old");
+  }
+
   private static boolean waitsForTheNodes() {
     return Rows.count(
             "SELECT COUNT(*) FROM information_schema.processlist"
