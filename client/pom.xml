@@ -14,7 +14,7 @@
   <description>The libraries that applications use. With -Pchecks, each has jars of its sources and its Javadoc.</description>
 
   <properties>
-    <version.spring.boot>4.2.0</version.spring.boot>
+    <version.spring.boot>4.2.1</version.spring.boot>
     <version.spring.boot3>3.5.16</version.spring.boot3>
   </properties>
 

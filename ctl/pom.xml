@@ -14,8 +14,8 @@
 
   <properties>
     <version.picocli>4.7.7</version.picocli>
-    <version.asm>9.9.1</version.asm>
-    <version.snakeyaml-engine>2.10</version.snakeyaml-engine>
+    <version.asm>9.11.1</version.asm>
+    <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
     <restante.unit.test.jvms>2</restante.unit.test.jvms>
   </properties>
 

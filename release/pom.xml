@@ -14,8 +14,8 @@
 
   <properties>
     <restante.project>${maven.multiModuleProjectDirectory}</restante.project>
-    <version.kubernetes-client>24.0.0</version.kubernetes-client>
-    <version.snakeyaml>2.4</version.snakeyaml>
+    <version.kubernetes-client>27.0.1</version.kubernetes-client>
+    <version.snakeyaml>2.7</version.snakeyaml>
     <restante.with.javadoc>false</restante.with.javadoc>
     <test.server.artifact>${project.build.directory}/restante-${project.version}/maven/io/restante/restante-test-server/${project.version}/restante-test-server-${project.version}</test.server.artifact>
     <phase.test.server>none</phase.test.server>

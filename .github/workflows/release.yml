@@ -15,11 +15,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: ./mvnw -B -Prelease
       - run: tools/site/build --release release/target/restante-*/
       - uses: actions/upload-artifact@v4

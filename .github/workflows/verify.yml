@@ -18,7 +18,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       # The embedded MariaDB runs only on Linux x86-64.
       - if: matrix.os == 'ubuntu-24.04-arm'

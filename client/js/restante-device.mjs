@@ -1,5 +1,5 @@
 // A client of Restante for one device. It has no dependencies, so copy this file into your project.
-// It needs Node.js 20 or newer, or a page from HTTPS or localhost. Guide: docs/guides/devices.md in Restante.
+// It needs Node.js 26 or newer, or a page from HTTPS or localhost. Guide: docs/guides/devices.md in Restante.
 
 const MAX_WAITING_SUBMITS = 1_000;
 const MAX_REMEMBERED_ENVELOPES = 10_000;

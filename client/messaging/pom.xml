@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>io.restante.messaging</module.name>
-    <version.opentelemetry>1.58.0</version.opentelemetry>
+    <version.opentelemetry>1.69.1</version.opentelemetry>
   </properties>
 
   <dependencies>

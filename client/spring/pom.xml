@@ -15,10 +15,10 @@
   <!-- Spring Boot's BOM is not imported: Maven would download its many BOMs before it builds any module. -->
   <properties>
     <module.name>io.restante.spring</module.name>
-    <version.spring>7.1.0</version.spring>
+    <version.spring>7.1.1</version.spring>
     <!-- The versions of Spring Boot replace those of WildFly. -->
     <version.hibernate>7.2.0.Final</version.hibernate>
-    <version.micrometer>1.18.0</version.micrometer>
+    <version.micrometer>1.18.1</version.micrometer>
     <restante.unit.test.jvms>2</restante.unit.test.jvms>
   </properties>
 

@@ -11,11 +11,11 @@
   <description>Builds the shop of the connector's tests with Quarkus. ConnectorIT runs it.</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <skipTests>true</skipTests>
-    <version.quarkus>3.33.2</version.quarkus>
+    <version.quarkus>4.0.2.1</version.quarkus>
     <quarkus.analytics.disabled>true</quarkus.analytics.disabled>
   </properties>
 

@@ -14,7 +14,7 @@
 
   <!-- The versions of Spring Boot replace those of the root pom. -->
   <properties>
-    <version.micrometer>1.18.0</version.micrometer>
+    <version.micrometer>1.18.1</version.micrometer>
     <version.junit>6.1.3</version.junit>
     <version.jackson>2.21.8</version.jackson>
   </properties>

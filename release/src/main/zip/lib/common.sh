@@ -13,15 +13,15 @@ esac
 
 if [ -n "${JAVA_HOME-}" ]; then
   java=$JAVA_HOME/bin/java
-  [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but $java is missing. Set it to a Java 17 or newer, or unset it."
+  [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but $java is missing. Set it to a Java 25 or newer, or unset it."
 else
   java=$(command -v java) ||
-    fail "Found no Java. Install Java 17 or newer (on Debian: apt-get install default-jre-headless), or set JAVA_HOME."
+    fail "Found no Java. Install Java 25 or newer (on Debian 13: openjdk-25-jre-headless), or set JAVA_HOME."
 fi
 
 release=$("$java" -Xmx16m -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9][0-9]*\).*/\2/p')
 [ -n "$release" ] || fail "$java does not start. See the output of: $java -version"
-[ "$release" -ge 17 ] || fail "$java is Java $release. Install Java 17 or newer, or set JAVA_HOME."
+[ "$release" -ge 25 ] || fail "$java is Java $release. Install Java 25 or newer, or set JAVA_HOME."
 
 # Without a locale, as under systemd, Java would read only ASCII from paths, arguments and variables.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in

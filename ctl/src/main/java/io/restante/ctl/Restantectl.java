@@ -30,22 +30,17 @@ public final class Restantectl {
       terminal.withPerson();
     }
     int exitCode = exitCode(terminal, () -> Commands.run(terminal, Utf8Arguments.of(arguments)));
-    // An exit waits 300 ms for threads in native code, and Java 17 cannot close an HTTP client.
+    // An exit waits 300 ms for threads in native code, such as that of an HTTP client.
     Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().endsWith("-SelectorManager"))
         .forEach(Thread::interrupt);
     System.exit(exitCode);
   }
 
-  /** Java 22 to 24 always have a console, and tell by a new method whether it is a terminal. */
-  @SuppressWarnings("SystemConsoleNull")
+  @SuppressWarnings("SystemConsoleNull") // Java 25 has no console without a terminal.
   private static boolean isInteractive() {
-    try {
-      return System.console() != null
-          && (Boolean) Console.class.getMethod("isTerminal").invoke(System.console());
-    } catch (ReflectiveOperationException earlierJava) {
-      return true;
-    }
+    Console console = System.console();
+    return console != null && console.isTerminal();
   }
 
   /** Runs one command in this process, and returns its exit code. */

@@ -28,7 +28,7 @@ final class CurrentWriter {
 
   static String current() {
     OfDelivery ofDelivery = OF_DELIVERY.get();
-    return ofDelivery == null ? "thread " + Thread.currentThread().getId() : ofDelivery.writer();
+    return ofDelivery == null ? "thread " + Thread.currentThread().threadId() : ofDelivery.writer();
   }
 
   /** Returns the end of the {@linkplain DeliveryBatches batch} of the current delivery. */

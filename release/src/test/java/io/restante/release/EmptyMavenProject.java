@@ -27,7 +27,7 @@ record EmptyMavenProject(Path directory) {
       <project xmlns="http://maven.apache.org/POM/4.0.0">
         <modelVersion>4.0.0</modelVersion>
         <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>
-        <properties><maven.compiler.release>17</maven.compiler.release></properties>
+        <properties><maven.compiler.release>25</maven.compiler.release></properties>
         <repositories>
           <repository>
             <id>restante</id><url>%s</url><releases><checksumPolicy>fail</checksumPolicy></releases>

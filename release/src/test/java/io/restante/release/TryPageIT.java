@@ -85,7 +85,7 @@ class TryPageIT {
         .contains("Port 8181 is in use");
     machine.run("rm /usr/bin/java");
     assertThat(asAnn("/", "restante dev").awaitExit(1))
-        .startsWith("restante: Found no Java. Install Java 17 or newer");
+        .startsWith("restante: Found no Java. Install Java 25 or newer");
   }
 
   private Command asAnn(String workingDirectory, String script) throws Exception {

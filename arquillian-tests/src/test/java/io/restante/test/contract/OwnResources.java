@@ -50,8 +50,7 @@ public final class OwnResources implements ParameterResolver {
     TestDomain domain =
         context
             .getStore(NAMESPACE)
-            .getOrComputeIfAbsent(
-                TestDomain.class, type -> TestDomain.newDomain(), TestDomain.class);
+            .computeIfAbsent(TestDomain.class, type -> TestDomain.newDomain(), TestDomain.class);
     Class<?> type = parameter.getParameter().getType();
     if (type == RestMailbox.class) {
       return domain.mailbox();

@@ -133,7 +133,7 @@ class AdviceIT {
   private Path compile(String source) throws IOException {
     Path classes = Files.createTempDirectory(directory, "classes");
     List<String> arguments =
-        new ArrayList<>(List.of("-proc:none", "--release=17", "-d", classes.toString()));
+        new ArrayList<>(List.of("-proc:none", "--release=25", "-d", classes.toString()));
     String[] importsAndTypes = source.split("\n\n", 2);
     for (String type : importsAndTypes[1].split("(?<=\n})\n\n", -1)) {
       Path file = directory.resolve(type.replaceFirst("(?s).*public class (\\w+).*", "$1.java"));

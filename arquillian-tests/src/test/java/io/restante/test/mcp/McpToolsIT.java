@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.restante.test.contract.OwnResources;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
@@ -68,7 +68,7 @@ record McpToolsIT(TestDomain domain) {
         assertThat(tool.path("annotations")).hasSize(3);
         requireTypes(tool.path("inputSchema"), tool.path("name").asText());
         assertThat(
-                JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                     .getSchema(tool.path("inputSchema"))
                     .validate(example))
             .as(description)

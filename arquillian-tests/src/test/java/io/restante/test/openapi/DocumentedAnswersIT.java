@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
 import io.restante.test.access.ApiDocument;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
@@ -24,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,10 +33,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares real requests and answers of every route with the OpenAPI document. */
 class DocumentedAnswersIT {
-  private static final JsonSchemaFactory SCHEMAS =
-      JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
-  private static final SchemaValidatorsConfig WITH_FORMATS =
-      SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build();
+  private static final SchemaRegistry SCHEMAS =
+      SchemaRegistry.withDefaultDialect(
+          SpecificationVersion.DRAFT_2020_12,
+          schemas ->
+              schemas.schemaRegistryConfig(
+                  SchemaRegistryConfig.builder().formatAssertionsEnabled(true).build()));
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static JsonNode document;
@@ -188,10 +188,10 @@ class DocumentedAnswersIT {
     }
   }
 
-  private static Set<ValidationMessage> violations(JsonNode schema, JsonNode value) {
+  private static List<?> violations(JsonNode schema, JsonNode value) {
     ObjectNode whole = schema.deepCopy();
     whole.set("components", document.path("components"));
-    return SCHEMAS.getSchema(whole, WITH_FORMATS).validate(value);
+    return SCHEMAS.getSchema(whole).validate(value);
   }
 
   private static JsonNode operation(Route route) {

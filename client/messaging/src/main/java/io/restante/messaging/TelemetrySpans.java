@@ -75,6 +75,8 @@ record TelemetrySpans(Tracer tracer) implements Spans {
   }
 
   private static final class InMap implements TextMapGetter<Map<String, String>> {
+    // The application's own OpenTelemetry may be one in which this method is abstract.
+    @SuppressWarnings("deprecation")
     @Override
     public Iterable<String> keys(Map<String, String> headers) {
       return headers.keySet();

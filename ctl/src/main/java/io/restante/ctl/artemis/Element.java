@@ -46,7 +46,7 @@ record Element(
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-    // Java 25 has the same limit, but would call the file malformed.
+    // The JDK has the same limit, but would call the file malformed.
     factory.setProperty("jdk.xml.maxElementDepth", Integer.toString(DEEPEST + 1));
     try {
       // An editor may have changed the encoding, but not its name.

@@ -60,7 +60,7 @@ class IdentityProviderClient {
     http =
         new BoundedHttpClient(
             SystemDefaultDnsResolver.INSTANCE,
-            DefaultClientTlsStrategy.createSystemDefault(),
+            DefaultClientTlsStrategy.createDefault(),
             REQUEST_TIMEOUT,
             (task, delay) -> timers.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS));
   }

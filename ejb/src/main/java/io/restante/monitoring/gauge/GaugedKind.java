@@ -49,7 +49,7 @@ public sealed interface GaugedKind {
     public static <S extends Enum<S>> ByState of(
         String plural, String tables, S[] states, Function<S, String> condition) {
       return new ByState(
-          plural, tables, Stream.of(states).collect(Collectors.toMap(S::name, condition)));
+          plural, tables, Stream.of(states).collect(Collectors.toMap(Enum::name, condition)));
     }
   }
 }

@@ -11,12 +11,14 @@ import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.auth.BasicCredentialsProvider;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.DefaultHttpClientConnectionOperator;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -187,6 +189,7 @@ public final class BoundedHttpClient implements Closeable {
             PoolConcurrencyPolicy.STRICT,
             PoolReusePolicy.LIFO,
             null,
+            null,
             ManagedHttpClientConnectionFactory.builder()
                 .http1Config(
                     Http1Config.custom().setMaxLineLength(LenientResponseParser.MAX_BYTES).build())
@@ -207,6 +210,9 @@ public final class BoundedHttpClient implements Closeable {
             .build());
     return HttpClients.custom()
         .setConnectionManager(pool)
+        // The defaults are the proxy and the credentials of the JVM, which applications can set.
+        .setRoutePlanner(new DefaultRoutePlanner(null))
+        .setDefaultCredentialsProvider(new BasicCredentialsProvider())
         .setDefaultRequestConfig(
             RequestConfig.custom()
                 .setConnectionRequestTimeout(Timeout.of(limit))

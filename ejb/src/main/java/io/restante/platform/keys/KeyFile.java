@@ -2,6 +2,7 @@ package io.restante.platform.keys;
 
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.RegistryConfiguration;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
 import com.google.crypto.tink.aead.AeadConfig;
 import com.google.crypto.tink.prf.PrfConfig;
@@ -80,7 +81,8 @@ final class KeyFile {
     try {
       Map<KeyPurpose, KeysetHandle> keysets = new EnumMap<>(KeyPurpose.class);
       for (KeyPurpose purpose : KeyPurpose.values()) {
-        keysets.put(purpose, KeysetHandle.generateNew(purpose.parameters()));
+        keysets.put(
+            purpose, KeysetHandle.generateNew(purpose.parameters(), RegistryConfiguration.get()));
       }
       KeyFile keys = new KeyFile(keysets);
       keys.write(file);
@@ -227,7 +229,9 @@ final class KeyFile {
       throws GeneralSecurityException {
     String field = purpose.names().stream().filter(json::has).findFirst().orElse(purpose.field());
     return TinkJsonProtoKeysetFormat.parseKeyset(
-        object(json.get(field)).toString(), InsecureSecretKeyAccess.get());
+        object(json.get(field)).toString(),
+        RegistryConfiguration.get(),
+        InsecureSecretKeyAccess.get());
   }
 
   /**
@@ -244,7 +248,8 @@ final class KeyFile {
   private static JsonObject serialize(KeysetHandle keyset) {
     try {
       return JsonParser.parseString(
-              TinkJsonProtoKeysetFormat.serializeKeyset(keyset, InsecureSecretKeyAccess.get()))
+              TinkJsonProtoKeysetFormat.serializeKeyset(
+                  keyset, RegistryConfiguration.get(), InsecureSecretKeyAccess.get()))
           .getAsJsonObject();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("The keyset cannot be written.", e);

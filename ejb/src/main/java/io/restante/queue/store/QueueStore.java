@@ -56,7 +56,6 @@ public class QueueStore {
             STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = q.domain_id
           """);
 
-  /** Leaves out queues with inconsistent counters. */
   /** The times at which the next transitions of consistent queues are due. */
   public static final TimeIndex FIRST_TIMERS =
       TimeIndex.searchedBy(

@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.restante.platform.time.Deadline;
 import java.io.IOException;
+import java.net.Authenticator;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Clock;
@@ -39,11 +43,7 @@ class CheckedAddressClientTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
   private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(4);
-  private final CheckedAddressClient client =
-      new CheckedAddressClient(
-          (task, delay) -> threads.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS),
-          Clock.systemUTC(),
-          LIMIT);
+  private final CheckedAddressClient client = newClient();
   private final AtomicInteger connections = new AtomicInteger();
   private ServerSocket server;
 
@@ -108,6 +108,49 @@ class CheckedAddressClientTest {
       serve(connection -> answer(connection, "HTTP/1.1 202 OK\r\nConnection: close\r\n" + rest));
 
       assertThat(post(1).status()).as("%s", rest).isEqualTo(202);
+    }
+  }
+
+  /** A proxy would resolve the name again, to an address that nobody has checked. */
+  @Test
+  void proxyOfTheJvmIsNotUsed() throws IOException {
+    ProxySelector ofTheJvm = ProxySelector.getDefault();
+    try (ServerSocket proxy = new ServerSocket(0, 1, LOOPBACK)) {
+      ProxySelector.setDefault(ProxySelector.of((InetSocketAddress) proxy.getLocalSocketAddress()));
+      serve(connection -> answer(connection, OK));
+
+      try (CheckedAddressClient later = newClient()) {
+        Deadline deadline = Deadline.in(Duration.ofSeconds(10));
+        assertThat(later.post(List.of(host(LOOPBACK)), () -> request(1), deadline).status())
+            .isEqualTo(200);
+      }
+    } finally {
+      ProxySelector.setDefault(ofTheJvm);
+    }
+  }
+
+  @Test
+  void credentialsOfTheJvmAreNotSent() {
+    Authenticator ofTheJvm = Authenticator.getDefault();
+    Authenticator.setDefault(
+        new Authenticator() {
+          @Override
+          protected PasswordAuthentication getPasswordAuthentication() {
+            return new PasswordAuthentication("shop", "secret".toCharArray());
+          }
+        });
+    try {
+      serve(
+          connection -> {
+            answer(
+                connection,
+                "HTTP/1.1 401 No\r\nWWW-Authenticate: Basic realm=a\r\nContent-Length: 0\r\n\r\n");
+            answer(connection, OK);
+          });
+
+      assertThat(post(1).status()).isEqualTo(401);
+    } finally {
+      Authenticator.setDefault(ofTheJvm);
     }
   }
 
@@ -204,6 +247,13 @@ class CheckedAddressClientTest {
 
     assertThat(client.post(addresses, () -> request(1), Deadline.in(LIMIT)).status())
         .isEqualTo(200);
+  }
+
+  private CheckedAddressClient newClient() {
+    return new CheckedAddressClient(
+        (task, delay) -> threads.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS),
+        Clock.systemUTC(),
+        LIMIT);
   }
 
   private CheckedAddressClient.Result post(int bytes) {

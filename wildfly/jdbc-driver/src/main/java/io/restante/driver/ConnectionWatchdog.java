@@ -2,7 +2,6 @@ package io.restante.driver;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.security.PrivilegedAction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -71,13 +70,14 @@ final class ConnectionWatchdog {
   /**
    * The thread inherits nothing, because it would keep the classes of the deployment that calls.
    */
-  @SuppressWarnings("removal") // Up to Java 23, a thread inherits the code of its creator.
   private Thread newThread() {
-    PrivilegedAction<Thread> create =
-        () -> new Thread(null, this::run, "restante-watchdog", 0, false);
-    Thread thread = java.security.AccessController.doPrivileged(create);
+    Thread thread =
+        Thread.ofPlatform()
+            .name("restante-watchdog")
+            .daemon()
+            .inheritInheritableThreadLocals(false)
+            .unstarted(this::run);
     thread.setContextClassLoader(ConnectionWatchdog.class.getClassLoader());
-    thread.setDaemon(true);
     return thread;
   }
 
