@@ -87,8 +87,8 @@
     <version.ironjacamar>3.0.18.Final</version.ironjacamar>
     <version.proton>0.35.0</version.proton>
 
-    <!-- The library of the resource adapter, and a client in the tests. -->
-    <version.qpid.jms>2.11.0</version.qpid.jms>
+    <!-- The library of the resource adapter, and a client in the tests. It must run on the proton-j of WildFly. -->
+    <version.qpid.jms>2.10.0</version.qpid.jms>
 
     <!-- Database. -->
     <version.mariadb>11.4.5</version.mariadb>
@@ -859,12 +859,14 @@
             <configuration>
               <!-- Makes all classes stale, so that Error Prone also sees those that a build without it compiled. -->
               <staleMillis>-2000000000</staleMillis>
-              <!-- Two checks are off. MissingSummary: records and checks may have a Javadoc with only @param or
-                   @throws. ArrayRecordComponent: some records have arrays of bytes, but they are never compared. -->
+              <!-- Four checks are off. MissingSummary: records and checks may have a Javadoc with only @param or
+                   @throws. ArrayRecordComponent: some records have arrays of bytes, but they are never compared.
+                   UnnamedVariable: a name such as "gone" says why an exception needs no handling.
+                   InlineFormatString: statements and messages are named constants, also where they are used once. -->
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
+                <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:UnnamedVariable:OFF -Xep:InlineFormatString:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -36,7 +36,7 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>3.1.8</version>
+      <version>3.1.9</version>
       <scope>provided</scope>
     </dependency>
     <!-- RestanteException has an annotation of this library. Without it, javac warns in each class that catches one. -->

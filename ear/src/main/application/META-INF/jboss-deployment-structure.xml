@@ -9,10 +9,6 @@
     <dependencies>
       <!-- Flyway scans the migrations through the server's virtual file system. -->
       <module name="org.jboss.vfs"/>
-      <!-- The server's Jackson, for Flyway. -->
-      <module name="com.fasterxml.jackson.core.jackson-annotations"/>
-      <module name="com.fasterxml.jackson.core.jackson-core"/>
-      <module name="com.fasterxml.jackson.core.jackson-databind"/>
       <!-- The HTTP client of webhooks sets options of sockets with it. -->
       <module name="jdk.net"/>
     </dependencies>

@@ -142,6 +142,6 @@ class LockOrderIT {
         orders.add(Stream.concat(Stream.of(first), rest.stream()).toList());
       }
     }
-    return orders;
+    return List.copyOf(orders);
   }
 }

@@ -4,7 +4,6 @@ import static io.restante.test.failover.JdbcCalls.batch;
 import static io.restante.test.failover.JdbcCalls.execute;
 import static io.restante.test.failover.JdbcCalls.query;
 import static io.restante.test.failover.JdbcCalls.results;
-import static io.restante.test.failover.JdbcCalls.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.driver.PrimaryDriver;
@@ -182,7 +181,8 @@ final class JdbcSequence {
             statement.setQueryTimeout(variant == 2 ? 60 : 0);
             statement.setMaxRows(variant == 3 ? 2 : 0);
             boolean hasRows = start(statement, sql, value);
-            String keys = sql.startsWith("INSERT") ? values(statement.getGeneratedKeys()) : "";
+            String keys =
+                sql.startsWith("INSERT") ? JdbcCalls.values(statement.getGeneratedKeys()) : "";
             return keys + results(statement, hasRows);
           }
         });
@@ -210,7 +210,7 @@ final class JdbcSequence {
               connection.prepareStatement(
                   sql, wantsKeys ? Statement.RETURN_GENERATED_KEYS : Statement.NO_GENERATED_KEYS)) {
             return Arrays.toString(batch(statement, values))
-                + (wantsKeys ? values(statement.getGeneratedKeys()) : "");
+                + (wantsKeys ? JdbcCalls.values(statement.getGeneratedKeys()) : "");
           }
         });
   }

@@ -96,7 +96,7 @@ final class LeaseBook implements Book {
         .until(() -> !consume(source.caller(), true) && acknowledged.size() >= sent.size());
     assertThat(acknowledged.stream().sorted().toList()).isEqualTo(sent.stream().sorted().toList());
     leases.stream()
-        .sorted(Comparator.comparing(Lease::attempt))
+        .sorted(Comparator.comparingInt(Lease::attempt))
         .collect(Collectors.groupingBy(Lease::id))
         .values()
         .forEach(LeaseBook::requireOneAfterAnother);

@@ -95,7 +95,7 @@ public final class Page {
   public String local(String block) {
     String longestFirst =
         addresses.keySet().stream()
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .map(Pattern::quote)
             .collect(Collectors.joining("|"));
     String local =

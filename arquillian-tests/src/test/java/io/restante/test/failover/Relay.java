@@ -223,29 +223,29 @@ public final class Relay implements AutoCloseable {
       try {
         InputStream in = from.getInputStream();
         for (int length = in.read(bytes); length >= 0; length = in.read(bytes)) {
-          if (from == server && cutsAnswer) {
+          if (from.equals(server) && cutsAnswer) {
             break;
           }
-          if (from == server && holdsAnswer) {
+          if (from.equals(server) && holdsAnswer) {
             heldRequests.incrementAndGet();
             release.join();
             break;
           }
-          if (from == node && has(bytes, length, held)) {
+          if (from.equals(node) && has(bytes, length, held)) {
             holdsAnswer = deliversLost;
             if (!deliversLost) {
               heldRequests.incrementAndGet();
               release.join();
             }
           }
-          if (from == node && isCommit(bytes, length)) {
+          if (from.equals(node) && isCommit(bytes, length)) {
             cutsAnswer = commitsToCut.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
           }
-          if (from == node && has(bytes, length, watched)) {
+          if (from.equals(node) && has(bytes, length, watched)) {
             carrier = this;
             carriers.add(this);
           }
-          if (from == node && has(bytes, length, lost)) {
+          if (from.equals(node) && has(bytes, length, lost)) {
             if (!deliversLost) {
               break;
             }

@@ -282,30 +282,30 @@ final class ModelGroup {
     if (event.isAvailable(now)) {
       return "LEASE_EXPIRED";
     }
-    switch (how) {
+    return switch (how) {
       case "ack" -> {
         finish(position);
-        return "ACKED";
+        yield "ACKED";
       }
       case "nack" -> {
         if (event.attempts() >= settings.maxAttempts()) {
           park(position);
-          return "DEAD_LETTERED";
+          yield "DEAD_LETTERED";
         }
         Duration delay = RETRY.multipliedBy(1L << (event.attempts() - 1));
         unfinished.put(position, event.become("SCHEDULED", now.plus(delay)));
-        return "SCHEDULED";
+        yield "SCHEDULED";
       }
       case "renew" -> {
         unfinished.put(position, event.become("LEASED", now.plus(length)));
-        return "LEASED";
+        yield "LEASED";
       }
       default -> {
         unfinished.put(
             position, new Unfinished("READY", event.attempts() - 1, lease.number(), now));
-        return "READY";
+        yield "READY";
       }
-    }
+    };
   }
 
   private void finish(long position) {

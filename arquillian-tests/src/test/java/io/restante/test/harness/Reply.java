@@ -23,9 +23,9 @@ public final class Reply {
     this.body = body;
   }
 
-  static Reply of(HttpResponse<byte[]> response) {
+  static Reply of(HttpResponse<?> response, byte[] body) {
     String request = response.request().method() + " " + response.uri().getPath();
-    return new Reply(request, response.statusCode(), response.headers(), response.body());
+    return new Reply(request, response.statusCode(), response.headers(), body);
   }
 
   public int status() {

@@ -6,14 +6,17 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpResponse.ResponseInfo;
@@ -139,7 +142,7 @@ public final class RestClient {
   /** Sends a request and waits for the response. If the body is null, the request has none. */
   public Reply send(String method, String path, Object body) {
     try {
-      Reply reply = Reply.of(HTTP.send(request(method, path, body), RestClient::read));
+      Reply reply = reply(HTTP.send(request(method, path, body), RestClient::read));
       if (observer != null) {
         String text = body == null ? null : new String(bytes(body), StandardCharsets.UTF_8);
         observer.accept(new Call(method, path, headers, text, reply));
@@ -155,29 +158,28 @@ public final class RestClient {
 
   /** Sends a request without waiting for the response. */
   public CompletableFuture<Reply> sendAsync(String method, String path, Object body) {
-    return HTTP.sendAsync(request(method, path, body), RestClient::read).thenApply(Reply::of);
+    return HTTP.sendAsync(request(method, path, body), RestClient::read)
+        .thenApply(RestClient::reply);
   }
 
-  /** Reads a response. An event stream never ends, so it is closed, and its body is empty. */
-  private static BodySubscriber<byte[]> read(ResponseInfo response) {
-    boolean endless =
-        response
-            .headers()
-            .firstValue("Content-Type")
-            .filter(type -> type.startsWith("text/event-stream"))
-            .isPresent();
-    return endless
-        ? BodySubscribers.mapping(BodySubscribers.ofInputStream(), RestClient::close)
-        : BodySubscribers.ofByteArray();
+  /** Reads a response. An event stream never ends, so it is left open for {@link #reply}. */
+  private static BodySubscriber<InputStream> read(ResponseInfo response) {
+    return isEndless(response.headers())
+        ? BodySubscribers.ofInputStream()
+        : BodySubscribers.mapping(BodySubscribers.ofByteArray(), ByteArrayInputStream::new);
   }
 
-  private static byte[] close(InputStream stream) {
-    try {
-      stream.close();
-      return new byte[0];
+  /** The body of an event stream is empty. A close before the response is there would fail it. */
+  private static Reply reply(HttpResponse<InputStream> response) {
+    try (InputStream body = response.body()) {
+      return Reply.of(response, isEndless(response.headers()) ? new byte[0] : body.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static boolean isEndless(HttpHeaders headers) {
+    return headers.firstValue("Content-Type").orElse("").startsWith("text/event-stream");
   }
 
   private HttpRequest request(String method, String path, Object body) {

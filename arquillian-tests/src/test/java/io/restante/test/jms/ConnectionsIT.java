@@ -260,7 +260,7 @@ class ConnectionsIT {
   @Test
   void modeSessionTransactedIsRefusedOutsideATransactionAsOnArtemis() throws JMSException {
     for (ConnectionFactory provider : List.of(artemis, factory)) {
-      String remedy = provider == factory ? "LocalConnectionFactory" : "Invalid Session Mode";
+      String remedy = provider.equals(factory) ? "LocalConnectionFactory" : "Invalid Session Mode";
       try (Connection connection = provider.createConnection()) {
         assertThatThrownBy(() -> connection.createSession(true, Session.SESSION_TRANSACTED))
             .hasStackTraceContaining(remedy);

@@ -53,6 +53,7 @@ class OnRestanteIT extends PortableApplicationsContract {
 
   @Test
   @Override
+  @SuppressWarnings("JUnitMethodInvoked") // The inherited test, with a setting.
   void beansOnDlqAndExpiryQueueGetWhatHasFailedOrExpired() {
     try (LiveSettings settings = own.settings(0)) {
       settings.set("restante.jms.dead-letter-queues", "true").apply();

@@ -47,7 +47,7 @@ class BothKindsKillIT {
 
   /** The ways to submit and send in one transaction. */
   @SuppressWarnings("ImmutableEnumChecker") // A record of texts.
-  private enum Way {
+  enum Way {
     APPLICATION(new Beginning(BothKindsServlet.class.getName(), "doPost", "TRUE")),
     ATOMIC_COMMAND(
         new Beginning(

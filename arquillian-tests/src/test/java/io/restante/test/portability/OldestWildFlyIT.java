@@ -171,6 +171,7 @@ class OldestWildFlyIT {
   /** Without {@code --shared}, other scripts run. This server has its own Micrometer subsystem. */
   @Test
   @Order(Order.DEFAULT + 3)
+  @SuppressWarnings("JUnitMethodInvoked") // The same checks, on another configuration.
   void alsoRunsOnAServerOfItsOwn() {
     // Without an endpoint, the subsystem sends nothing, and its registry counts nothing.
     machine.run(

@@ -493,7 +493,7 @@ final class ModelQueue {
     now = then;
     messages.values().stream()
         .filter(m -> m.due() != null && !m.due().isAfter(now))
-        .sorted(Comparator.comparing(Message::due).thenComparing(m -> m.sequence))
+        .sorted(Comparator.comparing(Message::due).thenComparingLong(m -> m.sequence))
         .toList()
         .forEach(this::pass);
     placeHeads();

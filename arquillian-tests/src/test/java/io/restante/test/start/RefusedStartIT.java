@@ -46,7 +46,7 @@ class RefusedStartIT {
     ear.close();
   }
 
-  private record Wrong(String key, String value, String allowed) {}
+  record Wrong(String key, String value, String allowed) {}
 
   /**
    * Returns the wrong settings of each deployment. Different beans read the settings of one

@@ -117,7 +117,7 @@ record ServerConfiguration(
       String database =
           DATABASES.stream()
               .filter(text::contains)
-              .min(Comparator.comparing(text::indexOf))
+              .min(Comparator.comparingInt(text::indexOf))
               .orElse("DATABASE");
       report.note(
           where,

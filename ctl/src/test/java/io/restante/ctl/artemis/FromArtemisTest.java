@@ -10,6 +10,7 @@ import io.restante.identifier.JmsNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -187,11 +188,11 @@ class FromArtemisTest {
         (encoding.equals("UTF-8") ? "\uFEFF" : "")
             + configuration("<jms-queue name='Aufträge'/>").replace("\n", "\r\n");
 
-    assertThat(check(text.getBytes(encoding), "-o", "out.yaml")).isZero();
+    assertThat(check(text.getBytes(Charset.forName(encoding)), "-o", "out.yaml")).isZero();
 
     assertThat(directory.resolve("out.yaml")).content().contains(JmsNames.name("Aufträge"));
     assertThat(printed.toString(UTF_8)).contains("decision-table postgresql");
-    assertThat(check(text.getBytes(encoding), "-o", "out.yaml")).isEqualTo(2);
+    assertThat(check(text.getBytes(Charset.forName(encoding)), "-o", "out.yaml")).isEqualTo(2);
   }
 
   @ParameterizedTest

@@ -40,7 +40,7 @@ final class SettingsDiff {
         throw new IllegalArgumentException(before.getClass() + " must be public.", notPublic);
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Returns the name that REST has, such as {@code filter.types} or {@code retryBaseMillis}. */

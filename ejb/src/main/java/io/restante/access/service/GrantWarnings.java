@@ -21,6 +21,7 @@ public final class GrantWarnings {
   private GrantWarnings() {}
 
   /** Returns a sentence that says what was probably meant, or nothing if the grant can match. */
+  @SuppressWarnings("JdkObsolete") // Only hitEnd tells whether a longer text could match.
   public static Optional<String> of(Grant grant) {
     boolean isPrefix = grant.resource().endsWith("*");
     Matcher resource =

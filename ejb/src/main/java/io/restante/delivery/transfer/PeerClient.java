@@ -114,7 +114,7 @@ final class PeerClient {
   private static Future<?> setAlarm(Runnable task, Duration delay) {
     CompletableFuture<Void> alarm =
         new CompletableFuture<>() {
-          /** Only a normal end removes the timer, which holds the request. */
+          // Only a normal end removes the timer, which holds the request.
           @Override
           public boolean cancel(boolean interrupt) {
             return complete(null);

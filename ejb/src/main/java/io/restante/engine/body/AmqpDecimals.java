@@ -23,14 +23,12 @@ public final class AmqpDecimals {
    * any other value as it is.
    */
   public static Object decode(Object value) {
-    if (value instanceof Decimal32 decimal) {
-      return DECIMAL_32.read(BigInteger.valueOf(decimal.getBits()));
-    } else if (value instanceof Decimal64 decimal) {
-      return DECIMAL_64.read(BigInteger.valueOf(decimal.getBits()));
-    } else if (value instanceof Decimal128 decimal) {
-      return DECIMAL_128.read(new BigInteger(decimal.asBytes()));
-    }
-    return value;
+    return switch (value) {
+      case Decimal32 decimal -> DECIMAL_32.read(BigInteger.valueOf(decimal.getBits()));
+      case Decimal64 decimal -> DECIMAL_64.read(BigInteger.valueOf(decimal.getBits()));
+      case Decimal128 decimal -> DECIMAL_128.read(new BigInteger(decimal.asBytes()));
+      case null, default -> value;
+    };
   }
 
   /** Also decodes a decimal that has a descriptor, which JSON and headers leave out. */

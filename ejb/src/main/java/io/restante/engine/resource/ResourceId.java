@@ -7,7 +7,7 @@ import java.util.Comparator;
 public record ResourceId(ResourceKind kind, long id) {
   /** The order in which transactions lock resources. */
   public static final Comparator<ResourceId> LOCK_ORDER =
-      Comparator.comparing(ResourceId::kind).thenComparing(ResourceId::id);
+      Comparator.comparing(ResourceId::kind).thenComparingLong(ResourceId::id);
 
   /** Returns the name of this resource in the change log. */
   public Change change() {

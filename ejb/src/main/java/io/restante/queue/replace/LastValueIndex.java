@@ -33,7 +33,7 @@ public final class LastValueIndex {
 
   private static final Comparator<QueueMessage> BY_AGE =
       Comparator.comparing((QueueMessage message) -> message.replacement().rank())
-          .thenComparing(QueueMessage::sequence);
+          .thenComparingLong(QueueMessage::sequence);
 
   private final LastValueStore store;
   private final MessageChangeSet changes;

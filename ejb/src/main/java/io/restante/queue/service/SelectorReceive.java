@@ -86,7 +86,7 @@ final class SelectorReceive {
     List<String> orderingKeys =
         ready.stream().map(QueueMessage::orderingKey).filter(Objects::nonNull).distinct().toList();
     if (orderingKeys.isEmpty() || MessageIndex.isInArrivalOrder(queue.policy())) {
-      return ready;
+      return List.copyOf(ready);
     }
     Set<Long> heads = stores.places().heads(queueId, orderingKeys);
     return ready.stream()

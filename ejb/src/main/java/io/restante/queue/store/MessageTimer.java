@@ -20,9 +20,9 @@ public record MessageTimer(long queueId, Instant dueAt, long first, long last) {
   private static final long MAX_SEQUENCE_GAP = 20;
 
   private static final Comparator<MessageTimer> BY_SEQUENCE =
-      Comparator.comparing(MessageTimer::queueId)
+      Comparator.comparingLong(MessageTimer::queueId)
           .thenComparing(MessageTimer::dueAt)
-          .thenComparing(MessageTimer::first);
+          .thenComparingLong(MessageTimer::first);
 
   /** Joins timers for the same time whose messages are near each other. */
   public static List<MessageTimer> join(Collection<MessageTimer> timers) {

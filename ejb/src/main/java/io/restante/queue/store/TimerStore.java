@@ -271,7 +271,7 @@ public class TimerStore {
         .sorted(
             Comparator.comparing(
                     QueueMessage::dueAt, Comparator.nullsLast(Comparator.naturalOrder()))
-                .thenComparing(QueueMessage::sequence))
+                .thenComparingLong(QueueMessage::sequence))
         .toList();
   }
 

@@ -153,7 +153,7 @@ public class SagaCommands implements DueWork {
       return new SagaItems(
           saga.parts().stream()
               .filter(part -> part.content() != null && part.bytes() > 0)
-              .sorted(Comparator.comparing(part -> -part.key().number()))
+              .sorted(Comparator.comparingInt(part -> -part.key().number()))
               .map(part -> send(saga.row(), part, sending))
               .toList(),
           null);

@@ -202,7 +202,7 @@ public class TopicTruncation {
         cuts.add(new TruncationPoint(next.event(), totals));
       }
     }
-    return cuts;
+    return List.copyOf(cuts);
   }
 
   private Optional<GroupStore.RetentionHold> needUpTo(TopicCounters topic, long through) {

@@ -16,8 +16,9 @@ import io.restante.topic.store.TopicEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,8 @@ class TopicTailCache {
 
   private static final class SharedPoll {
     final StreamClient client = new StreamClient(() -> {});
-    final Set<CompletableFuture<EventPage>> streams = new HashSet<>();
+    final Set<CompletableFuture<EventPage>> streams =
+        Collections.newSetFromMap(new IdentityHashMap<>());
   }
 
   /**

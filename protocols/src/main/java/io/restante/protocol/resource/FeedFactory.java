@@ -162,14 +162,11 @@ public class FeedFactory {
    */
   public void require(Caller caller, MessageFeed feed) {
     requireGrant(caller, feed);
-    if (feed.address() instanceof QueueAddress queue) {
-      queueDirectory.require(queue);
-    } else if (feed.address() instanceof TopicAddress topic) {
-      topicDirectory.require(topic);
-    } else if (feed.address() instanceof GroupAddress group) {
-      groupDirectory.require(group);
-    } else {
-      envelopes.requireReceiver(caller, (MailboxAddress) feed.address());
+    switch (feed.address()) {
+      case QueueAddress queue -> queueDirectory.require(queue);
+      case TopicAddress topic -> topicDirectory.require(topic);
+      case GroupAddress group -> groupDirectory.require(group);
+      default -> envelopes.requireReceiver(caller, (MailboxAddress) feed.address());
     }
   }
 

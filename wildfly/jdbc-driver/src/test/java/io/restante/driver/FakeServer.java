@@ -60,7 +60,7 @@ final class FakeServer {
 
   private List<List<?>> query(String sql) {
     if (sql.contains("PROCESSLIST")) {
-      return sessions;
+      return List.copyOf(sessions);
     }
     if (sql.contains(DatabaseSessionId.SERVER_RUN_SQL)) {
       return List.of(List.of(run));

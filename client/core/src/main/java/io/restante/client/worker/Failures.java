@@ -17,14 +17,18 @@ record Failures(WorkerContext context, WorkerBuilder.Settings<?> settings, Lease
     if (!lease.isHeld()) {
       return;
     }
-    if (thrown instanceof ReleaseException) {
-      leases.decide(lease, HandlerOutcome.RELEASED, null);
-    } else if (thrown instanceof DeadLetterException deadLetter) {
-      nack(lease, HandlerOutcome.DEAD_LETTERED, deadLetter.reason(), null, causeOf(thrown));
-    } else if (thrown instanceof RetryLaterException retry) {
-      nack(lease, HandlerOutcome.FAILED, reasonFor(causeOf(retry)), retry.delay(), causeOf(retry));
-    } else {
-      fail(lease, delivery, reasonFor(thrown), thrown);
+    switch (thrown) {
+      case ReleaseException _ -> leases.decide(lease, HandlerOutcome.RELEASED, null);
+      case DeadLetterException deadLetter ->
+          nack(lease, HandlerOutcome.DEAD_LETTERED, deadLetter.reason(), null, causeOf(thrown));
+      case RetryLaterException retry ->
+          nack(
+              lease,
+              HandlerOutcome.FAILED,
+              reasonFor(causeOf(retry)),
+              retry.delay(),
+              causeOf(retry));
+      default -> fail(lease, delivery, reasonFor(thrown), thrown);
     }
   }
 

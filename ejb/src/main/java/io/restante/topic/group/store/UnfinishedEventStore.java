@@ -154,7 +154,7 @@ public class UnfinishedEventStore {
                 .subSet(range.position(), range.end())
                 .clear());
     missing.forEach((groupId, positions) -> found.addAll(rangesAround(groupId, positions)));
-    return found;
+    return List.copyOf(found);
   }
 
   /** Returns the ranges that have some positions, but begin before them. Empties the set. */
