@@ -221,6 +221,14 @@ groups:
           summary: "The forward of the queue {{ $labels.domain }}/{{ $labels.name }} cannot send."
           description: GET the forward, and read failing.code.
           runbook: on-call.md#symptoms
+      - alert: RestanteMailboxForwardFailing
+        expr: max by (job) (restante_mailbox_forwards_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Envelopes wait for a queue in {{ $value }} mailboxes."
+          description: Run restantectl list mailbox-forwards, and read the code.
+          runbook: on-call.md#symptoms
       - alert: RestantePushFailing
         expr: max by (job) (restante_push_failing) > 0
         for: 5m

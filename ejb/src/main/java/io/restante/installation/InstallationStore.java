@@ -31,7 +31,7 @@ class InstallationStore {
           """
           SELECT (SELECT COUNT(*) FROM saga WHERE state = 'RUNNING' AND deadline_at <= ?),
                  (SELECT COUNT(*) FROM schedule WHERE due_at <= ?),
-                 (SELECT COUNT(*) FROM queue_forward),
+                 (SELECT COUNT(*) FROM queue_forward) + (SELECT COUNT(*) FROM mailbox_forward),
                  (SELECT COUNT(*) FROM push)
           """);
 

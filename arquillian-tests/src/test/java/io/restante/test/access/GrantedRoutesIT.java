@@ -63,8 +63,13 @@ class GrantedRoutesIT {
     return at(mailbox.domain(), mailbox.name());
   }
 
+  /** MailboxForwardIT tests the three grants of a new forward. */
+  static Stream<Route> routesWithOneGrant() {
+    return routes().filter(route -> !route.equals(new Route("PUT", MailboxCalls.FORWARD)));
+  }
+
   @ParameterizedTest
-  @MethodSource("routes")
+  @MethodSource("routesWithOneGrant")
   void grantOnTheMailboxIsEnough(Route route) {
     RestMailbox mailbox = MailboxCalls.mailboxFor(route, own);
     TestPrincipal caller =

@@ -14,6 +14,7 @@ enum SettingsKind {
   GROUP("topics/parent/groups/a", "topics/parent/groups"),
   SCHEDULE("schedules/a", "schedules"),
   FORWARD("queues/parent/forward", "forwards"),
+  MAILBOX_FORWARD("mailboxes/kept/forward", "mailbox-forwards"),
   QUEUE_PUSH("queues/parent/push", "pushes"),
   GROUP_PUSH("topics/parent/groups/parent/push", "pushes"),
   WEBHOOK("mailboxes/parent/webhook", null),
@@ -39,6 +40,7 @@ enum SettingsKind {
             "topics/parent/groups/parent")) {
       domain.admin().put(base(domain) + parent, "{}").expect(201);
     }
+    domain.admin().put(base(domain) + "mailboxes/kept", Map.of("retention", "UNTIL_FINALIZED")).expect(201);
     return domain;
   }
 
@@ -70,6 +72,10 @@ enum SettingsKind {
               "send",
               Map.of("queue", "target", "payload", 1));
       case FORWARD -> Map.of("domain", domain.domain(), "queue", "target", "prefix", "p" + number);
+      case MAILBOX_FORWARD -> {
+        domain.admin().put(base(domain) + "queues/target" + number, "{}");
+        yield Map.of("queue", "target" + number);
+      }
       case QUEUE_PUSH, GROUP_PUSH, WEBHOOK, DOMAIN_WEBHOOK -> Map.of("url", url + number);
       case DEVICE -> Map.of("mailbox", MAILBOX.settings(domain, number, url));
     };

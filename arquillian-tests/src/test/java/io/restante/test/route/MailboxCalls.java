@@ -4,6 +4,7 @@ import io.restante.test.encryption.StoredBodies;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.mailbox.RestMailbox;
 import java.util.List;
+import java.util.Map;
 
 /** The requests for mailboxes. */
 public final class MailboxCalls {
@@ -18,6 +19,8 @@ public final class MailboxCalls {
   private static final String DEVICES = "/restante/v1/domains/{domain}/devices";
   private static final String QUARANTINE = MAILBOX + "/quarantine";
   private static final String WEBHOOK = MAILBOX + "/webhook";
+  public static final String FORWARD = MAILBOX + "/forward";
+  private static final String QUEUE = "{\"queue\":\"target\"}";
   static final String DOMAIN_WEBHOOK = "/restante/v1/domains/{domain}/webhook";
   private static final String TARGET = "{\"url\":\"http://127.0.0.1:9/\"}";
   private static final String IDENTITY = "{\"sender\":\"{sender}\",\"messageId\":\"{messageId}\"";
@@ -64,6 +67,10 @@ public final class MailboxCalls {
           new Sample("PUT", WEBHOOK, RECEIVE, TARGET),
           new Sample("GET", WEBHOOK, RECEIVE, null),
           new Sample("DELETE", WEBHOOK, RECEIVE, null),
+          new Sample("PUT", FORWARD, MANAGE, QUEUE),
+          new Sample("GET", FORWARD, MANAGE, null),
+          new Sample("DELETE", FORWARD, MANAGE, null),
+          new Sample("GET", "/restante/v1/domains/{domain}/mailbox-forwards", MANAGE, null),
           new Sample("PUT", DOMAIN_WEBHOOK, ADMIN, TARGET),
           new Sample("GET", DOMAIN_WEBHOOK, ADMIN, null),
           new Sample("DELETE", DOMAIN_WEBHOOK, ADMIN, null),
@@ -90,9 +97,12 @@ public final class MailboxCalls {
 
   /**
    * Creates a mailbox in which the route succeeds. It has an envelope {@code mail}, unless the
-   * route deletes the mailbox.
+   * route deletes the mailbox or is one of its forward.
    */
   public static RestMailbox mailboxFor(Route route, TestDomain fixture) {
+    if (route.template().equals(FORWARD)) {
+      return forwarded(fixture);
+    }
     RestMailbox mailbox = fixture.mailbox();
     if (!route.equals(new Route("DELETE", MAILBOX))) {
       mailbox.submit("mail").expect(201);
@@ -107,6 +117,13 @@ public final class MailboxCalls {
       mailbox.quarantine(1).expect(200);
       StoredBodies.of(mailbox).flipQuarantined(1, 20);
     }
+    return mailbox;
+  }
+
+  private static RestMailbox forwarded(TestDomain fixture) {
+    RestMailbox mailbox = fixture.mailbox(Map.of("retention", "UNTIL_FINALIZED"));
+    fixture.admin().put("/domains/" + fixture.domain() + "/queues/target", Map.of());
+    fixture.admin().put(mailbox.path() + "/forward", QUEUE).expect(201);
     return mailbox;
   }
 }

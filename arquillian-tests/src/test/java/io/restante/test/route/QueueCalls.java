@@ -123,7 +123,7 @@ public final class QueueCalls {
 
   /** Deletes all forwards and pushes, so that their statements do not show in other tests. */
   public static void deleteForwards() {
-    for (String table : List.of("queue_forward", "push")) {
+    for (String table : List.of("queue_forward", "mailbox_forward", "push")) {
       if (Rows.count("SELECT COUNT(*) FROM " + table) > 0) {
         Rows.change("DELETE FROM " + table);
       }

@@ -72,6 +72,11 @@ final class StoredRows {
         "INSERT INTO lease_holder SELECT UUID(), UUID(), UNHEX(SHA2(name, 256)), name, 'i1', NULL,"
             + " NULL FROM domain WHERE id = ?",
         domainId);
+    // Its principal has no grants, so it leaves the envelopes alone.
+    Rows.change(
+        "INSERT INTO mailbox_forward SELECT id, 'q', FALSE, 'r', 1, created_at, NULL, created_at,"
+            + " 'FORBIDDEN' FROM mailbox WHERE id = ?",
+        mailboxId);
     // A forward that backs off, so that it leaves the messages alone.
     Rows.change(
         "INSERT INTO queue_forward SELECT id, 'p', 'd', 'q', 'x', 1, 'r', 1, created_at, NULL,"

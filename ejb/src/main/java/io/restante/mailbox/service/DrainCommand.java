@@ -8,7 +8,6 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.store.Mailbox;
 import io.restante.mailbox.store.PageByteLimit;
 import io.restante.mailbox.store.StoredEnvelope;
-import io.restante.mailbox.store.Tombstone;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,12 +41,7 @@ record DrainCommand(
     }
     access.run();
     List<PendingEnvelope> taken = mailboxes.open(address, oldest);
-    oldest.stream()
-        .map(StoredEnvelope::head)
-        .forEach(
-            head ->
-                mailboxes.finalizeWith(
-                    head, Tombstone.committed(head, mailboxes.time().laterTime())));
+    oldest.stream().map(StoredEnvelope::head).forEach(mailboxes::commit);
     return taken;
   }
 }

@@ -65,6 +65,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final References reportTo;
   private final ReplaceKeys replaceKeys;
   private final WakeUpIntents wakeUps;
+  private final ForwardLimits forwardLimits;
   private final Set<Identity> expected = new HashSet<>();
   private final Map<Identity, MailboxAddress> finalizing = new HashMap<>();
   private final Map<Long, MailboxSpace> neededRooms = new HashMap<>();
@@ -94,6 +95,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     this.reportTo = new References(ResourceKind.QUEUE, stores.reportQueues()::existing);
     this.replaceKeys = new ReplaceKeys(stores.replaceKeys());
     this.wakeUps = new WakeUpIntents(stores.wakeUps(), senders);
+    this.forwardLimits = new ForwardLimits(stores.forwards(), mailboxes.keySet());
   }
 
   /** Returns the mailboxes of a unit of work. */
@@ -125,6 +127,10 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   /** Returns the queues that get reports for new envelopes. */
   References reportTo() {
     return reportTo;
+  }
+
+  ForwardLimits forwardLimits() {
+    return forwardLimits;
   }
 
   /** Declares an envelope whose body no command needs. */
@@ -251,6 +257,16 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   Optional<EnvelopeHead> pending(Identity identity) {
     return Optional.ofNullable(heads.get(identity));
+  }
+
+  /** Returns true if a declared envelope that was read without a lock is still pending. */
+  public boolean isPending(EnvelopeHead read) {
+    return pending(read.identity()).filter(head -> head.sequence() == read.sequence()).isPresent();
+  }
+
+  /** Commits an envelope that {@link #isPending}. */
+  public void commit(EnvelopeHead envelope) {
+    finalizeWith(envelope, Tombstone.committed(envelope, time().laterTime()));
   }
 
   Optional<EnvelopeHead> quarantined(Identity identity) {
@@ -556,6 +572,9 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     changed.clear();
     wakeUps.write(mailboxes, work);
     withNewEnvelopes.forEach(id -> work.notifyConsumers(ResourceKind.MAILBOX.resource(id)));
+    withNewEnvelopes.stream()
+        .filter(id -> mailboxes.get(id).isForwarded())
+        .forEach(id -> work.afterCommit(() -> stores.forwards().wake(id)));
   }
 
   /** Removes a pending envelope without a tombstone. It keeps its {@link ReplaceKey}. */

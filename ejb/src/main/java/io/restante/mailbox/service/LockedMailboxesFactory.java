@@ -43,6 +43,7 @@ class LockedMailboxesFactory implements ParticipantFactory {
   @Inject private WakeUpStore wakeUps;
   @Inject private ReplaceKeyStore replaceKeys;
   @Inject private ReportQueueStore reportQueues;
+  @Inject private ForwardedMailboxes forwards;
   @Inject private MailboxConfig config;
   @Inject private MeterFactory meters;
   private MailboxStores stores;
@@ -60,6 +61,7 @@ class LockedMailboxesFactory implements ParticipantFactory {
             wakeUps,
             replaceKeys,
             reportQueues,
+            forwards,
             config,
             meters.counter(EXPIRED));
     LOG.infof("Settings of mailboxes: %s.", config);

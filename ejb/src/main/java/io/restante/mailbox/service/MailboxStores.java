@@ -23,5 +23,6 @@ record MailboxStores(
     WakeUpStore wakeUps,
     ReplaceKeyStore replaceKeys,
     ReportQueueStore reportQueues,
+    ForwardedMailboxes forwards,
     MailboxConfig config,
     Counter expired) {}

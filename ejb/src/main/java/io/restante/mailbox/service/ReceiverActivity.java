@@ -34,7 +34,7 @@ public class ReceiverActivity {
   @Inject private ReceiverStore store;
   @Inject private Clock clock;
 
-  void note(long mailboxId) {
+  public void note(long mailboxId) {
     note(mailboxId, UPDATE_INTERVAL);
   }
 

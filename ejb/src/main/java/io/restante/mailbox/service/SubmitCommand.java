@@ -224,6 +224,7 @@ record SubmitCommand(
     }
     mailboxes.requireFree(identity(item));
     mailbox.requireCanFit(item.body().length());
+    mailboxes.forwardLimits().require(mailbox, item.submission());
     OutcomeTracking tracking =
         mailbox.showsOutcomes()
             ? new OutcomeTracking(item.reportTo(), item.submission().replaceKey())

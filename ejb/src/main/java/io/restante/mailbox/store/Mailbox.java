@@ -55,7 +55,7 @@ public class Mailbox {
         m.max_pending_bytes, m.max_pending_count_per_sender, m.max_pending_bytes_per_sender,
         m.max_envelope_bytes, m.acknowledgements, m.encrypted, m.next_sequence, m.first_sequence,
         m.last_accepted_at, m.pending_count, m.pending_bytes, m.expired_count, m.opaque_id, m.created_at,
-        m.quarantined_count, m.webhook, m.inconsistent_since, m.prepared, IF(m.webhook,
+        m.quarantined_count, m.webhook, m.inconsistent_since, m.prepared, m.forwarded, IF(m.webhook,
           COALESCE((SELECT w.delay_seconds FROM mailbox_webhook w WHERE w.mailbox_id = m.id), 0),
           (SELECT d.delay_seconds FROM domain_webhook d WHERE d.domain_id = m.domain_id))\
       """;
@@ -164,6 +164,9 @@ public class Mailbox {
 
   @Transient private SendReservations reservations;
 
+  /** True if table {@code mailbox_forward} has a row for the mailbox. */
+  private boolean forwarded;
+
   protected Mailbox() {}
 
   public Mailbox(long domainId, String name, MailboxSettings settings, Instant createdAt) {
@@ -202,6 +205,7 @@ public class Mailbox {
     mailbox.webhook = row.flag();
     mailbox.inconsistentSince = row.instant();
     mailbox.prepared = row.text();
+    mailbox.forwarded = row.flag();
     mailbox.webhookDelay = row.integerOrNull();
     return mailbox;
   }
@@ -257,6 +261,24 @@ public class Mailbox {
         && (webhookDelay == 0 || draft.kind() == EnvelopeKind.MESSAGE);
   }
 
+  public boolean isForwarded() {
+    return forwarded;
+  }
+
+  /**
+   * Notes whether the mailbox has a forward.
+   *
+   * @throws RestanteException CONFLICT if envelopes could expire while they wait for the queue
+   */
+  public void setForwarded(boolean present) {
+    if (present && retention != Retention.UNTIL_FINALIZED) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "A forward needs a mailbox with the setting retention: UNTIL_FINALIZED.");
+    }
+    forwarded = present;
+  }
+
   public void setWebhook(boolean present) {
     webhook = present;
   }
@@ -282,9 +304,13 @@ public class Mailbox {
    * Changes the settings.
    *
    * @throws RestanteException CONFLICT if the retention would change while the mailbox has
-   *     envelopes
+   *     envelopes or a forward
    */
   public void change(MailboxSettings settings) {
+    if (settings.retention() != retention && forwarded) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT, "The retention cannot change while the mailbox has a forward.");
+    }
     if (settings.retention() != retention && !isEmpty()) {
       throw new RestanteException(
           ErrorCode.CONFLICT, "The retention cannot change while the mailbox has envelopes.");

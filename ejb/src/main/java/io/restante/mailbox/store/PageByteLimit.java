@@ -9,7 +9,9 @@ import java.util.List;
 public enum PageByteLimit {
   PULL(8 << 20),
   /** The answer of a drain may be stored for a retry, in one row. */
-  DRAIN(6 << 20);
+  DRAIN(6 << 20),
+  /** A forward has each body in memory twice: as it was read, and as a message. */
+  FORWARD(2 << 20);
 
   private final long limit;
 

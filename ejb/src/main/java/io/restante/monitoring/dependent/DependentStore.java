@@ -43,6 +43,11 @@ class DependentStore {
       SELECT 'FORWARD', d.name, CONCAT('queues/', q.name) FROM queue_forward r
         STRAIGHT_JOIN queue q ON q.id = r.queue_id STRAIGHT_JOIN domain d ON d.id = q.domain_id""";
 
+  private static final String MAILBOX_FORWARDS =
+      """
+      SELECT 'FORWARD', d.name, CONCAT('mailboxes/', m.name) FROM mailbox_forward r
+        STRAIGHT_JOIN mailbox m ON m.id = r.mailbox_id STRAIGHT_JOIN domain d ON d.id = m.domain_id""";
+
   private static final String SCHEDULES_OF_DOMAIN =
       "schedule FORCE INDEX (schedule_name) WHERE domain_id = (SELECT id FROM domain WHERE name = ?1)";
 
@@ -51,15 +56,17 @@ class DependentStore {
           """
           %s WHERE d.name = ?1 AND CONCAT('queues/', r.target) = ?2
           UNION ALL %s WHERE r.peer IS NULL AND r.domain = ?1 AND CONCAT('queues/', r.queue) = ?2
+          UNION ALL %s WHERE d.name = ?1 AND CONCAT('queues/', r.queue) = ?2
           UNION ALL %s AND r.target = ?2
           LIMIT ?3
           """
-              .formatted(ROUTES, FORWARDS, schedules(SCHEDULES_OF_DOMAIN)));
+              .formatted(ROUTES, FORWARDS, MAILBOX_FORWARDS, schedules(SCHEDULES_OF_DOMAIN)));
 
   private static final SqlStatement RUNNING_AS =
       SqlStatement.numbered(
           """
           %s WHERE r.runs_as = ?1
+          UNION ALL %s WHERE r.runs_as = ?1
           UNION ALL %s WHERE r.runs_as = ?1
           UNION ALL %s WHERE r.runs_as = ?1
           UNION ALL SELECT 'WEBHOOK', d.name, NULL FROM domain_webhook r
@@ -71,7 +78,7 @@ class DependentStore {
             WHERE r.principal = ?1
           LIMIT ?2
           """
-              .formatted(ROUTES, FORWARDS, PUSHES, schedules("schedule"), MAX_EXAMINED));
+              .formatted(ROUTES, FORWARDS, MAILBOX_FORWARDS, PUSHES, schedules("schedule"), MAX_EXAMINED));
 
   @PersistenceContext private EntityManager entities;
 

@@ -1,0 +1,17 @@
+package io.restante.mailbox.service;
+
+import java.util.Collection;
+import java.util.Map;
+
+/** What a submit needs of the forwards of mailboxes. The layer of deliveries implements it. */
+public interface ForwardedMailboxes {
+
+  /**
+   * Returns the {@code payloadLimitBytes} of the queue of each mailbox, if this queue exists. Reads
+   * in the caller's transaction, without locks.
+   */
+  Map<Long, Integer> payloadLimits(Collection<Long> mailboxIds);
+
+  /** Starts the forward of a mailbox that has new envelopes. Does not block. */
+  void wake(long mailboxId);
+}
