@@ -32,6 +32,7 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.Settlement;
+import io.restante.queue.VerifiedSender;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.message.DefaultKey;
 import io.restante.queue.message.DelayedEvent;
@@ -88,6 +89,17 @@ public class QueueCommands {
    */
   public ItemsCommand<EnqueueReceipt> enqueue(
       Caller caller, OutgoingMessage message, DefaultKey defaultKey) {
+    return enqueue(caller, message, defaultKey, null);
+  }
+
+  /**
+   * Returns a command that sends a message with a verified sender, which counts for no size limit.
+   *
+   * @param sender null, or a sender that the server itself has authenticated. Never pass a value
+   *     from a request
+   */
+  public ItemsCommand<EnqueueReceipt> enqueue(
+      Caller caller, OutgoingMessage message, DefaultKey defaultKey, VerifiedSender sender) {
     return new EnqueueCommand(
         List.of(item(caller, RequestDecision.of(message), new HashMap<>())),
         defaultKey,
