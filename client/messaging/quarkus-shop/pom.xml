@@ -15,7 +15,7 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <skipTests>true</skipTests>
-    <version.quarkus>4.0.2.1</version.quarkus>
+    <version.quarkus>3.33.2</version.quarkus>
     <quarkus.analytics.disabled>true</quarkus.analytics.disabled>
   </properties>
 

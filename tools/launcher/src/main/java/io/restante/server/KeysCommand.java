@@ -24,6 +24,7 @@ final class KeysCommand {
         unpack(ear, jars);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(WildFlyHome.LIBRARY_ACCESS);
         command.addAll(
             List.of("-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", jars + "/*", MAIN));
         command.addAll(arguments);

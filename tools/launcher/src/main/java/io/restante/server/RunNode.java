@@ -91,6 +91,7 @@ final class RunNode {
         StandaloneCommandBuilder.of(home.path())
             .setBaseDirectory(base)
             .setServerConfiguration(WildFlyHome.CONFIG)
+            .addJavaOptions(WildFlyHome.LIBRARY_ACCESS)
             .addJavaOptions(settings.javaOptions())
             .addServerArguments(settings.serverArguments().toArray(String[]::new))
             .build();

@@ -47,6 +47,13 @@ public final class WildFlyHome {
           "-XX:-BytecodeVerificationRemote",
           "-XX:+UseTransparentHugePages");
 
+  /**
+   * JVM options that allow what WildFly and our libraries do. Without them, the JVM prints warnings
+   * on which an operator cannot act, and which are no JSON in a log that must be.
+   */
+  static final List<String> LIBRARY_ACCESS =
+      List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+
   private static final Duration CLI_LIMIT = Duration.ofMinutes(6);
 
   private final Path home;
@@ -156,6 +163,7 @@ public final class WildFlyHome {
     List<String> command =
         CliCommandBuilder.of(home)
             .addJavaOptions(SHORT_LIVED)
+            .addJavaOptions(LIBRARY_ACCESS)
             .addJavaOption("-Djboss.server.base.dir=" + base)
             .setScriptFile(script)
             .build();

@@ -295,6 +295,7 @@ public final class WildFlyServer implements AutoCloseable {
             .setServerConfiguration(WildFlyHome.CONFIG)
             .addJavaOptions("-Xms" + heap, "-Xmx" + heap, "-XX:MaxMetaspaceSize=512m")
             .addJavaOption("-Dorg.jboss.logmanager.nocolor=true")
+            .addJavaOptions(WildFlyHome.LIBRARY_ACCESS)
             .addJavaOptions(jvmOptions);
     // The link must come first, so that WildFly takes the adapter from there.
     Optional.ofNullable(modules)
