@@ -33,9 +33,9 @@ export function addJavadoc(release) {
  * @param {string} folder
  */
 function removeMissingFonts(folder) {
-  const stylesheet = join(folder, "stylesheet.css");
-  const fonts = "resources/fonts/dejavu.css";
-  if (existsSync(stylesheet) && !existsSync(join(folder, fonts))) {
+  const stylesheet = join(folder, "resource-files/stylesheet.css");
+  const fonts = "fonts/dejavu.css";
+  if (existsSync(stylesheet) && !existsSync(join(folder, "resource-files", fonts))) {
     writeFileSync(stylesheet, readFileSync(stylesheet, "utf8").replace(`@import url('${fonts}');`, ""));
   }
 }
