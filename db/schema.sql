@@ -374,6 +374,7 @@ CREATE TABLE `mailbox` (
   `prepared` text CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
   `woken_sequence` bigint(20) NOT NULL DEFAULT 0,
   `retired_sequence` bigint(20) NOT NULL DEFAULT 0,
+  `forwarded` tinyint(1) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
   UNIQUE KEY `mailbox_name` (`domain_id`,`name`),
   UNIQUE KEY `mailbox_opaque_id` (`opaque_id`),
@@ -383,6 +384,20 @@ CREATE TABLE `mailbox` (
   CONSTRAINT `mailbox_quota` CHECK (`max_pending_count` >= 1 and `max_pending_bytes` >= 1 and `max_envelope_bytes` >= 1),
   CONSTRAINT `mailbox_counters` CHECK (`pending_count` >= 0 and `pending_bytes` >= 0 and `next_sequence` >= 1 and `first_sequence` >= 1),
   CONSTRAINT `mailbox_empty` CHECK (`pending_count` > 0 or `pending_bytes` = 0)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `mailbox_forward` (
+  `mailbox_id` bigint(20) NOT NULL,
+  `queue` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `device_names` tinyint(1) NOT NULL,
+  `runs_as` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `revision` bigint(20) NOT NULL,
+  `created_at` datetime(3) NOT NULL,
+  `accepted_at` datetime(3) DEFAULT NULL,
+  `failing_since` datetime(3) DEFAULT NULL,
+  `last_error` varchar(64) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  PRIMARY KEY (`mailbox_id`),
+  CONSTRAINT `mailbox_forward_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `mailbox_receiver` (
