@@ -25,6 +25,8 @@ import java.util.Map;
  *     Payloads}
  * @param amqp null, unless an AMQP client has sent it
  * @param subqueue the priority and the fairness key
+ * @param verifiedSender the sender of the envelope, if the forward of a mailbox has sent the
+ *     message. Otherwise null
  */
 public record Delivery(
     String messageId,
@@ -39,7 +41,40 @@ public record Delivery(
     Protection redacted,
     String contentType,
     AmqpForm amqp,
-    Subqueue subqueue) {
+    Subqueue subqueue,
+    VerifiedSender verifiedSender) {
+
+  /** Creates a delivery without a verified sender. */
+  public Delivery(
+      String messageId,
+      String payload,
+      Map<String, String> headers,
+      String orderingKey,
+      String token,
+      long fence,
+      int attempt,
+      Instant leaseUntil,
+      int generation,
+      Protection redacted,
+      String contentType,
+      AmqpForm amqp,
+      Subqueue subqueue) {
+    this(
+        messageId,
+        payload,
+        headers,
+        orderingKey,
+        token,
+        fence,
+        attempt,
+        leaseUntil,
+        generation,
+        redacted,
+        contentType,
+        amqp,
+        subqueue,
+        null);
+  }
 
   /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */
   public String text() {

@@ -288,7 +288,11 @@ class DeadLetterMover {
 
     private ItemsCommand<EnqueueReceipt> send(DecryptedDeadLetter original, QueueAddress target) {
       ItemsCommand<EnqueueReceipt> send =
-          queues.enqueue(route.runsAs(), original.copy(from, target), DefaultKey.NO_GROUP);
+          queues.enqueue(
+              route.runsAs(),
+              original.copy(from, target),
+              DefaultKey.NO_GROUP,
+              original.content().verifiedSender());
       bytes += send.size().bytes();
       send.requireNotRefused();
       return send;

@@ -89,7 +89,8 @@ public final class AmqpBodies {
       return content;
     }
     AmqpMessage message = AmqpMessage.read(content.amqp().bytes());
-    return content(message.withoutExpiry(message.properties().getTo(), Map.of()));
+    return content(message.withoutExpiry(message.properties().getTo(), Map.of()))
+        .from(content.verifiedSender());
   }
 
   /**

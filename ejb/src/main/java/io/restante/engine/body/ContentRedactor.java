@@ -53,7 +53,8 @@ public final class ContentRedactor {
             ? null
             : AmqpMessage.read(content.amqp().bytes())
                 .without(parts::hasHeader, payload.equals(content.payload()) ? null : payload);
-    return new MessageBody(payload, headers, opaque ? null : content.contentType(), amqp);
+    return new MessageBody(
+        payload, headers, opaque ? null : content.contentType(), amqp, content.verifiedSender());
   }
 
   /** Returns true if content has a protected field or header. */

@@ -6,6 +6,7 @@ import io.restante.content.AmqpForm;
 import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
+import io.restante.queue.VerifiedSender;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
@@ -29,9 +30,15 @@ import java.util.TreeMap;
  *
  * @param contentType null for JSON: see {@link Payloads}
  * @param amqp the message that an AMQP client has sent, or null. The other fields are read from it
+ * @param verifiedSender null unless the body was stored with a {@link StoredSender}. It is no part
+ *     of the content, so {@link #bytes} and the comparisons ignore it
  */
 public record MessageBody(
-    String payload, Map<String, String> headers, String contentType, AmqpForm amqp) {
+    String payload,
+    Map<String, String> headers,
+    String contentType,
+    AmqpForm amqp,
+    VerifiedSender verifiedSender) {
   /** The methods of {@code jakarta.json.Json} would look up the provider with each call. */
   private static final JsonProvider JSON = JsonProvider.provider();
 
@@ -55,6 +62,17 @@ public record MessageBody(
     this(payload, headers, null, null);
   }
 
+  /** Creates content without a verified sender. */
+  public MessageBody(
+      String payload, Map<String, String> headers, String contentType, AmqpForm amqp) {
+    this(payload, headers, contentType, amqp, null);
+  }
+
+  /** Returns the same content with a verified sender, which may be null. */
+  MessageBody from(VerifiedSender sender) {
+    return new MessageBody(payload, headers, contentType, amqp, sender);
+  }
+
   /** Returns true if the stored form is JSON, which all builds can read. */
   public boolean isJson() {
     return contentType == null && amqp == null;
@@ -63,9 +81,11 @@ public record MessageBody(
   /**
    * Returns the headers for a consumer, whose acknowledgement would destroy a property that it has
    * not seen. Unlike {@link #headers}, which the hash covers, they may break the rule for a send.
+   * They lack the names of {@link VerifiedProperties}.
    */
   public Map<String, String> allHeaders() {
-    return amqp == null ? headers : AmqpHeaders.all(AmqpMessage.readUpToBody(amqp));
+    return VerifiedProperties.removeFrom(
+        amqp == null ? headers : AmqpHeaders.all(AmqpMessage.readUpToBody(amqp)));
   }
 
   /**
@@ -117,17 +137,23 @@ public record MessageBody(
         && JsonText.areEqual(payload, other.payload);
   }
 
+  /** Reads {@link #bytes}, and the {@link StoredSender} before them if there is one. */
   public static MessageBody ofBytes(byte[] bytes) {
-    ByteBuffer buffer = ByteBuffer.wrap(bytes);
-    int first = buffer.getInt();
+    StoredSender stored = StoredSender.read(bytes, 0);
+    int first = ByteBuffer.wrap(bytes).getInt(stored.end());
+    int rest = stored.end() + Integer.BYTES;
     if (first == AMQP) {
-      return AmqpBodies.ofStored(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length));
+      return AmqpBodies.ofStored(Arrays.copyOfRange(bytes, rest, bytes.length))
+          .from(stored.sender());
     }
-    String headers = new String(bytes, Integer.BYTES, first, UTF_8);
-    int start = Integer.BYTES + first;
+    String headers = new String(bytes, rest, first, UTF_8);
+    int start = rest + first;
     return new MessageBody(
         new String(bytes, start, bytes.length - start, UTF_8),
-        first == 0 ? Map.of() : headersOf(headers));
+        first == 0 ? Map.of() : headersOf(headers),
+        null,
+        null,
+        stored.sender());
   }
 
   /** Returns text or bytes as receivers get them, with other escapes or without line breaks. */

@@ -3,6 +3,7 @@ package io.restante.engine.body;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.content.AmqpForm;
+import io.restante.queue.VerifiedSender;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
@@ -11,33 +12,45 @@ import java.util.Map;
  *
  * @param amqp the sections before the body, if an AMQP client has sent the message; or null
  * @param headers those of any other message
+ * @param verifiedSender null if the message has none
  */
-public record MessageHead(AmqpMessage amqp, Map<String, String> headers) {
+public record MessageHead(
+    AmqpMessage amqp, Map<String, String> headers, VerifiedSender verifiedSender) {
   /** The header that has the subject of an AMQP message. */
   public static final String SUBJECT = "amqp.subject";
 
   /** The header that has the correlation id of an AMQP message. */
   public static final String CORRELATION_ID = "amqp.correlation-id";
 
-  /** Returns the head of content. The form is null unless an AMQP client has sent it. */
+  /** Returns the head of an event. The form is null unless an AMQP client has sent it. */
   public static MessageHead of(Map<String, String> headers, AmqpForm form) {
-    return new MessageHead(
-        form == null ? null : AmqpMessage.readUpToBody(form.bytes(), 0), headers);
+    return new MessageHead(read(form), headers, null);
   }
 
-  /** Reads the head of {@link MessageBody#bytes}, which begin at an index. */
+  /** Returns the head of a message. */
+  public static MessageHead of(MessageBody body) {
+    return new MessageHead(read(body.amqp()), body.headers(), body.verifiedSender());
+  }
+
+  /** Reads the head of a decrypted body, which begins at an index. */
   public static MessageHead ofBytes(byte[] bytes, int start) {
-    int first = ByteBuffer.wrap(bytes).getInt(start);
-    int rest = start + Integer.BYTES;
+    StoredSender stored = StoredSender.read(bytes, start);
+    int first = ByteBuffer.wrap(bytes).getInt(stored.end());
+    int rest = stored.end() + Integer.BYTES;
     if (first != MessageBody.AMQP) {
       return new MessageHead(
           null,
-          first == 0 ? Map.of() : MessageBody.headersOf(new String(bytes, rest, first, UTF_8)));
+          first == 0 ? Map.of() : MessageBody.headersOf(new String(bytes, rest, first, UTF_8)),
+          stored.sender());
     }
     AmqpMessage message = AmqpMessage.readUpToBody(bytes, rest);
     // See AmqpBodies.ofStored.
     return message.hasDeliveryAnnotations()
-        ? new MessageHead(null, AmqpHeaders.of(message))
-        : new MessageHead(message, Map.of());
+        ? new MessageHead(null, AmqpHeaders.of(message), stored.sender())
+        : new MessageHead(message, Map.of(), stored.sender());
+  }
+
+  private static AmqpMessage read(AmqpForm form) {
+    return form == null ? null : AmqpMessage.readUpToBody(form.bytes(), 0);
   }
 }

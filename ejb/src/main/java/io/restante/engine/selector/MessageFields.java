@@ -6,6 +6,7 @@ import io.restante.access.Protection;
 import io.restante.engine.body.AmqpDecimals;
 import io.restante.engine.body.AmqpMessage;
 import io.restante.engine.body.MessageHead;
+import io.restante.engine.body.VerifiedProperties;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Date;
@@ -64,6 +65,9 @@ public record MessageFields(MessageHead head, RowFields row, Protection hidden)
 
   @Override
   public Object apply(String identifier) {
+    if (VerifiedProperties.isReserved(identifier)) {
+      return VerifiedProperties.value(head.verifiedSender(), identifier);
+    }
     if (hidden.hasHeader(headerOf(identifier))) {
       return null;
     }

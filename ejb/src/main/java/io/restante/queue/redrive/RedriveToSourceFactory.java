@@ -135,7 +135,8 @@ public class RedriveToSourceFactory {
             OutgoingMessage message =
                 DeadLetterCopies.returned(copy, content, source).notBefore(notBefore).build();
             return new RedriveToSourceCommand.Send(
-                source, sends.enqueue(caller, message, DefaultKey.NO_GROUP));
+                source,
+                sends.enqueue(caller, message, DefaultKey.NO_GROUP, content.verifiedSender()));
           });
     }
 

@@ -146,8 +146,7 @@ public class SelectorReceiveService {
             selection.candidates(),
             selection.selector(),
             (message, body) ->
-                QueueSelector.fields(
-                    message, MessageHead.of(body.headers(), body.amqp()), command.hidden())));
+                QueueSelector.fields(message, MessageHead.of(body), command.hidden())));
   }
 
   private static boolean isBlocked(ReceiveCommand.Received received) {

@@ -7,7 +7,6 @@ import io.restante.access.service.AccessControl;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.ItemsCommand;
-import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Ids;
@@ -74,7 +73,7 @@ public class MessageChangeCommands {
   public <T> Command<T> move(
       Caller caller, QueueEntry source, QueueEntry target, Function<RedriveToQueue, T> change) {
     return new RedriveToQueue.TwoQueueCommand<>(
-        source, target, copy -> sends.enqueue(caller, List.of(RequestDecision.of(copy))), change);
+        source, target, (copy, sender) -> sends.enqueue(caller, copy, null, sender), change);
   }
 
   /**

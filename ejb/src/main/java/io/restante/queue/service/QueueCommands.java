@@ -10,6 +10,7 @@ import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.body.InternalAnnotations;
 import io.restante.engine.body.MessageBody;
 import io.restante.engine.body.ProtectedContent;
+import io.restante.engine.body.StoredSender;
 import io.restante.engine.command.BatchLimit;
 import io.restante.engine.command.Command;
 import io.restante.engine.command.ItemOrder;
@@ -101,7 +102,7 @@ public class QueueCommands {
   public ItemsCommand<EnqueueReceipt> enqueue(
       Caller caller, OutgoingMessage message, DefaultKey defaultKey, VerifiedSender sender) {
     return new EnqueueCommand(
-        List.of(item(caller, RequestDecision.of(message), new HashMap<>())),
+        List.of(item(caller, RequestDecision.of(message), sender, new HashMap<>())),
         defaultKey,
         ignoredGroups,
         ItemOrder.NONE,
@@ -122,7 +123,7 @@ public class QueueCommands {
 
   private EnqueueCommand.Item acceptable(
       Caller caller, OutgoingMessage message, DefaultKey defaultKey) {
-    EnqueueCommand.Item item = item(caller, RequestDecision.of(message), new HashMap<>());
+    EnqueueCommand.Item item = item(caller, RequestDecision.of(message), null, new HashMap<>());
     if (item.refusal() != null) {
       throw item.refusal();
     }
@@ -194,7 +195,7 @@ public class QueueCommands {
     BatchLimit.require(messages);
     Map<QueueAddress, RequestDecision<QueueEntry>> targets = new HashMap<>();
     return new EnqueueCommand(
-        messages.stream().map(message -> item(caller, message, targets)).toList(),
+        messages.stream().map(message -> item(caller, message, null, targets)).toList(),
         null,
         ignoredGroups,
         ItemOrder.NONE,
@@ -346,7 +347,8 @@ public class QueueCommands {
         hidden.isEmpty() ? null : hidden,
         body.contentType(),
         body.amqp(),
-        message.subqueue());
+        message.subqueue(),
+        body.verifiedSender());
   }
 
   /** Requires that the caller may consume from the queue. */
@@ -358,12 +360,14 @@ public class QueueCommands {
   /**
    * Checks a message and encrypts its body.
    *
+   * @param sender the verified sender, or null
    * @param targets the results for the queues that the request sends to. Each queue is looked up
    *     once, and each refusal is audited once
    */
   private EnqueueCommand.Item item(
       Caller caller,
       RequestDecision<OutgoingMessage> wanted,
+      VerifiedSender sender,
       Map<QueueAddress, RequestDecision<QueueEntry>> targets) {
     if (wanted.refusal() != null) {
       return refused(null, wanted.refusal());
@@ -391,7 +395,8 @@ public class QueueCommands {
     }
     QueueEntry queue = target.result();
     byte[] clear = stored.result();
-    EncryptedBody body = encryption.encrypt(queue.id(), message.messageId(), clear);
+    EncryptedBody body =
+        encryption.encrypt(queue.id(), message.messageId(), StoredSender.prepend(sender, clear));
     MessageTerms terms =
         new MessageTerms(
             message.messageId(),

@@ -14,6 +14,7 @@ import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
+import io.restante.queue.VerifiedSender;
 import io.restante.queue.message.MessageVersion;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.ProducerMessageId;
@@ -21,6 +22,7 @@ import io.restante.queue.store.QueueEntry;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -32,7 +34,7 @@ public final class RedriveToQueue {
   private final LockedQueues queues;
   private final LockedQueue source;
   private final QueueEntry target;
-  private final Function<OutgoingMessage, ItemsCommand<EnqueueReceipt>> sends;
+  private final BiFunction<OutgoingMessage, VerifiedSender, ItemsCommand<EnqueueReceipt>> sends;
 
   private RedriveToQueue(UnitOfWork work, TwoQueueCommand<?> command) {
     this.work = work;
@@ -56,7 +58,7 @@ public final class RedriveToQueue {
   record TwoQueueCommand<T>(
       QueueEntry source,
       QueueEntry target,
-      Function<OutgoingMessage, ItemsCommand<EnqueueReceipt>> sends,
+      BiFunction<OutgoingMessage, VerifiedSender, ItemsCommand<EnqueueReceipt>> sends,
       Function<RedriveToQueue, T> change)
       implements Command<T> {
     @Override
@@ -120,7 +122,7 @@ public final class RedriveToQueue {
             content.contentType(),
             content.amqp(),
             message.subqueue());
-    send(work, sends.apply(copy), target.address(), message);
+    send(work, sends.apply(copy, stored.verifiedSender()), target.address(), message);
     // If the counters of the source prove wrong, the copy must not be committed.
     return queues.decide(() -> source.actions().moved(parked));
   }

@@ -6,6 +6,7 @@ import io.restante.access.Protection;
 import io.restante.engine.body.AmqpCodec;
 import io.restante.engine.body.AmqpMessage;
 import io.restante.engine.body.MessageHead;
+import io.restante.queue.VerifiedSender;
 import java.time.Instant;
 import java.util.Map;
 import org.apache.qpid.proton.amqp.Decimal32;
@@ -26,7 +27,8 @@ class MessageFieldsTest {
               "id", "9007199254740993",
               "urgent", "true",
               "late", "false",
-              "region", "eu"));
+              "region", "eu"),
+          null);
 
   @ParameterizedTest
   @ValueSource(
@@ -61,10 +63,25 @@ class MessageFieldsTest {
     assertThat(selects("price = 12.34", withProperty("price", new Decimal32(0x318004d2)))).isTrue();
   }
 
+  @Test
+  void reservedNamesHaveOnlyTheVerifiedSender() {
+    Map<String, String> forged =
+        Map.of("restanteVerifiedSender", "boss", "restanteVerifiedDevice", "safe");
+    String absent = "restanteVerifiedSender IS NULL AND restanteVerifiedDevice IS NULL";
+
+    assertThat(selects(absent, new MessageHead(null, forged, null))).isTrue();
+    assertThat(selects(absent, withProperty("restanteVerifiedSender", "boss"))).isTrue();
+    assertThat(
+            selects(
+                "restanteVerifiedSender = 'p1' AND restanteVerifiedDevice = 'van'",
+                new MessageHead(null, forged, new VerifiedSender("p1", "van"))))
+        .isTrue();
+  }
+
   private static MessageHead withProperty(String name, Object value) {
     byte[] sent =
         AmqpCodec.encode(new ApplicationProperties(Map.of(name, value)), new AmqpValue(1));
-    return new MessageHead(AmqpMessage.read(sent), Map.of());
+    return new MessageHead(AmqpMessage.read(sent), Map.of(), null);
   }
 
   private static boolean selects(String selector, MessageHead head) {

@@ -3,6 +3,7 @@ package io.restante.protocol.resource;
 import io.restante.engine.body.AmqpBodies;
 import io.restante.engine.body.AmqpMessage;
 import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.VerifiedProperties;
 import io.restante.queue.Subqueue;
 import io.restante.topic.PublishedEvent;
 import java.nio.ByteBuffer;
@@ -108,10 +109,16 @@ public record OutboundDelivery(
 
     OutboundDelivery build(MessageBody content, String token, long position) {
       hasOwnHeader = content.amqp() != null;
-      annotate(ReplaceKeys.RECEIVED, ReplaceKeys.shownIn(content));
-      return build(AmqpBodies.sections(content, properties), token, position);
+      Map<?, ?> sent =
+          content.amqp() == null
+              ? content.headers()
+              : AmqpMessage.readUpToBody(content.amqp()).applicationProperties();
+      annotate(ReplaceKeys.RECEIVED, ReplaceKeys.shownIn(sent));
+      MessageBody shown = VerifiedProperties.apply(content, sent);
+      return build(AmqpBodies.sections(shown, properties), token, position);
     }
 
+    /** Encodes sections as they are, so they must have no properties that a producer has set. */
     OutboundDelivery build(byte[] sections, String token, long position) {
       byte[] message = AmqpMessage.forReceiver(sections, this::complete, annotations);
       return new OutboundDelivery(

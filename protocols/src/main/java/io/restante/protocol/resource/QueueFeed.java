@@ -113,7 +113,8 @@ final class QueueFeed extends LeasedFeed {
                     delivery.payload(),
                     delivery.headers(),
                     delivery.contentType(),
-                    delivery.amqp()),
+                    delivery.amqp(),
+                    delivery.verifiedSender()),
                 delivery.subqueue()),
             delivery.token(),
             0);
@@ -134,6 +135,7 @@ final class QueueFeed extends LeasedFeed {
     }
     Map<String, String> all = new HashMap<>(body.headers());
     all.put(MessageFields.FAIRNESS_KEY, subqueue.fairnessKey());
-    return new MessageBody(body.payload(), all, body.contentType(), body.amqp());
+    return new MessageBody(
+        body.payload(), all, body.contentType(), body.amqp(), body.verifiedSender());
   }
 }

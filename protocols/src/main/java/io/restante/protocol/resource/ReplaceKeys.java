@@ -1,8 +1,8 @@
 package io.restante.protocol.resource;
 
 import io.restante.engine.body.AmqpMessage;
-import io.restante.engine.body.MessageBody;
 import io.restante.identifier.Ids;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.qpid.proton.amqp.Symbol;
 
@@ -22,21 +22,15 @@ final class ReplaceKeys {
   private ReplaceKeys() {}
 
   /** Returns the key that a receiver finds among the properties, or null. */
-  static String shownIn(MessageBody content) {
-    return content.amqp() == null
-        ? content.headers().get(PROPERTY)
-        : propertyOf(AmqpMessage.readUpToBody(content.amqp()));
+  static String shownIn(Map<?, ?> properties) {
+    return Objects.toString(properties.get(PROPERTY), null);
   }
 
   /** Returns the key by which a message replaces others, or null. */
   static String chosenFor(AmqpMessage sent) {
-    String key = propertyOf(sent);
+    String key = shownIn(sent.applicationProperties());
     return key == null || key.equals(sent.annotation(ANNOTATION))
         ? null
         : Ids.require(PROPERTY, key);
-  }
-
-  private static String propertyOf(AmqpMessage message) {
-    return Objects.toString(message.applicationProperties().get(PROPERTY), null);
   }
 }

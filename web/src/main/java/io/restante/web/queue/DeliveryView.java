@@ -3,6 +3,7 @@ package io.restante.web.queue;
 import io.restante.error.RestanteException;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
+import io.restante.queue.VerifiedSender;
 import io.restante.web.error.Problem;
 import io.restante.web.json.ProtectedParts;
 import io.restante.web.json.RawJson;
@@ -32,8 +33,11 @@ public record DeliveryView(
     int attempt,
     Instant leaseUntil,
     int generation,
-    ProtectedParts redacted) {
+    ProtectedParts redacted,
+    String verifiedSender,
+    String verifiedDevice) {
   public static DeliveryView of(Delivery delivery) {
+    VerifiedSender sender = delivery.verifiedSender();
     return new DeliveryView(
         delivery.messageId(),
         new RawJson(delivery.payload()),
@@ -47,7 +51,9 @@ public record DeliveryView(
         delivery.attempt(),
         delivery.leaseUntil(),
         delivery.generation(),
-        ProtectedParts.of(delivery.redacted()));
+        ProtectedParts.of(delivery.redacted()),
+        sender == null ? null : sender.principalId(),
+        sender == null ? null : sender.device());
   }
 
   static List<DeliveryView> of(List<Delivery> deliveries) {

@@ -13,6 +13,7 @@ import io.restante.queue.MessageOrigin;
 import io.restante.queue.MessageState;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.Subqueue;
+import io.restante.queue.VerifiedSender;
 import io.restante.topic.EventDelivery;
 import io.restante.topic.EventDetails;
 import io.restante.topic.OutgoingEvent;
@@ -138,7 +139,13 @@ public final class ItemJson {
         json.object("redacted", ItemJson::protection),
         json.text("contentType"),
         null,
-        Ranges.unchecked(() -> Subqueue.of(json.integer("priority"), json.text("fairnessKey"))));
+        Ranges.unchecked(() -> Subqueue.of(json.integer("priority"), json.text("fairnessKey"))),
+        verifiedSender(json));
+  }
+
+  private static VerifiedSender verifiedSender(JsonObject json) {
+    String id = json.text("verifiedSender");
+    return id == null ? null : new VerifiedSender(id, json.text("verifiedDevice"));
   }
 
   public static EventDelivery eventDelivery(JsonObject json) {

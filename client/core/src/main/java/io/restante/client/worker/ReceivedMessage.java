@@ -3,6 +3,7 @@ package io.restante.client.worker;
 import io.restante.access.Protection;
 import io.restante.client.mapper.PayloadMapper;
 import io.restante.queue.Delivery;
+import io.restante.queue.VerifiedSender;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
@@ -55,6 +56,11 @@ public final class ReceivedMessage {
 
   public Map<String, String> headers() {
     return delivery.headers();
+  }
+
+  /** Returns the sender of the envelope if the forward of a mailbox sent the message, or null. */
+  public VerifiedSender verifiedSender() {
+    return delivery.verifiedSender();
   }
 
   /** Returns the parts that were left out, or null: see {@link WorkerBuilder#acceptRedacted}. */

@@ -1,6 +1,7 @@
 package io.restante.web.queue.administration;
 
 import io.restante.queue.MessageState;
+import io.restante.queue.VerifiedSender;
 import io.restante.queue.administration.MessageAdministration;
 import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.LeaseObstacle;
@@ -87,13 +88,18 @@ public record MessageView(
       Map<String, String> headers,
       @Schema(implementation = Object.class) RawJson payload,
       String contentType,
-      ProtectedParts redacted) {
+      ProtectedParts redacted,
+      String verifiedSender,
+      String verifiedDevice) {
     static Payload of(MessageAdministration.Content content) {
+      VerifiedSender sender = content.body().verifiedSender();
       return new Payload(
           content.body().allHeaders(),
           new RawJson(content.body().payload()),
           content.body().contentType(),
-          ProtectedParts.of(content.redacted()));
+          ProtectedParts.of(content.redacted()),
+          sender == null ? null : sender.principalId(),
+          sender == null ? null : sender.device());
     }
   }
 
