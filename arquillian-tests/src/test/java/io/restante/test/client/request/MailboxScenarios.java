@@ -22,12 +22,14 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Retention;
 import io.restante.mailbox.Submission;
+import io.restante.queue.QueueAddress;
 import io.restante.test.encryption.StoredBodies;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.mailbox.RestMailbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
@@ -36,7 +38,12 @@ import org.junit.jupiter.api.function.Executable;
 record MailboxScenarios(RestanteClient client, TestDomain fixture) {
   Stream<Executable> all() {
     return Stream.of(
-        this::manage, this::submitAndFinalize, this::lookUp, this::quarantine, this::clear);
+        this::manage,
+        this::submitAndFinalize,
+        this::lookUp,
+        this::quarantine,
+        this::clear,
+        this::forward);
   }
 
   private void manage() {
@@ -63,6 +70,21 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
     mailboxes.deleteDomainWebhook(fixture.domain());
     mailboxes.delete(mailbox, false);
     assertThat(mailboxes.find(mailbox)).isEmpty();
+  }
+
+  private void forward() {
+    MailboxRequests mailboxes = client.mailboxes();
+    MailboxAddress mailbox = new MailboxAddress(fixture.domain(), "forwarded");
+    RestMailbox.named(fixture, "forwarded").put(Map.of("retention", "UNTIL_FINALIZED")).expect(201);
+    client.queues().put(new QueueAddress(fixture.domain(), "from-mailbox"));
+    mailboxes.putForward(mailbox, JsonObject.of("queue", "from-mailbox"));
+    assertThat(mailboxes.findForward(mailbox).orElseThrow().text("queue"))
+        .isEqualTo("from-mailbox");
+    assertThat(mailboxes.forwards(fixture.domain()))
+        .extracting(forward -> forward.text("mailbox"))
+        .containsExactly("forwarded");
+    mailboxes.deleteForward(mailbox);
+    assertThat(mailboxes.findForward(mailbox)).isEmpty();
   }
 
   private void submitAndFinalize() {

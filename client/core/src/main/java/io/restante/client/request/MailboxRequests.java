@@ -213,6 +213,30 @@ public final class MailboxRequests {
     transport.send(path(mailbox).below("/webhook").delete());
   }
 
+  /** Lists the forwards of the mailboxes of a domain. Parameter: {@code prefix}. */
+  public Listing<JsonObject> forwards(String domain) {
+    return Listing.of(
+        transport, path("/domains/{}/mailbox-forwards", domain), "forwards", Function.identity());
+  }
+
+  /**
+   * Forwards the envelopes of a mailbox to a queue of its domain. The forward runs as the caller.
+   * Fields: {@code queue} and {@code deviceNames}.
+   */
+  public JsonObject putForward(MailboxAddress mailbox, JsonObject settings) {
+    return transport.send(path(mailbox).below("/forward").put(settings)).body();
+  }
+
+  /** Returns the settings and the state of a forward. */
+  public Optional<JsonObject> findForward(MailboxAddress mailbox) {
+    return transport.find(path(mailbox).below("/forward").get(), Function.identity());
+  }
+
+  /** Stops forwarding the envelopes of a mailbox. Pending envelopes stay in the mailbox. */
+  public void deleteForward(MailboxAddress mailbox) {
+    transport.send(path(mailbox).below("/forward").delete());
+  }
+
   /**
    * Registers the webhook for all mailboxes of a domain that have none of their own. Only this
    * answer has its {@code secret}.
