@@ -51,6 +51,17 @@ class StatusTest extends StubbedNodeCase {
   }
 
   @Test
+  void failingForwardOfAMailboxGetsTheCommandToShowIt() {
+    JsonObject failing =
+        JsonObject.of("reason", "FAILING")
+            .with("resource", "mailboxes/office")
+            .with("sender", "forward");
+
+    assertThat(status("RUNNING", IDLE.with("attention", List.of(failing))))
+        .contains("restantectl show mailbox-forward office");
+  }
+
+  @Test
   void otherProblemOfAllMailboxesIsNoFailingWebhook() {
     JsonObject other = JsonObject.of("reason", "NEARLY_FULL").with("resource", "mailboxes/*");
 

@@ -60,7 +60,8 @@ class AdministrationCommandsIT {
     things.put("queue out", "");
     things.put("queue in", "");
     things.put("forward out", " --set queue=in");
-    things.put("mailbox bob", "");
+    things.put("mailbox bob", " --set retention=UNTIL_FINALIZED");
+    things.put("mailbox-forward bob", " --set queue=in");
     things.put("topic prices", "");
     things.put("group prices/billing", "");
     things.put("collection stock", "");

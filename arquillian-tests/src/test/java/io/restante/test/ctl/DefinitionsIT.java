@@ -48,6 +48,27 @@ class DefinitionsIT {
   }
 
   @Test
+  void forwardOfAMailboxIsAppliedExportedChangedAndPruned() {
+    String sections =
+        "queues: {a: , b: }\nmailboxes: {office: {retention: UNTIL_FINALIZED, forward: %s}}";
+    file(sections.formatted("{queue: a, deviceNames: true}")).ok("apply -");
+    String exported = ctl.ok("export --domain " + domain.domain());
+    assertThat(exported).contains("forward:", "deviceNames: true");
+    assertThat(ctl.reading(exported).ok("diff - --prune")).isEqualTo("No differences.\n");
+
+    file(sections.formatted("{queue: b}")).ok("apply -");
+
+    JsonNode forward = ctl.json("show mailbox-forward office");
+    assertThat(forward.path("queue").asText()).isEqualTo("b");
+    assertThat(forward.path("deviceNames").asBoolean()).isTrue();
+
+    Ctl timed = file("mailboxes: {office: {retention: TIMED, defaultTtlSeconds: 1d}}");
+    assertThat(timed.run("apply - --prune").expect(5).err()).contains("without a forward");
+    assertThat(ctl.json("list mailbox-forwards").required("forwards")).isEmpty();
+    assertThat(timed.ok("apply - --prune")).contains("Made 1 change.");
+  }
+
+  @Test
   void changedScheduleKeepsTheItemThatTheFileLacks() {
     file("queues: {in: }\nschedules: {s: {every: P1D, send:"
             + " {queue: in, payload: {a: 1.10, b: no}}}}")

@@ -54,6 +54,7 @@ class OutdatedCommandsIT {
           create queue q; push set q URL | push retry q | set push q concurrency=2
           create queue q; push set q URL | push set q URL | set push q concurrency=2
           create queue q; push set q URL | push delete q --yes | set push q concurrency=2
+          create queue q; create mailbox m --set retention=UNTIL_FINALIZED; create mailbox-forward m --set queue=q | set mailbox-forward m deviceNames=true | delete mailbox-forward m --yes
           create mailbox m | webhook set m URL | webhook set m URL
           create mailbox m; webhook set m URL | webhook delete m --yes | webhook set m URL
           create queue q | device enrol d --issue-token | device enrol d

@@ -59,6 +59,7 @@ class WriteRoutesIT {
       topics(endpoint);
       mailboxes(endpoint);
       fullMailbox();
+      mailboxForward();
       schedulesAndSagas();
       recordsAndInboxes();
       principals();
@@ -219,6 +220,25 @@ class WriteRoutesIT {
     assertThat(ctl.ok("export -d " + domain.domain()))
         .contains("maxPendingCountPerSender: 1")
         .doesNotContain("maxPendingBytesPerSender");
+  }
+
+  /** A device submits a report, and the operator sees in the queue who has sent it. */
+  private void mailboxForward() {
+    ctl.ok("create queue from-devices");
+    ctl.ok("create mailbox office --set retention=UNTIL_FINALIZED");
+    ctl.ok("create mailbox-forward office --set queue=from-devices");
+    prints("set mailbox-forward office deviceNames=true", "deviceNames: false -> true");
+    String token = ctl.ok("device enrol d-17 --submit-to office --issue-token").strip();
+
+    ctl.with("RESTANTE_TOKEN", token).ok("send mailboxes/office done");
+
+    eventually("list messages from-devices", "READY");
+    String id = ctl.json("list messages from-devices").findValue("messageId").asText();
+    assertThat(ctl.ok("show message from-devices " + id + " --payload"))
+        .containsPattern("verifiedDevice +d-17")
+        .contains("verifiedSenderName");
+    ctl.ok("delete mailbox-forward office --yes");
+    ctl.ok("delete queue from-devices --yes --force");
   }
 
   private void schedulesAndSagas() {

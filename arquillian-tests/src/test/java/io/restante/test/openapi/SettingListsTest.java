@@ -51,6 +51,7 @@ class SettingListsTest {
     "COLLECTION, CollectionRequest",
     "SCHEDULE, ScheduleRequest",
     "FORWARD, ForwardTarget",
+    "MAILBOX_FORWARD, MailboxForwardSettings",
     "PUSH, PushRequest"
   })
   void theCommandLineKnowsEachSetting(Kind kind, String schema) throws Exception {

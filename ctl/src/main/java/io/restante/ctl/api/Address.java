@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names one thing on the server. A forward or a push has the name of its queue or group.
+ * Names one thing on the server. A forward or a push has the name of its source.
  *
  * @param names the domain, for a group the topic, and the name. A principal has only its name
  */
@@ -100,6 +100,7 @@ public record Address(Kind kind, List<String> names) implements Comparable<Addre
     return switch (kind) {
       case GROUP -> new Address(Kind.TOPIC, names.subList(0, 2));
       case FORWARD -> new Address(Kind.QUEUE, names);
+      case MAILBOX_FORWARD -> new Address(Kind.MAILBOX, names);
       case PUSH -> new Address(names.size() > 2 ? Kind.GROUP : Kind.QUEUE, names);
       default -> of(Kind.DOMAIN, domain());
     };

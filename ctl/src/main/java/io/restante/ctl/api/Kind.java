@@ -18,6 +18,7 @@ public enum Kind {
   GROUP("groups", "/domains/{}/topics/{}/groups/{}"),
   PRINCIPAL("principals", "/principals/{}"),
   FORWARD("forwards", "/domains/{}/queues/{}/forward"),
+  MAILBOX_FORWARD("mailbox-forwards", "/domains/{}/mailboxes/{}/forward"),
   /** Its path is below that of a queue or a group. */
   PUSH("pushes", "/push"),
   SCHEDULE("schedules", "/domains/{}/schedules/{}"),
@@ -34,7 +35,7 @@ public enum Kind {
   /** Returns the kind for a word in the singular or the plural. */
   public static Optional<Kind> named(String word) {
     return Stream.of(values())
-        .filter(kind -> kind.plural.equalsIgnoreCase(word) || kind.name().equalsIgnoreCase(word))
+        .filter(kind -> kind.plural.equalsIgnoreCase(word) || kind.word().equalsIgnoreCase(word))
         .findFirst();
   }
 
@@ -52,17 +53,27 @@ public enum Kind {
   }
 
   public String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   public String plural() {
     return plural;
   }
 
+  /** Returns the field of a list that has its items. */
+  public String listField() {
+    return this == MAILBOX_FORWARD ? FORWARD.plural : plural;
+  }
+
+  public boolean isForward() {
+    return this == FORWARD || this == MAILBOX_FORWARD;
+  }
+
   /** Returns the field that has the name in an item of the list. */
   public String nameField() {
     return switch (this) {
       case FORWARD -> "source";
+      case MAILBOX_FORWARD -> "mailbox";
       case PRINCIPAL -> "name";
       default -> word();
     };

@@ -42,12 +42,12 @@ public record Omitted(Set<Kind> kinds, boolean devices) {
     return new Omitted(kinds, devices);
   }
 
-  /** A group, a forward and a push go with their topic or queue. */
+  /** A group, a forward and a push go with their topic, queue or mailbox. */
   public boolean has(Address address, JsonObject state) {
     return kinds.contains(address.kind())
         || switch (address.kind()) {
           case PRINCIPAL -> devices && "DEVICE".equals(state.text("kind"));
-          case GROUP, FORWARD, PUSH -> has(address.parent(), state);
+          case GROUP, FORWARD, MAILBOX_FORWARD, PUSH -> has(address.parent(), state);
           default -> false;
         };
   }

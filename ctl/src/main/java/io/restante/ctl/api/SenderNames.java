@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Shows the senders of envelopes by name. Only an administrator may read these names. */
+/** Shows senders by name. Only an administrator may read these names. */
 public final class SenderNames {
   /** Each name costs a request, and each device of a fleet can be a sender. */
   private static final int MOST_NAMES = 100;
@@ -15,22 +15,27 @@ public final class SenderNames {
 
   /** Returns the envelopes with the field {@code senderName}, where the name is known. */
   public static List<JsonObject> add(Api api, List<JsonObject> envelopes) {
-    if (envelopes.isEmpty() || !Api.isAdministrator(api.whoami())) {
-      return envelopes;
+    return add(api, envelopes, "sender");
+  }
+
+  /** Returns the items with the name of the principal in a field, as that field + {@code Name}. */
+  public static List<JsonObject> add(Api api, List<JsonObject> items, String field) {
+    if (items.stream().noneMatch(item -> item.has(field)) || !Api.isAdministrator(api.whoami())) {
+      return items;
     }
     Map<String, String> names = new HashMap<>();
-    envelopes.stream()
-        .map(envelope -> envelope.text("sender"))
+    items.stream()
+        .map(item -> item.text(field))
         // The sender of an acknowledgement envelope is no principal, and its id has no hyphen.
-        .filter(id -> id.contains("-"))
+        .filter(id -> id != null && id.contains("-"))
         .distinct()
         .limit(MOST_NAMES)
         .forEach(
             id ->
                 api.find(Request.get("/principals/{}", id))
                     .ifPresent(principal -> names.put(id, principal.text("name"))));
-    return envelopes.stream()
-        .map(envelope -> envelope.with("senderName", names.get(envelope.text("sender"))))
+    return items.stream()
+        .map(item -> item.with(field + "Name", names.get(item.text(field))))
         .toList();
   }
 }

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
       "  restantectl create queue hello",
       "  restantectl create queue orders --set maxAttempts=3",
       "  restantectl create group prices/billing --set 'filter={types: [price.*]}'",
+      "  restantectl create mailbox-forward reports --set queue=reports",
       "  restantectl create principal shop --grant queue:enqueue=queues/orders"
     })
 final class CreateCommand implements Action {
@@ -45,7 +46,7 @@ final class CreateCommand implements Action {
   @Parameters(
       index = "1",
       paramLabel = "NAME",
-      description = "For a group: TOPIC/GROUP. For a forward: its queue.")
+      description = "For a group: TOPIC/GROUP. For a forward: its source.")
   String name;
 
   @Option(

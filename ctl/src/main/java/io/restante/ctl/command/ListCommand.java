@@ -162,7 +162,8 @@ final class ListCommand implements Action {
     if (list.equals("pushes") && !session.json()) {
       items = items.stream().map(push -> push.with("fails", failureOf(push))).toList();
     }
-    session.table(list, COLUMNS.get(list), items.stream().limit(limit).toList());
+    String field = Kind.named(list).map(Kind::listField).orElse(list);
+    session.table(field, COLUMNS.get(list), items.stream().limit(limit).toList());
     if (List.of("queues", "groups").contains(list) && !session.json()) {
       try {
         noteFailingPushes(session, items);
@@ -281,6 +282,8 @@ final class ListCommand implements Action {
       case "principals" ->
           pages(list, api, () -> Request.get("/principals").query("subject", subject));
       case "mailboxes" -> pages(list, api, byLastUse(mailboxesRoute(), domain));
+      case "mailbox-forwards" ->
+          pages("forwards", api, () -> Request.get("/domains/{}/mailbox-forwards", domain));
       case "devices" ->
           pages(list, api, byLastUse("/domains/{}/devices", domain)).stream()
               .map(each -> each.with("mailbox", each.text("name")))
@@ -380,6 +383,9 @@ final class ListCommand implements Action {
     all.put("subqueues", "priority KEY=fairnessKey ready LEASED=inFlight");
     all.put(
         "forwards", "source peer domain queue prefix WAITING=waitingMessages FAILING=failing.code");
+    all.put(
+        "mailbox-forwards",
+        "mailbox queue DEVICE-NAMES=deviceNames WAITING=waitingEnvelopes FAILING=failing.code");
     all.put(
         "pushes",
         "resource url concurrency ACCEPTED=lastAcceptedAt FAILING=failing.code"

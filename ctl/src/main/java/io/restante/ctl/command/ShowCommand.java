@@ -5,6 +5,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.SenderNames;
 import io.restante.ctl.content.Content;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Parameters;
       "  restantectl show group prices/billing --json",
       "  restantectl show message orders order-17 --payload",
       "  restantectl show envelope driver-17 job-4711 --sender dispatch",
+      "  restantectl show mailbox-forward reports",
       "  restantectl show event prices 1207 --payload",
       "  restantectl show record stock lamp --payload"
     })
@@ -95,7 +97,7 @@ final class ShowCommand implements Action {
     }
     return session.show(
         switch (word) {
-          case "message" -> MessageReport.of(api, session.address(name, Kind.QUEUE), id, payload);
+          case "message" -> message(session);
           case "envelope" ->
               EnvelopeReport.of(session, session.address(name, Kind.MAILBOX), id, sender);
           case "event" -> shown(api.call(session.address(name, Kind.TOPIC).get("/events/{}", id)));
@@ -103,6 +105,14 @@ final class ShowCommand implements Action {
               shown(api.call(session.address(name, Kind.COLLECTION).get("/records/{}", id)));
           default -> thing(api, Address.named(Kind.among(KINDS, word), session.domain(), name));
         });
+  }
+
+  private JsonObject message(Session session) {
+    JsonObject report =
+        MessageReport.of(session.api(), session.address(name, Kind.QUEUE), id, payload);
+    return session.json()
+        ? report
+        : SenderNames.add(session.api(), List.of(report), "verifiedSender").getFirst();
   }
 
   private Request contentOf(String word, Session session) {

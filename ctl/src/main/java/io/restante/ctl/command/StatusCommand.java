@@ -168,6 +168,11 @@ final class StatusCommand implements Action {
       return Optional.of(
           "The webhook of the domain fails. See: restantectl webhook show --all-mailboxes");
     }
+    if ("forward".equals(entry.text("sender")) && entry.text("resource").startsWith("mailboxes/")) {
+      return Optional.of(
+          "The forward of mailboxes/%1$s fails. See: restantectl show mailbox-forward %1$s"
+              .formatted(entry.text("resource").replaceFirst("^mailboxes/", "")));
+    }
     if (entry.text("reason").equals("PAUSED")) {
       String resource = entry.text("resource");
       return Optional.of(

@@ -33,7 +33,7 @@ public final class LineItems implements LineConverter {
   /** These describe the earlier delivery, and not the message. */
   private static final List<String> HISTORY =
       words(
-          "attempt attempts fence generation leaseUntil token position sequence publishedAt acceptedAt enqueuedAt sender kind reason detail outcomeVisible");
+          "attempt attempts fence generation leaseUntil token position sequence publishedAt acceptedAt enqueuedAt sender kind reason detail outcomeVisible verifiedSender verifiedDevice");
 
   private static final List<String> KNOWN =
       Stream.concat(OF_ALL.stream(), FIELDS.values().stream().flatMap(List::stream))
@@ -59,6 +59,11 @@ public final class LineItems implements LineConverter {
     JsonObject item =
         content(line)
             .with(target.kind() == Kind.TOPIC ? "eventId" : "messageId", id.apply(idOf(line)));
+    if (line.has("verifiedSender") && leftOut.add("verifiedSender")) {
+      terminal.note(
+          "Only the server sets verifiedSender and verifiedDevice, so they are left out."
+              + " A redrive keeps them.");
+    }
     for (String name : line.names()) {
       if (!KNOWN.contains(name) && !HISTORY.contains(name)) {
         throw Failure.invalid(

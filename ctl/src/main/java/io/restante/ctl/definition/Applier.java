@@ -25,7 +25,14 @@ import java.util.function.Consumer;
 public final class Applier {
   /** A read of these kinds shows all that a definition has. */
   private static final Set<Kind> FULLY_SHOWN =
-      Set.of(Kind.QUEUE, Kind.MAILBOX, Kind.TOPIC, Kind.GROUP, Kind.COLLECTION, Kind.FORWARD);
+      Set.of(
+          Kind.QUEUE,
+          Kind.MAILBOX,
+          Kind.TOPIC,
+          Kind.GROUP,
+          Kind.COLLECTION,
+          Kind.FORWARD,
+          Kind.MAILBOX_FORWARD);
 
   private final Plan plan;
   private final Api api;

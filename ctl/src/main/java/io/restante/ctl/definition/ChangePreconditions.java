@@ -1,5 +1,7 @@
 package io.restante.ctl.definition;
 
+import io.restante.ctl.api.Address;
+import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.Texts;
 
 /** Finds the changes that the state of a resource does not allow now. None of them is forced. */
@@ -7,7 +9,7 @@ final class ChangePreconditions {
   private ChangePreconditions() {}
 
   /** Returns why the settings of a thing cannot change, or null. */
-  static String ofChange(Change change) {
+  static String ofChange(Change change, Snapshot server) {
     ExistingResource thing = change.present();
     if (thing == null) {
       return null;
@@ -17,10 +19,7 @@ final class ChangePreconditions {
           change.touches("ordering", "parkedHead", "messageGroups") && content(thing) != null
               ? "ordering, parkedHead and messageGroups need an empty queue. " + content(thing)
               : null;
-      case MAILBOX ->
-          change.touches("retention") && content(thing) != null
-              ? "retention needs an empty mailbox. " + content(thing)
-              : null;
+      case MAILBOX -> change.touches("retention") ? ofRetention(thing, server) : null;
       case GROUP ->
           change.touches("filter", "ordering") && !thing.state().flag("paused")
               ? "filter and ordering need a paused group: restantectl pause group %s/%s --domain %s"
@@ -49,6 +48,15 @@ final class ChangePreconditions {
               "unfinished or dead event");
       default -> null;
     };
+  }
+
+  private static String ofRetention(ExistingResource mailbox, Snapshot server) {
+    if (content(mailbox) != null) {
+      return "retention needs an empty mailbox. " + content(mailbox);
+    }
+    return server.get(new Address(Kind.MAILBOX_FORWARD, mailbox.address().names())) == null
+        ? null
+        : "retention needs a mailbox without a forward.";
   }
 
   private static String ofPrincipal(Change change) {

@@ -44,6 +44,9 @@ record Definition(Address address, Map<String, Object> settings, Node node) {
           .map(kind -> Address.of(kind, sender.domain(), (String) send.get(kind.word())))
           .toList();
     }
+    if (sender.kind() == Kind.MAILBOX_FORWARD && settings.get("queue") instanceof String target) {
+      return List.of(Address.of(Kind.QUEUE, sender.domain(), target));
+    }
     return sender.kind() == Kind.FORWARD
             && !settings.containsKey("peer")
             && settings.get("domain") instanceof String domain

@@ -127,6 +127,10 @@ public final class DefinitionReader {
     if (address.kind() == Kind.QUEUE) {
       inner.put("forward", each -> sender(new Address(Kind.FORWARD, address.names()), each));
     }
+    if (address.kind() == Kind.MAILBOX) {
+      inner.put(
+          "forward", each -> sender(new Address(Kind.MAILBOX_FORWARD, address.names()), each));
+    }
     if (address.kind() == Kind.QUEUE || address.kind() == Kind.GROUP) {
       inner.put("push", each -> sender(new Address(Kind.PUSH, address.names()), each));
     }

@@ -73,7 +73,7 @@ public final class Definitions {
           : covers(address.parent());
     }
     boolean goesWithParent =
-        address.kind() == Kind.FORWARD || (address.kind() == Kind.GROUP && !has(address.parent()));
+        address.kind().isForward() || (address.kind() == Kind.GROUP && !has(address.parent()));
     return sections.contains(Section.of(goesWithParent ? address.parent() : address));
   }
 }

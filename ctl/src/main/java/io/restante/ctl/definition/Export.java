@@ -109,7 +109,7 @@ public final class Export {
 
   private static Section section(ExistingResource thing) {
     Address address = thing.address();
-    return address.kind() == Kind.FORWARD || address.kind() == Kind.PUSH
+    return address.kind().isForward() || address.kind() == Kind.PUSH
         ? new Section(address.kind(), address.names())
         : Section.of(address);
   }
@@ -140,6 +140,10 @@ public final class Export {
                       members(new Section(kind, names))
                           .values()
                           .forEach(sender -> fields.put(kind.word(), sender)));
+      case MAILBOX ->
+          members(new Section(Kind.MAILBOX_FORWARD, names))
+              .values()
+              .forEach(forward -> fields.put("forward", forward));
       case PUSH -> fields.putAll(Pushes.exported(thing, variables));
       case SCHEDULE -> Items.of(thing).ifPresent(item -> fields.put("send", item));
       default -> {}

@@ -149,6 +149,7 @@ final class Fields {
               .add(TEXT, "subject")
               .add(setOf(GRANT), "grants");
       case FORWARD -> fields.add(NAME, "peer domain queue").add(TEXT, "prefix");
+      case MAILBOX_FORWARD -> fields.add(NAME, "queue").add(FLAG, "deviceNames");
       case PUSH ->
           fields
               .add(Secret.TEXT_OR_REFERENCE, "url")

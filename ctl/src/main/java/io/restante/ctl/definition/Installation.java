@@ -97,6 +97,7 @@ final class Installation {
     for (String domain : domains) {
       list(new Section(Kind.SCHEDULE, List.of(domain)));
       list(new Section(Kind.FORWARD, List.of(domain)));
+      list(new Section(Kind.MAILBOX_FORWARD, List.of(domain)));
     }
   }
 
@@ -128,10 +129,7 @@ final class Installation {
     }
     Kind kind = section.kind();
     Address owner = new Address(kind == Kind.GROUP ? Kind.TOPIC : Kind.DOMAIN, section.owner());
-    List<JsonObject> states =
-        kind == Kind.PRINCIPAL
-            ? principals()
-            : api.pages(() -> owner.get('/' + kind.plural()), kind.plural());
+    List<JsonObject> states = kind == Kind.PRINCIPAL ? principals() : members(owner, kind);
     for (JsonObject state : states) {
       ExistingResource thing = add(section.address(state.text(kind.nameField())), state);
       if (kind == Kind.TOPIC && thing.count("groups") > 0) {
@@ -141,8 +139,23 @@ final class Installation {
     if (kind == Kind.QUEUE) {
       list(new Section(Kind.FORWARD, section.owner()));
     }
+    if (kind == Kind.MAILBOX) {
+      list(new Section(Kind.MAILBOX_FORWARD, section.owner()));
+    }
     if (kind == Kind.QUEUE || kind == Kind.TOPIC) {
       listPushes(owner, kind);
+    }
+  }
+
+  private List<JsonObject> members(Address owner, Kind kind) {
+    try {
+      return api.pages(() -> owner.get('/' + kind.plural()), kind.listField());
+    } catch (RequestRejectedException refused) {
+      // Releases up to 7 have no forwards of mailboxes.
+      if (kind == Kind.MAILBOX_FORWARD && refused.code() == ErrorCode.NOT_FOUND) {
+        return List.of();
+      }
+      throw refused;
     }
   }
 

@@ -45,6 +45,7 @@ public final class Plan {
           .anyMatch(
               change ->
                   change.wanted() == null
+                      && !change.address().kind().isForward()
                       && OF_APPLICATIONS.has(change.address(), change.present().state()))) {
         notes.add("If applications create mailboxes or devices, add: --keep mailboxes,devices");
       }
@@ -149,7 +150,7 @@ public final class Plan {
               differences,
               Validation.lacksItem(wanted, present)
                   ? "The file lacks the content of its item. Add it to the field send."
-                  : ChangePreconditions.ofChange(change)));
+                  : ChangePreconditions.ofChange(change, server)));
     }
   }
 

@@ -71,7 +71,8 @@ final class Pruning {
   private void keepForThing(
       ExistingResource thing, Set<Address> gone, Map<String, Address> principals) {
     Address address = thing.address();
-    boolean isPart = List.of(Kind.FORWARD, Kind.PUSH, Kind.GROUP).contains(address.kind());
+    boolean isPart =
+        address.kind().isForward() || List.of(Kind.PUSH, Kind.GROUP).contains(address.kind());
     if (isPart && gone.contains(address.parent()) && obstacles.containsKey(address.parent())) {
       keep(address, "It stays with " + address.parent() + ".");
     }

@@ -51,6 +51,11 @@ final class Requests {
     if (change.present() == null || kind == Kind.FORWARD) {
       return Json.object(body);
     }
+    if (kind == Kind.MAILBOX_FORWARD) {
+      // The route replaces all fields.
+      change.present().settings().forEach(body::putIfAbsent);
+      return Json.object(body);
+    }
     Set<String> needed = new HashSet<>();
     if (change.touches("cron", "every", "at")) {
       needed.addAll(Set.of("from", "until"));

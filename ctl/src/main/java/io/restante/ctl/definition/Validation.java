@@ -5,6 +5,8 @@ import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.Json;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.mailbox.MailboxSettings;
+import io.restante.mailbox.Retention;
 import java.util.List;
 import java.util.Map;
 
@@ -44,6 +46,7 @@ final class Validation {
       switch (wanted.address().kind()) {
         case SCHEDULE -> schedule(wanted, present);
         case FORWARD -> forward(wanted);
+        case MAILBOX_FORWARD -> mailboxForward(wanted, present);
         case PRINCIPAL ->
             require(
                 present != null || wanted.settings().containsKey("kind"),
@@ -56,7 +59,7 @@ final class Validation {
         boolean known = present != null && present.targets().contains(target);
         require(
             known || file.has(target) || server.get(target) != null,
-            wanted.address().kind() == Kind.FORWARD ? "queue" : "send",
+            wanted.address().kind().isForward() ? "queue" : "send",
             "names " + target + ", which is neither in the file nor on the server");
       }
     } catch (ValidationFailedException e) {
@@ -114,6 +117,30 @@ final class Validation {
     if (wanted.settings().get("prefix") instanceof String prefix) {
       Identifiers.require("prefix", prefix, 64);
     }
+  }
+
+  private void mailboxForward(Definition wanted, ExistingResource present) {
+    require(present != null || wanted.settings().containsKey("queue"), "queue", "is required");
+    Address mailbox = wanted.address().parent();
+    // A command has no mailbox beside its forward, so only the server can check these rules.
+    file.find(mailbox).ifPresent(defined -> forwardingMailbox(defined, server.get(mailbox)));
+  }
+
+  private static void forwardingMailbox(Definition mailbox, ExistingResource present) {
+    require(
+        present == null || !present.isEnrolled(),
+        "forward",
+        "is not possible for the mailbox of an enrolled device");
+    Object stored =
+        present == null
+            ? MailboxSettings.defaults().retention().name()
+            : present.settings().get("retention");
+    require(
+        Retention.UNTIL_FINALIZED
+            .name()
+            .equals(mailbox.settings().getOrDefault("retention", stored)),
+        "forward",
+        "needs a mailbox with retention: UNTIL_FINALIZED");
   }
 
   private static void require(boolean valid, String field, String rule) {

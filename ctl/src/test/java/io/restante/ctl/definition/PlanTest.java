@@ -77,6 +77,9 @@ class PlanTest {
         "topics: {t: {retainSeconds: 5}} | must be 0, or 60 to",
         "topics: {t: {groups: {g: {parkedHead: BLOCK}}}} | only with ordering STRICT_PER_KEY",
         "mailboxes: {m: {maxPendingBytes: 5}} | must be 1024 to",
+        "mailboxes: {m: {forward: {queue: q}}} | needs a mailbox with retention: UNTIL_FINALIZED",
+        "mailboxes: {m: {retention: UNTIL_FINALIZED, forward: {}}} | queue is required",
+        "mailboxes: {m: {retention: UNTIL_FINALIZED, forward: {queue: typo}}} | neither in the file",
         "collections: {c: {maxBytes: 5}} | must be at least 65536",
         "schedules: {s: {every: P1D, send: {queue: q}}} | send needs the field payload"
       })
@@ -104,6 +107,77 @@ class PlanTest {
             "  ! It is the target of forward main/full.",
             "delete queue main/full",
             "  ! It has 2 messages.");
+  }
+
+  @Test
+  void forwardIsCreatedAfterItsMailboxAndItsQueue() {
+    Plan plan =
+        plan(
+            "mailboxes: {m: {forward: {queue: q}, retention: UNTIL_FINALIZED}}, queues: {q: }",
+            false);
+
+    assertThat(plan.changes())
+        .map(change -> change.address().kind())
+        .containsExactly(Kind.QUEUE, Kind.MAILBOX, Kind.MAILBOX_FORWARD);
+  }
+
+  @Test
+  void changedForwardOfAMailboxKeepsTheFieldsThatTheFileLacks() {
+    hasForwardingMailbox(0);
+
+    Plan plan = plan("mailboxes: {m: {forward: {deviceNames: true}}}", false);
+
+    assertThat(plan.lines())
+        .containsExactly("change mailbox-forward main/m", "  ~ deviceNames: false -> true");
+    JsonObject body = Requests.body(plan.changes().getFirst());
+    assertThat(body.text("queue")).isEqualTo("q");
+    assertThat(body.flag("deviceNames")).isTrue();
+  }
+
+  @Test
+  void mailboxOfADeviceGetsNoForward() {
+    has(Kind.QUEUE, "main/q", "");
+    has(Kind.MAILBOX, "main/m", "'retention':'UNTIL_FINALIZED','enrolled':true");
+
+    assertThatThrownBy(() -> plan("mailboxes: {m: {forward: {queue: q}}}", false))
+        .hasMessageContaining("enrolled device");
+  }
+
+  @Test
+  void retentionWaitsUntilTheForwardIsPruned() {
+    hasForwardingMailbox(0);
+
+    Plan plan = plan("mailboxes: {m: {retention: TIMED, defaultTtlSeconds: 1d}}", true);
+
+    assertThat(plan.lines())
+        .endsWith(
+            "  ! retention needs a mailbox without a forward.", "delete mailbox-forward main/m");
+    assertThat(plan.notes()).isEmpty();
+  }
+
+  @Test
+  void pruneKeepsTheForwardOfAMailboxWithEnvelopes() {
+    hasForwardingMailbox(2);
+
+    assertThat(plan("mailboxes: ", true).lines())
+        .containsExactly(
+            "delete mailbox-forward main/m",
+            "  ! It stays with mailbox main/m.",
+            "delete mailbox main/m",
+            "  ! It has 2 envelopes.");
+  }
+
+  @Test
+  void fileWithoutMailboxesPrunesNeitherTheirForwardsNorWhatTheseNeed() {
+    hasForwardingMailbox(0);
+    has(Kind.PRINCIPAL, "owner", "'principalId':'2'");
+
+    assertThat(planOfFile("{domains: {main: {queues: }}, principals: }", true).lines())
+        .containsExactly(
+            "disable principal owner",
+            "  ! mailbox-forward main/m runs as this principal.",
+            "delete queue main/q",
+            "  ! It is the target of mailbox-forward main/m.");
   }
 
   @Test
@@ -151,6 +225,12 @@ class PlanTest {
     assertThat(planOfFile("principals:", true).lines()).isEmpty();
     assertThat(planOfFile("principals: {ann: {}}", false).lines())
         .anyMatch(line -> line.contains("! The principal is being erased"));
+  }
+
+  private void hasForwardingMailbox(int envelopes) {
+    has(Kind.QUEUE, "main/q", "");
+    has(Kind.MAILBOX, "main/m", "'retention':'UNTIL_FINALIZED','pendingCount':" + envelopes);
+    has(Kind.MAILBOX_FORWARD, "main/m", "'queue':'q','deviceNames':false,'runsAs':'2'");
   }
 
   private void has(Kind kind, String path, String fields) {
