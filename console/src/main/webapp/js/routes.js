@@ -15,6 +15,7 @@ import { ForwardsPage } from "./pages/forwards.js";
 import { GroupPage } from "./pages/group.js";
 import { HealthPage } from "./pages/health.js";
 import { InboxPage } from "./pages/inbox.js";
+import { MailboxForwardsPage } from "./pages/mailbox-forwards.js";
 import { MailboxPage } from "./pages/mailbox.js";
 import { MailboxesPage } from "./pages/mailboxes.js";
 import { MessagePage } from "./pages/message.js";
@@ -75,6 +76,7 @@ const PAGES = {
   "topics/*/groups/*": GroupPage,
   mailboxes: MailboxesPage,
   "mailboxes/*": MailboxPage,
+  "mailbox-forwards": MailboxForwardsPage,
   envelope: EnvelopePage,
   "pending-envelopes": PendingEnvelopesPage,
   devices: DevicesPage,

@@ -236,6 +236,18 @@ export const T = {
   whenFull: "When full",
   windowSize: "Window (events)",
 
+  // actions/mailbox-forwards.js
+  deleteItsForward: "Delete forward",
+  deleteMailboxForwardMeans: "Nothing more is forwarded. Envelopes stay in the mailbox, and messages in the queue.",
+  deviceNames: "Device names",
+  deviceNamesMean: "Consumers of the queue also learn the name of the device that has submitted an envelope.",
+  deviceNamesNeedAdmin: "Device names need the grant admin on {source}.",
+  editItsForward: "Edit forward",
+  mailboxForwardMeans:
+    "Each envelope leaves the mailbox and becomes a message of the queue, with the id of its sender. This includes the envelopes that wait already.",
+  setForward: "Set forward",
+  setForwardOf: "Set the forward of {source}",
+
   // actions/mailboxes.js
   deleteEnvelope: "Delete envelope {sequence}",
   deleteEnvelopeMeans: "Deletes the envelope for good. Its sender can submit it again.",
@@ -561,6 +573,8 @@ export const T = {
   redacted: "Redacted",
   redactedParts: "These protected parts are left out: {parts}. They need the grant protected:read.",
   show: "Show",
+  verifiedDevice: "Verified device",
+  verifiedSender: "Verified sender",
 
   // components/curl.js
   curlCommand: "curl command",
@@ -710,6 +724,7 @@ export const T = {
   targetIsGone: "The target does not exist, or the sender has no grant on it.",
   targetIsPaused: "The target is paused.",
   targetNeedsRepair: "The target needs a repair.",
+  tooLargeForTarget: "An item is too large for the target.",
   endpointIsAway: "The target accepts no connection.",
   endpointIsLate: "The target does not answer in time.",
   hostIsNotAllowed: "The allowed hosts lack the target or its address.",
@@ -957,6 +972,12 @@ export const T = {
   sequence: "Sequence",
   theWebhookFails: "The webhook fails",
   withoutTheirContent: "Without their content",
+
+  // pages/mailbox-forwards.js
+  lastForwarded: "Last forwarded",
+  mailboxForwards: "Forwards to queues",
+  noMailboxForwards:
+    "No mailbox that you may see has a forward. A mailbox that keeps envelopes until they are finalized has Set forward on its page.",
 
   // pages/mailbox-senders.js
   senderId: "Sender (id)",

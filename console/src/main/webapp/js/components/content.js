@@ -4,6 +4,8 @@ import { fill, html, rich } from "../html.js";
 import { fieldText, wholeText } from "../json.js";
 import { T } from "../text.js";
 import { Actions } from "./actions.js";
+import { Facts } from "./facts.js";
+import { Who } from "./links.js";
 import { ProblemNotice } from "./loaded.js";
 import { Notice } from "./notice.js";
 import { Table, textColumn } from "./table.js";
@@ -62,7 +64,17 @@ function ContentOf({ json, field }) {
   const type = JSON.parse(fieldText(json, "contentType") || '""');
   const isText = /^text\//i.test(type);
   const content = fieldText(json, field);
+  const sender = JSON.parse(fieldText(json, "verifiedSender") || "null");
   return html`
+    ${
+      sender &&
+      html`<${Facts}
+        of=${[
+          [T.verifiedSender, html`<${Who} id=${sender} />`],
+          [T.verifiedDevice, JSON.parse(fieldText(json, "verifiedDevice") || "null")],
+        ]}
+      />`
+    }
     ${
       redacted &&
       html`<${Notice} tone="info" title=${T.redacted}>

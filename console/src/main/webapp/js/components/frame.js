@@ -21,6 +21,7 @@ import { secretAtStake } from "./secret.js";
 const SECTION_OF_PAGE = new Map([
   ["envelope", "mailboxes"],
   ["inbox", "dead-letters"],
+  ["mailbox-forwards", "mailboxes"],
   ["pending-envelopes", "mailboxes"],
   ["webhook", "mailboxes"],
 ]);

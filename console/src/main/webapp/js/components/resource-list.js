@@ -14,12 +14,14 @@ import { PagedTable } from "./paged-table.js";
  *
  * @param {{title: string, kind: string, nameOf: (item: Item) => string, noun: string[], states?: string[],
  *     columns: Column[], create?: Action | false, empty: string, sorts?: boolean, note?: string,
- *     children?: View}} props `kind` is the
- *     path of the list, and the field of its items
+ *     field?: string, linksTo?: string, children?: View}} props `kind` is the path of the list. By default, it is also
+ *     the field of its items, and the path to which their names link
  */
 export function ResourceList({
   title,
   kind,
+  field = kind,
+  linksTo = kind,
   nameOf,
   noun,
   states,
@@ -39,8 +41,7 @@ export function ResourceList({
     label: T.name,
     style: "wide",
     sort: sorts ? "name" : undefined,
-    cell: (item) =>
-      html`<${Link} to=${`${kind === "forwards" ? "queues" : kind}/${nameOf(item)}`} text=${nameOf(item)} />`,
+    cell: (item) => html`<${Link} to=${`${linksTo}/${nameOf(item)}`} text=${nameOf(item)} />`,
   };
   return html`
     <${Page} title=${title} actions=${[create]}>
@@ -50,7 +51,7 @@ export function ResourceList({
         <${PagedTable}
           label=${title}
           path=${inDomain(kind, { ...values, sort: sorts ? parameter("sort") : undefined })}
-          field=${kind}
+          field=${field}
           noun=${noun}
           keyOf=${nameOf}
           columns=${[name, ...columns]}

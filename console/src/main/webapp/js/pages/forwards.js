@@ -25,6 +25,7 @@ export function ForwardsPage() {
     <${ResourceList}
       title=${T.forwards}
       kind="forwards"
+      linksTo="queues"
       nameOf=${(/** @type {Item} */ forward) => forward.source}
       noun=${T.forwardNoun}
       columns=${COLUMNS}
@@ -41,7 +42,7 @@ export function forwardTarget({ peer, domain, queue }) {
 }
 
 /** @param {Item} forward */
-function stateOfForward({ failing, lastAcceptedAt, warnings }) {
+export function stateOfForward({ failing, lastAcceptedAt, warnings }) {
   const accepted = lastAcceptedAt && rich(T.lastAcceptedAt, { time: html`<${Time} of=${lastAcceptedAt} />` });
   return html`
     <${State} of=${failing ? "FAILING" : "RUNNING"} />

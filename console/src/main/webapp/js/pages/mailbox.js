@@ -1,5 +1,6 @@
 import { SEE_DEVICE } from "../actions/devices.js";
 import { MAILBOX_FIELDS } from "../actions/kinds.js";
+import { setMailboxForward } from "../actions/mailbox-forwards.js";
 import {
   discardEnvelope,
   ENVELOPES,
@@ -33,9 +34,10 @@ import { fill, html } from "../html.js";
 import { exactSizeText } from "../numbers.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
+import { MailboxForwardNotice, useMailboxForward } from "./mailbox-forwards.js";
 import { Senders, useSenderPath } from "./mailbox-senders.js";
 /** @import { Column } from "../components/table.js" */
-/** @import { Item } from "../types.js" */
+/** @import { Action, Item } from "../types.js" */
 
 /** The charts of a mailbox, and of all mailboxes of a domain. */
 export const MAILBOX_CHARTS = [
@@ -64,15 +66,20 @@ const ENVELOPE_COLUMNS = [
 export function MailboxPage({ name }) {
   const resource = `mailboxes/${name}`;
   const state = useData(inDomain(`mailboxes/${encodeURIComponent(name)}`));
+  const listed = useData(state.data && inDomain("mailboxes", { prefix: name, limit: 1 })).data?.mailboxes[0];
+  const canForward = state.data?.retention === "UNTIL_FINALIZED" && may("mailbox:manage", resource);
+  const forward = useMailboxForward(canForward && name);
+  const setForward = forward === null && listed?.mailbox === name && !listed.enrolled && setMailboxForward(name, null);
   return html`
     <${Page}
       title=${name}
       above=${[[T.mailboxes, "mailboxes"]]}
-      actions=${state.data && actionsOf(resource, state.data)}
+      actions=${state.data && actionsOf(resource, state.data, setForward)}
     >
       <${Loaded} state=${state}>
         ${(/** @type {Item} */ mailbox) => html`
-          <${Trouble} name=${name} />
+          <${Trouble} name=${name} listed=${listed} />
+          ${forward && html`<${MailboxForwardNotice} forward=${forward} />`}
           <${Facts}
             large
             of=${[
@@ -105,12 +112,14 @@ export function MailboxPage({ name }) {
 /**
  * @param {string} resource
  * @param {Item} mailbox
+ * @param {Action | false} setForward
  */
-function actionsOf(resource, mailbox) {
+function actionsOf(resource, mailbox, setForward) {
   const envelopes = mailbox.pendingCount + mailbox.quarantinedCount;
   return [
     submitEnvelope(resource, mailbox),
     may("mailbox:manage", resource) && editResource(resource, mailbox, MAILBOX_FIELDS),
+    setForward,
     shortenRetention(mailbox),
     deleteResource(resource, "mailbox:manage", mailbox, envelopes > 0 && counted(envelopes, ENVELOPES)),
   ];
@@ -120,11 +129,10 @@ function actionsOf(resource, mailbox) {
  * Says that a device owns the mailbox, a limit is reached, the counters are inconsistent, or the webhook fails.
  * Only the list shows this.
  *
- * @param {{name: string}} props
+ * @param {{name: string, listed?: Item}} props
  */
-function Trouble({ name }) {
+function Trouble({ name, listed }) {
   const resource = `mailboxes/${name}`;
-  const listed = useData(inDomain("mailboxes", { prefix: name, limit: 1 })).data?.mailboxes[0];
   const marked = useData(inDomain("mailboxes", { prefix: name, limit: 1, state: "INCONSISTENT" })).data?.mailboxes[0];
   const fails = listed?.mailbox === name && listed.webhook === "FAILING";
   const webhook = useData(fails && may("mailbox:receive", resource) && inDomain(`${resource}/webhook`), {

@@ -52,6 +52,10 @@ export function MailboxesPage() {
         </p>`
       }
       ${
+        maySome("mailbox:manage", "mailboxes/") &&
+        html`<p class="lead"><${Link} to="mailbox-forwards" text=${T.mailboxForwards} /></p>`
+      }
+      ${
         maySeeDomainWebhook() &&
         html`<p class="lead">
           <${DomainWebhookLink} />${" "}

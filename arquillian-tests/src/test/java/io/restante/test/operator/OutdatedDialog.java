@@ -103,6 +103,36 @@ enum OutdatedDialog {
       "forwards",
       "Delete",
       Steps.OTHER_FORWARD),
+  SET_MAILBOX_FORWARD(
+      "mailbox-forwards.setMailboxForward",
+      Steps.MAILBOX_AND_QUEUE,
+      "mailboxes/a",
+      "Set forward: Target queue=b",
+      Steps.OTHER_MAILBOX_FORWARD,
+      refused(
+          "REVISION_CONFLICT",
+          "GET mailboxes/a/forward deviceNames=true",
+          "DELETE mailboxes/a/forward")),
+  EDIT_MAILBOX_FORWARD(
+      "mailbox-forwards.setMailboxForward",
+      steps(Steps.MAILBOX_AND_QUEUE, Steps.MAILBOX_FORWARD),
+      "mailboxes/a",
+      "Edit forward",
+      Steps.OTHER_MAILBOX_FORWARD,
+      refused(
+          "REVISION_CONFLICT",
+          "GET mailboxes/a/forward deviceNames=true",
+          "DELETE mailboxes/a/forward")),
+  DELETE_MAILBOX_FORWARD(
+      "mailbox-forwards.mailboxForwardActions",
+      steps(Steps.MAILBOX_AND_QUEUE, Steps.MAILBOX_FORWARD),
+      "mailbox-forwards",
+      "Delete forward",
+      Steps.OTHER_MAILBOX_FORWARD,
+      refused(
+          "REVISION_CONFLICT",
+          "GET mailboxes/a/forward deviceNames=true",
+          "DELETE mailboxes/a/forward")),
   SET_PUSH("pushes.setPush", "PUT queues/a", "queues/a", "Set push: URL=$URL", Steps.PUSH),
   EDIT_PUSH("pushes.setPush", "PUT queues/a; " + Steps.PUSH, "queues/a", "Edit push", Steps.PUSH),
   DELETE_PUSH(

@@ -5,6 +5,11 @@ final class Steps {
   static final String FORWARD = "PUT queues/a/forward {'domain':'$DOMAIN','queue':'b'}";
   static final String OTHER_FORWARD =
       "PUT queues/a/forward {'domain':'$DOMAIN','queue':'b','prefix':'p'}";
+  static final String MAILBOX_AND_QUEUE =
+      "PUT queues/b; PUT mailboxes/a {'retention':'UNTIL_FINALIZED'}";
+  static final String MAILBOX_FORWARD = "PUT mailboxes/a/forward {'queue':'b'}";
+  static final String OTHER_MAILBOX_FORWARD =
+      "PUT mailboxes/a/forward {'queue':'b','deviceNames':true}";
   static final String PUSH = "PUT queues/a/push {'url':'$URL'}";
 
   static final String SEND_1 = "POST queues/a/messages {'messageId':'m1','payload':1}";
