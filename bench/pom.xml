@@ -125,6 +125,7 @@
         <bench.snapshot />
         <bench.devices />
         <bench.enrolled />
+        <bench.forwards />
         <bench.settle />
         <bench.window />
         <bench.galera />
@@ -183,6 +184,7 @@
                     <argument>-Dbench.snapshot=${bench.snapshot}</argument>
                     <argument>-Dbench.devices=${bench.devices}</argument>
                     <argument>-Dbench.enrolled=${bench.enrolled}</argument>
+                    <argument>-Dbench.forwards=${bench.forwards}</argument>
                     <argument>-Dbench.settle=${bench.settle}</argument>
                     <argument>-Dbench.window=${bench.window}</argument>
                     <argument>-Dbench.galera=${bench.galera}</argument>

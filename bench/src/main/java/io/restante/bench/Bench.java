@@ -2,6 +2,7 @@ package io.restante.bench;
 
 import io.restante.bench.atomic.CommandBench;
 import io.restante.bench.client.ClientBench;
+import io.restante.bench.fleet.BackendBench;
 import io.restante.bench.fleet.FleetBench;
 import io.restante.bench.fleet.FollowUpBench;
 import io.restante.bench.queue.AmqpBench;
@@ -56,6 +57,7 @@ public final class Bench {
       case "start" -> new StartBench(form, figures).run(nodes);
       case "growth" -> new QueueGrowth(form, figures).run(nodes);
       case "follow-up" -> FollowUpBench.run(form, figures, directory);
+      case "backend" -> BackendBench.run(form, figures, directory);
       case "fleet" -> {
         try (Servers servers =
             System.getProperty("bench.earlier", "").isEmpty()

@@ -153,12 +153,13 @@ public record BenchForm(
       case "push" -> of(name, 6, 2, 60, 32, 0, 5_000);
       case "fleet" -> of(name, 5, 5, 60, 64, 0, 1_000_000);
       case "follow-up" -> of(name, 5, 5, 90, 64, 0, 120_000);
+      case "backend" -> of(name, 4, 6, 80, 64, 0, 120_000);
       case "builds" -> of(name, 10, 5, 90, 64, 64);
       case "growth" -> of(name, 3, 10, 120, 64, 0, 0, 1_000_000, 10_000_000);
       default ->
           throw new IllegalArgumentException(
               "bench.form is comparison, quick, full, builds, growth, webhooks, queues, one-client, start,"
-                  + " fleet, follow-up, amqp, step, subqueues, push, topics, topic-growth,"
+                  + " fleet, follow-up, backend, amqp, step, subqueues, push, topics, topic-growth,"
                   + " commands, schedules, transfers, client, console, metrics, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** The mailboxes of Restante, used over REST with a token. */
 public final class RestSystem {
   public static final int BODY_BYTES = 1_024;
+  private static final int CHANGERS = 8;
   private static final String JSON = "application/json";
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final AtomicLong IDS = new AtomicLong();
@@ -53,6 +55,33 @@ public final class RestSystem {
             mailbox(prefix + i),
             JSON,
             bytes("{\"maxPendingCount\":10000000,\"maxPendingBytes\":1099511627776}"));
+      }
+    }
+  }
+
+  /** Changes the settings of the mailboxes from {@code first} to {@code end}, exclusively. */
+  public void changeMailboxes(String prefix, int first, int end, String json) {
+    AtomicInteger next = new AtomicInteger(first);
+    Load.times(
+        CHANGERS,
+        end - first,
+        i ->
+            new Rest() {
+              @Override
+              public int work() {
+                String path = mailbox(prefix + next.getAndIncrement());
+                connection.expect(200, "PUT", path, JSON, bytes(json));
+                return 1;
+              }
+            });
+  }
+
+  /** Forwards each of the mailboxes to a queue, with the names of devices. */
+  public void forward(String prefix, int count, String queue) {
+    byte[] json = bytes("{\"queue\":\"" + queue + "\",\"deviceNames\":true}");
+    try (HttpConnection connection = connect()) {
+      for (int i = 0; i < count; i++) {
+        connection.expect(201, "PUT", mailbox(prefix + i) + "/forward", JSON, json);
       }
     }
   }

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
  *     tenth has an envelope, whose body Restante could not decrypt
  */
 record StoredDevices(Servers servers, int count, int connected) {
-  private static final String NAME = "device-";
+  static final String NAME = "device-";
+
   private static final String TOKEN = "rst_bench_only_device_token_";
   private static final String ORIGINAL = "original-";
 
@@ -46,7 +47,13 @@ record StoredDevices(Servers servers, int count, int connected) {
         principal(
             "sender",
             "APPLICATION",
-            Map.of("mailbox:submit", "*", "mailbox:receive", Receipts.MAILBOX + "*"));
+            Map.of(
+                "mailbox:submit",
+                "mailboxes/*",
+                "mailbox:receive",
+                "mailboxes/" + Receipts.MAILBOX + "*",
+                "queue:enqueue",
+                "queues/" + ReportedFleet.QUEUE));
     servers.rest().makeMailboxes(Receipts.MAILBOX, Receipts.MAILBOXES);
     principal(ORIGINAL + 0, "DEVICE", "mailbox:receive", ORIGINAL + 0);
     servers.rest().makeMailboxes(ORIGINAL, 2);
@@ -62,6 +69,18 @@ record StoredDevices(Servers servers, int count, int connected) {
     sql.run(
         "ANALYZE TABLE principal, access_grant, access_token, mailbox, mailbox_receiver, envelope");
     return sender;
+  }
+
+  /** Lets the connected devices submit. Call it before a node has cached their grants. */
+  void grantSubmit(String mailboxes) {
+    String name = ORIGINAL + "submitter";
+    principal(name, "DEVICE", "mailbox:submit", mailboxes);
+    StatementRunner sql = new StatementRunner(servers.database());
+    long original = sql.number("SELECT id FROM principal WHERE name = '" + name + "'");
+    Map<String, String> changes = Map.of("id", "NULL", "principal", "seq + " + FIRST_ID);
+    sql.run(
+        copy(sql, "access_grant", "principal = " + original, changes)
+            .formatted("seq_0_to_" + (connected - 1)));
   }
 
   /** Fails unless each database server has these envelopes of connected devices, all finalized. */
@@ -149,21 +168,21 @@ record StoredDevices(Servers servers, int count, int connected) {
 
   /** Creates a principal with one grant, and returns its token. */
   String principal(String name, String kind, String capability, String mailboxes) {
-    return principal(name, kind, Map.of(capability, mailboxes));
+    return principal(name, kind, Map.of(capability, "mailboxes/" + mailboxes));
   }
 
-  private String principal(String name, String kind, Map<String, String> mailboxesByCapability) {
+  private String principal(String name, String kind, Map<String, String> resourceByCapability) {
     try (RestanteClient client = servers.client()) {
       PrincipalRequests principals = client.principals();
       String id =
           principals.create(JsonObject.of("name", name).with("kind", kind)).text("principalId");
       List<JsonObject> grants = new ArrayList<>();
-      mailboxesByCapability.forEach(
-          (capability, mailboxes) ->
+      resourceByCapability.forEach(
+          (capability, resource) ->
               grants.add(
                   JsonObject.of("domain", "main")
                       .with("capability", capability)
-                      .with("resource", "mailboxes/" + mailboxes)));
+                      .with("resource", resource)));
       principals.putGrants(id, 1, grants);
       return principals.issueToken(id, JsonObject.of("label", name)).text("token");
     }

@@ -80,7 +80,7 @@ public final class RestQueues implements QueueSystem {
   }
 
   /** Creates a queue with strict order for each ordering key. */
-  void makeStrict(String queue) {
+  public void makeStrict(String queue) {
     make(queue, "STRICT_PER_KEY");
   }
 
