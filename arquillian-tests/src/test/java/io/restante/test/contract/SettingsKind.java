@@ -40,7 +40,10 @@ enum SettingsKind {
             "topics/parent/groups/parent")) {
       domain.admin().put(base(domain) + parent, "{}").expect(201);
     }
-    domain.admin().put(base(domain) + "mailboxes/kept", Map.of("retention", "UNTIL_FINALIZED")).expect(201);
+    domain
+        .admin()
+        .put(base(domain) + "mailboxes/kept", Map.of("retention", "UNTIL_FINALIZED"))
+        .expect(201);
     return domain;
   }
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.restante.test.request.Refusals;
 import io.restante.test.encryption.StoredBodies;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.queue.RestQueue;
+import io.restante.test.request.Refusals;
 import io.restante.test.route.QueueCalls;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,7 +85,10 @@ class MailboxForwardIT {
     Map<String, ?> asJson = Map.of("contentType", "application/json");
 
     mailbox.as(ann).submit("same", json, asJson).expect(201);
-    mailbox.as(bob).submit("same", "Köln".getBytes(UTF_8), Map.of("contentType", "text/plain")).expect(201);
+    mailbox
+        .as(bob)
+        .submit("same", "Köln".getBytes(UTF_8), Map.of("contentType", "text/plain"))
+        .expect(201);
     mailbox.as(ann).submit("raw", new byte[] {1, 2, 3}).expect(201);
 
     List<JsonNode> messages = take(queue, 3);
@@ -94,7 +97,8 @@ class MailboxForwardIT {
         .containsExactly("{\"done\":true}", "\"Köln\"", "\"AQID\"");
     assertThat(messages.stream().map(each -> each.path("verifiedSender").asText()))
         .containsExactly(ann.id(), bob.id(), ann.id());
-    assertThat(messages.getFirst().at("/headers/restanteMailbox").asText()).isEqualTo(mailbox.name());
+    assertThat(messages.getFirst().at("/headers/restanteMailbox").asText())
+        .isEqualTo(mailbox.name());
     assertThat(mailbox.as(ann).submit("same", json, asJson).text("state")).isEqualTo("FINALIZED");
     assertThat(mailbox.as(ann).status("same").text("outcome")).isEqualTo("ACKNOWLEDGED");
     assertThat(mailbox.count()).isZero();
@@ -125,8 +129,17 @@ class MailboxForwardIT {
     Map<String, ?> settings = Map.of("queue", RestQueue.in(domain, Map.of()).name());
     TestPrincipal all = domain.principalWith("mailbox:manage", "mailbox:receive", "queue:enqueue");
 
-    domain.principalWith("mailbox:manage", "queue:enqueue").client().put(path, settings).expect(403);
-    assertThat(domain.principalWith("mailbox:manage", "mailbox:receive").client().put(path, settings).status())
+    domain
+        .principalWith("mailbox:manage", "queue:enqueue")
+        .client()
+        .put(path, settings)
+        .expect(403);
+    assertThat(
+            domain
+                .principalWith("mailbox:manage", "mailbox:receive")
+                .client()
+                .put(path, settings)
+                .status())
         .isIn(403, 404);
     all.client().put(path, Map.of("queue", settings.get("queue"), "deviceNames", true)).expect(403);
     domain.admin().get(path).expect(404);
@@ -154,7 +167,13 @@ class MailboxForwardIT {
 
     awaitFailing("RESOURCE_EXHAUSTED");
     String base = "/domains/" + domain.domain();
-    assertThat(domain.admin().get(base + "/mailbox-forwards").json().at("/forwards/0/waitingEnvelopes").asInt())
+    assertThat(
+            domain
+                .admin()
+                .get(base + "/mailbox-forwards")
+                .json()
+                .at("/forwards/0/waitingEnvelopes")
+                .asInt())
         .isEqualTo(2);
     assertThat(domain.admin().get(base + "/overview").json().path("attention"))
         .anySatisfy(
@@ -162,7 +181,12 @@ class MailboxForwardIT {
               assertThat(entry.path("resource").asText()).isEqualTo(mailbox.resource());
               assertThat(entry.path("code").asText()).isEqualTo("RESOURCE_EXHAUSTED");
             });
-    assertThat(domain.admin().get(base + "/dependents?resource=" + queue.resource()).json().findValuesAsText("resource"))
+    assertThat(
+            domain
+                .admin()
+                .get(base + "/dependents?resource=" + queue.resource())
+                .json()
+                .findValuesAsText("resource"))
         .contains(mailbox.resource());
     assertThat(ids(take(queue, 4))).isEqualTo(numbered("r", 4));
     awaitFailing("");

@@ -13,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The form {@code backend}: a fleet with reports and one with a forward, beside the plain fleet. */
+/**
+ * The form {@code backend}: a fleet with reports and one with a forward, beside the plain fleet.
+ */
 public final class BackendBench {
   /** Each load has this number of devices, so that no setting changes between the rounds. */
   private static final int HALF = Fleet.DEVICES / 2;
@@ -83,7 +85,8 @@ public final class BackendBench {
     sides.add(() -> costs.measure("plain", this::plain));
     loads.forEach(
         (name, load) ->
-            sides.add(() -> costs.measure(name, () -> addFigures(name, load.round(fleet::closed)))));
+            sides.add(
+                () -> costs.measure(name, () -> addFigures(name, load.round(fleet::closed)))));
     for (int round = 0; round < form.rounds(); round++) {
       (round % 2 == 0 ? sides : sides.reversed()).forEach(Runnable::run);
     }

@@ -77,7 +77,8 @@ public class MailboxForwardTransactions {
                 found.size() == size || taken.size() < found.size());
     List<StoredEnvelope> wanted =
         taken.stream().filter(envelope -> !scan.passes(envelope.head().sender())).toList();
-    return new Batch(page, new ForwardEnvelopesCommand(forward.mailboxId(), items(forward, wanted)));
+    return new Batch(
+        page, new ForwardEnvelopesCommand(forward.mailboxId(), items(forward, wanted)));
   }
 
   /** Stores results in one transaction. */
@@ -101,7 +102,8 @@ public class MailboxForwardTransactions {
           RequestDecision.from(() -> open(forward, stored));
       // A large body is read late, and its envelope may be finalized by then.
       if (opened.refusal() != null || !opened.result().isEmpty()) {
-        items.add(new Item(stored.head(), opened.then(one -> send(forward, one.getFirst(), devices))));
+        items.add(
+            new Item(stored.head(), opened.then(one -> send(forward, one.getFirst(), devices))));
       }
     }
     return items;

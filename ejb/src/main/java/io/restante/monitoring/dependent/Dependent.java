@@ -29,7 +29,11 @@ public record Dependent(DependentKind kind, String domain, String resource) {
           resource.startsWith("queues/")
               ? List.of(Capability.QUEUE_MANAGE, Capability.QUEUE_INSPECT)
               : List.of(Capability.GROUP_MANAGE);
-      case FORWARD -> List.of(resource.startsWith("queues/") ? Capability.TRANSFER_OPERATE : Capability.MAILBOX_MANAGE);
+      case FORWARD ->
+          List.of(
+              resource.startsWith("queues/")
+                  ? Capability.TRANSFER_OPERATE
+                  : Capability.MAILBOX_MANAGE);
       case SCHEDULE -> List.of(Capability.SCHEDULE_MANAGE);
       case WEBHOOK -> List.of(Capability.MAILBOX_RECEIVE);
     };

@@ -78,7 +78,8 @@ class DependentStore {
             WHERE r.principal = ?1
           LIMIT ?2
           """
-              .formatted(ROUTES, FORWARDS, MAILBOX_FORWARDS, PUSHES, schedules("schedule"), MAX_EXAMINED));
+              .formatted(
+                  ROUTES, FORWARDS, MAILBOX_FORWARDS, PUSHES, schedules("schedule"), MAX_EXAMINED));
 
   @PersistenceContext private EntityManager entities;
 

@@ -36,7 +36,12 @@ class ForwardedContentTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"application/json, {", "application/json, ''", "no type, x", "text/plain; charset=x, x"})
+  @CsvSource({
+    "application/json, {",
+    "application/json, ''",
+    "no type, x",
+    "text/plain; charset=x, x"
+  })
   void bodyThatLacksItsTypeArrivesAsBytes(String type, String text) {
     MessageBody content = content(type, text.getBytes(UTF_8));
 
@@ -50,7 +55,11 @@ class ForwardedContentTest {
     Random random = new Random(1);
     List<String> types =
         Arrays.asList(
-            null, "application/json", "text/plain", "text/plain; charset=windows-1252", "\"".repeat(128));
+            null,
+            "application/json",
+            "text/plain",
+            "text/plain; charset=windows-1252",
+            "\"".repeat(128));
     for (int run = 0; run < 200; run++) {
       String type = types.get(random.nextInt(types.size()));
       byte[] body = new byte[random.nextInt(1 << random.nextInt(17))];
