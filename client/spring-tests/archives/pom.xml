@@ -64,7 +64,7 @@
     <dependency>
       <groupId>org.wildfly.arquillian</groupId>
       <artifactId>wildfly-arquillian-container-remote</artifactId>
-      <version>${version.wildfly.arquillian}</version>
+      <version>5.0.1.Final</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
