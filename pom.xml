@@ -831,6 +831,7 @@
       </activation>
       <modules>
         <module>client/spring-tests</module>
+        <module>example/dispatch</module>
       </modules>
       <properties>
         <phase.checks>package</phase.checks>
@@ -1058,6 +1059,7 @@
       <modules>
         <module>client/messaging/quarkus-shop</module>
         <module>client/spring-tests</module>
+        <module>example/dispatch</module>
       </modules>
       <properties>
         <skip.unit.tests>true</skip.unit.tests>

@@ -36,7 +36,7 @@
     <fileSet>
       <directory>${restante.project}</directory>
       <outputDirectory>.</outputDirectory>
-      <!-- The operations manual, the pages to which it leads, and the messenger with its client. -->
+      <!-- The operations manual, the pages to which it leads, and the examples with their client. -->
       <includes>
         <include>docs/**</include>
         <include>CHANGELOG.md</include>
@@ -46,6 +46,9 @@
         <include>client/*/README.md</include>
         <include>client/js/*.mjs</include>
         <include>example/README.md</include>
+        <include>example/dispatch/device.mjs</include>
+        <include>example/dispatch/restante.yaml</include>
+        <include>example/dispatch/src/**</include>
         <include>example/messenger/*.*</include>
         <include>example/messenger/public/*</include>
       </includes>

@@ -21,6 +21,7 @@ class DocumentedExamplesIT {
 
   private static final Path ROOT = Path.of("..");
   private static final Path SHOP = Path.of("src/test/java/io/restante/test/shop");
+  private static final Path DISPATCH = ROOT.resolve("example/dispatch");
   private static final Pattern EXAMPLE = Pattern.compile("(?s)```java\\R(.*?)```");
 
   @Test
@@ -29,6 +30,7 @@ class DocumentedExamplesIT {
     classes.addAll(read(SHOP.resolveSibling("amqp/examples"), 1, ".java"));
     classes.addAll(read(SHOP.resolveSibling("jms/portable"), 1, ".java"));
     classes.addAll(read(SHOP.resolveSibling("jms/readme"), 1, ".java"));
+    classes.addAll(read(DISPATCH.resolve("src"), Integer.MAX_VALUE, ".java"));
     List<String> pages = read(ROOT, 1, ".md");
     pages.addAll(read(ROOT.resolve("docs"), 2, ".md"));
 
@@ -46,6 +48,15 @@ class DocumentedExamplesIT {
     }
 
     assertExamplesAreIn(read(ROOT.resolve("client"), 2, "README.md"), classes);
+  }
+
+  @Test
+  void guideOfTheBackendShowsTheFilesOfItsExample() throws IOException {
+    String guide = lines(Files.readString(ROOT.resolve("docs/guides/backend.md")));
+
+    for (String file : List.of("restante.yaml", "device.mjs")) {
+      assertThat(guide).as(file).contains(lines(Files.readString(DISPATCH.resolve(file))));
+    }
   }
 
   private static void assertExamplesAreIn(List<String> pages, List<String> classes) {

@@ -1,0 +1,2 @@
+/** A backend that dispatches jobs to the devices of drivers. It uses only Jakarta EE. */
+package io.restante.example.dispatch;
