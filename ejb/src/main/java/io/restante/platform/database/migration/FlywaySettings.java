@@ -1,5 +1,8 @@
 package io.restante.platform.database.migration;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -19,16 +22,42 @@ final class FlywaySettings {
   private FlywaySettings() {}
 
   static FluentConfiguration of(DataSource dataSource) throws SQLException {
+    DataSource limited = withLockTimeout(dataSource);
     FluentConfiguration flyway =
-        Flyway.configure(FlywaySettings.class.getClassLoader())
-            .dataSource(dataSource)
-            .locations("classpath:db/migration")
-            // While a statement waits for a dump or a long transaction, all requests for its table
-            // wait behind it. So the deployment fails after a minute and can be repeated.
-            .initSql("SET lock_wait_timeout = 60");
+        Flyway.configure(FlywaySettings.class.getClassLoader()).locations("classpath:db/migration");
     return isGalera(dataSource)
-        ? withUncachedSequence(flyway).dataSource(PausingDataSource.of(dataSource))
-        : flyway;
+        ? withUncachedSequence(flyway).dataSource(PausingDataSource.of(limited))
+        : flyway.dataSource(limited);
+  }
+
+  /**
+   * While a statement waits for a dump or a long transaction, all requests for its table wait
+   * behind it. So the deployment fails after a minute and can be repeated. Flyway opens several
+   * connections, and each needs the limit.
+   */
+  private static DataSource withLockTimeout(DataSource plain) {
+    InvocationHandler handler =
+        (_, method, arguments) -> {
+          try {
+            Object result = method.invoke(plain, arguments);
+            return result instanceof Connection opened ? withLockTimeout(opened) : result;
+          } catch (InvocationTargetException failure) {
+            throw failure.getCause();
+          }
+        };
+    return (DataSource)
+        Proxy.newProxyInstance(
+            FlywaySettings.class.getClassLoader(), new Class<?>[] {DataSource.class}, handler);
+  }
+
+  private static Connection withLockTimeout(Connection opened) throws SQLException {
+    try (Statement statement = opened.createStatement()) {
+      statement.execute("SET lock_wait_timeout = 60");
+      return opened;
+    } catch (SQLException failure) {
+      opened.close();
+      throw failure;
+    }
   }
 
   /**
