@@ -104,7 +104,7 @@
     <version.assertj>3.27.7</version.assertj>
     <version.standardwebhooks>1.3.0</version.standardwebhooks>
     <version.awaitility>4.4.1</version.awaitility>
-    <version.openapi-generator>7.29.0</version.openapi-generator>
+    <version.openapi-generator>7.27.0</version.openapi-generator>
     <version.json-schema-validator>2.0.8</version.json-schema-validator>
     <version.mcp>2.2.1</version.mcp>
     <version.cloudevents>5.1.0</version.cloudevents>
