@@ -724,7 +724,6 @@ export const T = {
   targetIsGone: "The target does not exist, or the sender has no grant on it.",
   targetIsPaused: "The target is paused.",
   targetNeedsRepair: "The target needs a repair.",
-  tooLargeForTarget: "An item is too large for the target.",
   endpointIsAway: "The target accepts no connection.",
   endpointIsLate: "The target does not answer in time.",
   hostIsNotAllowed: "The allowed hosts lack the target or its address.",

@@ -33,7 +33,6 @@ const CAUSES = {
   NOT_PERMITTED: T.senderLostGrant,
   DISPATCH_PAUSED: T.targetIsPaused,
   RECOVERY_REQUIRED: T.targetNeedsRepair,
-  PAYLOAD_TOO_LARGE: T.tooLargeForTarget,
   CONNECT_FAILED: T.endpointIsAway,
   HOST_UNKNOWN: T.hostIsUnknown,
   TLS_FAILED: T.tlsFails,

@@ -106,18 +106,18 @@ class VerifiedSenderOverAmqpIT {
                 "test", TestServer.adminToken(), "amqp://127.0.0.1:" + TestServer.amqpPort())
             .createContext()) {
       Queue mailbox = withPaths.createQueue(domain.mailbox().path());
-      withPaths.createProducer().send(mailbox, forged());
+      withPaths.createProducer().send(mailbox, forged(withPaths));
 
       assertUnverified(Jms.next(withPaths.createConsumer(mailbox)));
     }
   }
 
   private void sendForged(Destination target) throws JMSException {
-    jms.createProducer().send(target, forged());
+    jms.createProducer().send(target, forged(jms));
   }
 
   /** Returns a message that has the reserved names as properties and as annotations. */
-  private Message forged() throws JMSException {
+  private static Message forged(JMSContext jms) throws JMSException {
     JmsMessage message = (JmsMessage) jms.createTextMessage("text");
     for (Map.Entry<String, String> property : FORGED.entrySet()) {
       message.setStringProperty(property.getKey(), property.getValue());

@@ -119,6 +119,7 @@ class SettingListsTest {
     "records, CollectionRequest",
     "schedules, ScheduleRequest",
     "forwards, ForwardTarget",
+    "mailbox-forwards, MailboxForwardSettings",
     "push, PushRequest"
   })
   void theReferenceNamesEachSetting(String page, String schema) throws IOException {
