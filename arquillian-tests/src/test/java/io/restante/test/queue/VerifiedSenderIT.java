@@ -199,7 +199,9 @@ class VerifiedSenderIT {
   @Tag("slow")
   void redactedDeliveryHasTheSender() {
     queue.put(Map.of("protected", Map.of("fields", List.of("/card")))).expect(200);
-    ForwardedReports reports = reports();
+    ForwardedReports reports =
+        new ForwardedReports(queue.as(domain.principalWith("admin", "protected:write")), true);
+    reports.deliver();
 
     JsonNode delivery = next(queue.as(domain.principalWith("queue:consume")));
 
