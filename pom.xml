@@ -428,6 +428,12 @@
         </exclusions>
       </dependency>
 
+      <!-- The SBOM lists one version, so all modules must have the same. -->
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>1.0.1</version>
+      </dependency>
       <!-- Tink and Caffeine depend on different versions. Both only use its annotations. -->
       <dependency>
         <groupId>com.google.errorprone</groupId>

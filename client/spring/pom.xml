@@ -29,11 +29,6 @@
         <artifactId>jackson-annotations</artifactId>
         <version>2.21</version>
       </dependency>
-      <dependency>
-        <groupId>org.jspecify</groupId>
-        <artifactId>jspecify</artifactId>
-        <version>1.0.1</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 

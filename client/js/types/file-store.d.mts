@@ -1,5 +1,7 @@
+import type { Entry, Limits, Rejection, StoredEntry } from "./outbox.mjs";
 /** A store for `Outbox`, whose type `Store` has the contract. */
-export class FileStore {
+export declare class FileStore {
+    #private;
     /** @param {string} directory on a local disk. It is created, and only its owner can read the files */
     constructor(directory: string);
     /**
@@ -27,9 +29,4 @@ export class FileStore {
      * @returns {Promise<() => void>}
      */
     watch(listener: () => void): Promise<() => void>;
-    #private;
 }
-import type { Entry } from "./outbox.mjs";
-import type { Limits } from "./outbox.mjs";
-import type { StoredEntry } from "./outbox.mjs";
-import type { Rejection } from "./outbox.mjs";

@@ -1,6 +1,8 @@
+import type { Entry, Limits, Rejection, StoredEntry } from "./outbox.mjs";
 /** @import { Entry, Limits, Rejection, StoredEntry } from "./outbox.mjs" */
 /** A store for `Outbox`, whose type `Store` has the contract. */
-export class IndexedDbStore {
+export declare class IndexedDbStore {
+    #private;
     /** @param {string} name of a database that has no other use. Tabs with the same name share the outbox */
     constructor(name: string);
     /**
@@ -25,9 +27,4 @@ export class IndexedDbStore {
     delete(key: string): Promise<void>;
     /** @param {() => void} listener */
     watch(listener: () => void): Promise<() => void>;
-    #private;
 }
-import type { Entry } from "./outbox.mjs";
-import type { Limits } from "./outbox.mjs";
-import type { StoredEntry } from "./outbox.mjs";
-import type { Rejection } from "./outbox.mjs";

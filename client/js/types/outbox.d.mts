@@ -1,3 +1,110 @@
+import { RestanteError } from "./restante-device.mjs";
+import type { Accepted, Device, Handler, SubmitFields, SubmitRequest } from "./restante-device.mjs";
+export type Rejection = {
+    code: string;
+    detail: string;
+};
+export type Limits = {
+    maxSubmits: number;
+    maxBytes: number;
+};
+export type Entry = {
+    /**
+     * equal for equal devices, mailboxes and message ids
+     */
+    id: string;
+    /**
+     * absent if the entry is damaged
+     */
+    device?: string;
+    mailbox: string;
+    request: SubmitRequest;
+    storedAt: string;
+    /**
+     * its share of `maxBytes`
+     */
+    bytes: number;
+    rejection?: Rejection;
+};
+export type StoredEntry = Entry & {
+    key: string;
+};
+export type Store = {
+    /**
+     * appends in the order of the
+     * calls. Returns the entry with this id, which can be an earlier one, or undefined if there is no room
+     */
+    add: (entry: Entry, limits: Limits) => Promise<StoredEntry | undefined>;
+    /**
+     * oldest first, and never an entry without those before it
+     */
+    list: () => Promise<StoredEntry[]>;
+    get: (key: string) => Promise<StoredEntry | undefined>;
+    reject: (key: string, rejection: Rejection) => Promise<void>;
+    delete: (key: string) => Promise<void>;
+    /**
+     * reports the writes of all users of the store, until
+     * the returned function is called
+     */
+    watch: (listener: () => void) => Promise<() => void>;
+};
+export type StoredFields = {
+    /**
+     * identifies the submit for `delete`
+     */
+    key: string;
+    mailbox: string;
+    messageId: string;
+    body: Uint8Array;
+    /**
+     * decodes the body as UTF-8
+     */
+    text: () => string;
+    /**
+     * by the clock of the device
+     */
+    storedAt: string;
+    /**
+     * why the submit is not sent any more. Absent while it waits
+     */
+    rejection?: Rejection;
+};
+export type StoredSubmit = SubmitFields & StoredFields;
+export type OutboxOptions = {
+    /**
+     * 1,000 by default. Rejected submits count
+     */
+    maxSubmits?: number;
+    /**
+     * 32 MiB by default. A submit counts as JSON, with its body in base64
+     */
+    maxBytes?: number;
+    /**
+     * runs before a sent submit is deleted. It
+     * can run again for the same submit: after it has thrown, after a crash, or in another tab
+     */
+    onSent?: (submit: StoredSubmit, accepted: Accepted) => unknown;
+};
+export type SyncResult = {
+    /**
+     * false if something may still wait, in the outbox or in the mailbox
+     */
+    done: boolean;
+    sent: number;
+    received: number;
+    /**
+     * the submits that still wait
+     */
+    waiting: number;
+    /**
+     * the rejected submits in the outbox, also those of earlier calls
+     */
+    rejected: number;
+    /**
+     * the failures that a later call may not have
+     */
+    failures: RestanteError[];
+};
 /**
  * @typedef {{code: string, detail: string}} Rejection
  * @typedef {{maxSubmits: number, maxBytes: number}} Limits
@@ -48,7 +155,8 @@
  * @property {number} rejected the rejected submits in the outbox, also those of earlier calls
  * @property {RestanteError[]} failures the failures that a later call may not have
  */
-export class Outbox {
+export declare class Outbox {
+    #private;
     /**
      * @param {Device} device
      * @param {Store} store
@@ -96,122 +204,4 @@ export class Outbox {
     sync(handler?: Handler, { limitMillis }?: {
         limitMillis?: number;
     }): Promise<SyncResult>;
-    #private;
 }
-export type Rejection = {
-    code: string;
-    detail: string;
-};
-export type Limits = {
-    maxSubmits: number;
-    maxBytes: number;
-};
-/**
- * a submit, as a store keeps it
- */
-export type Entry = {
-    /**
-     * equal for equal devices, mailboxes and message ids
-     */
-    id: string;
-    /**
-     * absent if the entry is damaged
-     */
-    device?: string | undefined;
-    mailbox: string;
-    request: SubmitRequest;
-    storedAt: string;
-    /**
-     * its share of `maxBytes`
-     */
-    bytes: number;
-    rejection?: Rejection | undefined;
-};
-export type StoredEntry = Entry & {
-    key: string;
-};
-/**
- * Each write is atomic, and durable when its promise resolves.
- */
-export type Store = {
-    /**
-     * appends in the order of the
-     * calls. Returns the entry with this id, which can be an earlier one, or undefined if there is no room
-     */
-    add: (entry: Entry, limits: Limits) => Promise<StoredEntry | undefined>;
-    /**
-     * oldest first, and never an entry without those before it
-     */
-    list: () => Promise<StoredEntry[]>;
-    get: (key: string) => Promise<StoredEntry | undefined>;
-    reject: (key: string, rejection: Rejection) => Promise<void>;
-    delete: (key: string) => Promise<void>;
-    /**
-     * reports the writes of all users of the store, until
-     * the returned function is called
-     */
-    watch: (listener: () => void) => Promise<() => void>;
-};
-export type StoredFields = {
-    /**
-     * identifies the submit for `delete`
-     */
-    key: string;
-    mailbox: string;
-    messageId: string;
-    body: Uint8Array;
-    /**
-     * decodes the body as UTF-8
-     */
-    text: () => string;
-    /**
-     * by the clock of the device
-     */
-    storedAt: string;
-    /**
-     * why the submit is not sent any more. Absent while it waits
-     */
-    rejection?: Rejection | undefined;
-};
-export type StoredSubmit = SubmitFields & StoredFields;
-export type OutboxOptions = {
-    /**
-     * 1,000 by default. Rejected submits count
-     */
-    maxSubmits?: number | undefined;
-    /**
-     * 32 MiB by default. A submit counts as JSON, with its body in base64
-     */
-    maxBytes?: number | undefined;
-    /**
-     * runs before a sent submit is deleted. It
-     * can run again for the same submit: after it has thrown, after a crash, or in another tab
-     */
-    onSent?: ((submit: StoredSubmit, accepted: Accepted) => unknown) | undefined;
-};
-export type SyncResult = {
-    /**
-     * false if something may still wait, in the outbox or in the mailbox
-     */
-    done: boolean;
-    sent: number;
-    received: number;
-    /**
-     * the submits that still wait
-     */
-    waiting: number;
-    /**
-     * the rejected submits in the outbox, also those of earlier calls
-     */
-    rejected: number;
-    /**
-     * the failures that a later call may not have
-     */
-    failures: RestanteError[];
-};
-import type { SubmitFields } from "./restante-device.mjs";
-import type { Handler } from "./restante-device.mjs";
-import type { Device } from "./restante-device.mjs";
-import type { SubmitRequest } from "./restante-device.mjs";
-import type { Accepted } from "./restante-device.mjs";
-import { RestanteError } from "./restante-device.mjs";

@@ -1,3 +1,107 @@
+declare const DEFAULT_TIMES: {
+    /** The time limit of one request, and of one call of the token function. */
+    requestMillis: number;
+    /** A stream that is silent for this time is broken. The default is three heartbeats of the server. */
+    silenceMillis: number;
+    /** A submit is retried for this time after its first attempt. `Infinity` is allowed. */
+    submitMillis: number;
+    /** The longest pause after the first failure. It doubles with each further failure. */
+    firstBackoffMillis: number;
+    maxBackoffMillis: number;
+};
+export type DeviceOptions = {
+    /**
+     * such as `https://mail.example.com/restante/v1`. In a page, it may be relative
+     */
+    baseUrl: string;
+    domain: string;
+    /**
+     * the name of the device, which is also that of its mailbox
+     */
+    name: string;
+    /**
+     * a token, or a function that gets one.
+     * The function is called before the first request, and again with each token that Restante has refused
+     */
+    token: string | ((refused?: string) => string | Promise<string>);
+    /**
+     * gets each failure that is retried, with the `messageId` if it
+     * is that of a submit. The default logs a warning
+     */
+    onRetry?: (error: RestanteError) => void;
+    times?: Partial<typeof DEFAULT_TIMES>;
+};
+export type SubmitFields = {
+    /**
+     * random by default. To repeat a submit after a restart, store your own id first
+     */
+    messageId?: string;
+    contentType?: string;
+    protocolVersion?: number;
+    ttlSeconds?: number;
+    acknowledgeTo?: string;
+    wake?: boolean;
+    /**
+     * a queue that gets the outcome of the envelope
+     */
+    reportTo?: string;
+    /**
+     * replaces your pending envelope with this key
+     */
+    replaceKey?: string;
+};
+export type Accepted = {
+    messageId: string;
+    duplicate: boolean;
+    acceptedAt: string;
+    expiresAt?: string;
+    /**
+     * each state but `PENDING` is final
+     */
+    state?: "PENDING" | "FINALIZED" | "EXPIRED" | "REPLACED";
+    acknowledger?: string;
+};
+export type Envelope = {
+    /**
+     * the id of the sender's principal. Restante sets it, so a sender cannot forge it
+     */
+    sender: string;
+    messageId: string;
+    kind: "MESSAGE" | "ACK";
+    acceptedAt: string;
+    contentType?: string;
+    protocolVersion: number;
+    /**
+     * true if the sender can learn the outcome, also the reason of a discard
+     */
+    outcomeVisible?: boolean;
+    body: Uint8Array;
+    /**
+     * decodes the body as UTF-8
+     */
+    text: () => string;
+};
+export type DiscardReason = "UNSUPPORTED_CONTENT" | "INVALID_APPLICATION_STATE" | "USER_REJECTED" | "POLICY_REJECTED" | "OTHER";
+export type Discarded = {
+    status: "DISCARDED" | "ALREADY_DISCARDED" | "ALREADY_COMMITTED";
+    acknowledgementQueued: boolean;
+};
+export type SubmitRequest = SubmitFields & {
+    messageId: string;
+    body: string;
+};
+export type Handler = (envelope: Envelope) => unknown;
+export type StreamEvent = {
+    name: string;
+    data: string;
+};
+export type Problem = {
+    code: string;
+    detail: string;
+    retryable?: boolean;
+    retryAfterSeconds?: number;
+    requestId?: string;
+};
 /**
  * @typedef {object} DeviceOptions
  * @property {string} baseUrl such as `https://mail.example.com/restante/v1`. In a page, it may be relative
@@ -49,16 +153,9 @@
  *   Problem
  */
 /** The key of the parts of a device that outbox.mjs uses. They can change in each release. */
-export const FOR_OUTBOX: unique symbol;
+export declare const FOR_OUTBOX: unique symbol;
 /** A failure. Its `code` is one of Restante, or one of this client. The README lists those of the client. */
-export class RestanteError extends Error {
-    /**
-     * @param {Problem & {messageId?: string}} problem
-     * @param {unknown} [cause]
-     */
-    constructor(problem: Problem & {
-        messageId?: string;
-    }, cause?: unknown);
+export declare class RestanteError extends Error {
     code: string;
     detail: string;
     retryable: boolean;
@@ -66,8 +163,17 @@ export class RestanteError extends Error {
     requestId: string | undefined;
     /** The id of a failed submit. The envelope may have been stored, so use this id if you submit it again. */
     messageId: string | undefined;
+    name: string;
+    /**
+     * @param {Problem & {messageId?: string}} problem
+     * @param {unknown} [cause]
+     */
+    constructor(problem: Problem & {
+        messageId?: string;
+    }, cause?: unknown);
 }
-export class Device {
+export declare class Device {
+    #private;
     /** @param {DeviceOptions} options */
     constructor(options: DeviceOptions);
     /**
@@ -132,129 +238,16 @@ export class Device {
         /** @type {(event: Promise<unknown>, millis: number) => Promise<unknown>} */
         waitAtMost: (event: Promise<unknown>, millis: number) => Promise<unknown>;
     };
-    #private;
 }
 /** Parses server-sent events. A chunk can end anywhere, also inside a character. A comment is a "heartbeat". */
-export class EventParser {
+export declare class EventParser {
+    #private;
     /**
      * @param {Uint8Array} chunk
      * @returns {StreamEvent[]} the events that this chunk completes
      */
     parse(chunk: Uint8Array): StreamEvent[];
-    #private;
 }
-export type DeviceOptions = {
-    /**
-     * such as `https://mail.example.com/restante/v1`. In a page, it may be relative
-     */
-    baseUrl: string;
-    domain: string;
-    /**
-     * the name of the device, which is also that of its mailbox
-     */
-    name: string;
-    /**
-     * a token, or a function that gets one.
-     * The function is called before the first request, and again with each token that Restante has refused
-     */
-    token: string | ((refused?: string) => string | Promise<string>);
-    /**
-     * gets each failure that is retried, with the `messageId` if it
-     * is that of a submit. The default logs a warning
-     */
-    onRetry?: ((error: RestanteError) => void) | undefined;
-    times?: Partial<{
-        /** The time limit of one request, and of one call of the token function. */
-        requestMillis: number;
-        /** A stream that is silent for this time is broken. The default is three heartbeats of the server. */
-        silenceMillis: number;
-        /** A submit is retried for this time after its first attempt. `Infinity` is allowed. */
-        submitMillis: number;
-        /** The longest pause after the first failure. It doubles with each further failure. */
-        firstBackoffMillis: number;
-        maxBackoffMillis: number;
-    }> | undefined;
-};
-export type SubmitFields = {
-    /**
-     * random by default. To repeat a submit after a restart, store your own id first
-     */
-    messageId?: string | undefined;
-    contentType?: string | undefined;
-    protocolVersion?: number | undefined;
-    ttlSeconds?: number | undefined;
-    acknowledgeTo?: string | undefined;
-    wake?: boolean | undefined;
-    /**
-     * a queue that gets the outcome of the envelope
-     */
-    reportTo?: string | undefined;
-    /**
-     * replaces your pending envelope with this key
-     */
-    replaceKey?: string | undefined;
-};
-export type Accepted = {
-    messageId: string;
-    duplicate: boolean;
-    acceptedAt: string;
-    expiresAt?: string | undefined;
-    /**
-     * each state but `PENDING` is final
-     */
-    state?: "PENDING" | "FINALIZED" | "EXPIRED" | "REPLACED" | undefined;
-    acknowledger?: string | undefined;
-};
-export type Envelope = {
-    /**
-     * the id of the sender's principal. Restante sets it, so a sender cannot forge it
-     */
-    sender: string;
-    messageId: string;
-    kind: "MESSAGE" | "ACK";
-    acceptedAt: string;
-    contentType?: string | undefined;
-    protocolVersion: number;
-    /**
-     * true if the sender can learn the outcome, also the reason of a discard
-     */
-    outcomeVisible?: boolean | undefined;
-    body: Uint8Array;
-    /**
-     * decodes the body as UTF-8
-     */
-    text: () => string;
-};
-export type DiscardReason = "UNSUPPORTED_CONTENT" | "INVALID_APPLICATION_STATE" | "USER_REJECTED" | "POLICY_REJECTED" | "OTHER";
-export type Discarded = {
-    status: "DISCARDED" | "ALREADY_DISCARDED" | "ALREADY_COMMITTED";
-    acknowledgementQueued: boolean;
-};
-/**
- * its body is base64
- */
-export type SubmitRequest = SubmitFields & {
-    messageId: string;
-    body: string;
-};
-export type Handler = (envelope: Envelope) => unknown;
-export type StreamEvent = {
-    name: string;
-    data: string;
-};
-export type Problem = {
-    code: string;
-    detail: string;
-    retryable?: boolean;
-    retryAfterSeconds?: number;
-    requestId?: string;
-};
-/**
- * @param {string | Uint8Array | ArrayBuffer} body
- * @param {SubmitFields} fields
- * @returns {SubmitRequest}
- */
-declare function toRequest(body: string | Uint8Array | ArrayBuffer, fields: SubmitFields): SubmitRequest;
 /**
  * Decodes the base64 of a body.
  *
@@ -268,4 +261,10 @@ declare function withBody<T extends {
     body: Uint8Array;
     text: () => string;
 };
+/**
+ * @param {string | Uint8Array | ArrayBuffer} body
+ * @param {SubmitFields} fields
+ * @returns {SubmitRequest}
+ */
+declare function toRequest(body: string | Uint8Array | ArrayBuffer, fields: SubmitFields): SubmitRequest;
 export {};

@@ -62,7 +62,7 @@ record EmptyMavenProject(Path directory) {
                     + Release.VERSION
                     + "/_remote.repositories"))
         .content()
-        .contains(".jar>restante=");
+        .containsPattern("\\.jar>restante(-\\w+)?=");
     return new EmptyMavenProject(directory);
   }
 

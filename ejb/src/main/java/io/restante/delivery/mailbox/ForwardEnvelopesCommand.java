@@ -84,7 +84,7 @@ record ForwardEnvelopesCommand(long mailboxId, List<Item> items)
   @Override
   public Outcome execute(UnitOfWork work) {
     LockedMailboxes mailboxes = LockedMailboxes.of(work);
-    if (!mailboxes.mailbox(mailboxId).isForwarded()) {
+    if (!mailboxes.isForwarded(mailboxId)) {
       return Outcome.NOTHING;
     }
     Map<String, ErrorCode> stuck = new HashMap<>();

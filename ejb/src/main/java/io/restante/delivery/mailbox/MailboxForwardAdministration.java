@@ -5,14 +5,12 @@ import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.access.service.DevicePrincipals;
 import io.restante.engine.resource.UpsertResult;
-import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.installation.upgrade.UpgradeService;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.store.Mailbox;
+import io.restante.mailbox.service.ForwardFlag;
 import io.restante.mailbox.store.MailboxStore;
 import io.restante.platform.precondition.Precondition;
 import io.restante.queue.QueueAddress;
@@ -33,7 +31,7 @@ public class MailboxForwardAdministration {
   @Inject private MailboxForwardStore store;
   @Inject private MailboxStore mailboxes;
   @Inject private QueueStore queues;
-  @Inject private DevicePrincipals devices;
+  @Inject private ForwardFlag flag;
   @Inject private AccessControl access;
   @Inject private UpgradeService upgrade;
   @Inject private AuditTrail audit;
@@ -48,17 +46,8 @@ public class MailboxForwardAdministration {
     long mailboxId = requireManager(caller, address);
     requireGrants(caller, address, settings);
     upgrade.requireComplete(caller, "The forward of a mailbox");
-    Mailbox mailbox = mailboxes.lockToChange(mailboxId).orElseThrow(NotFoundException::new);
+    flag.set(mailboxId);
     Optional<MailboxForwardState> present = present(mailboxId, precondition);
-    if (devices
-        .find(mailbox.domainId(), mailbox.name())
-        .filter(device -> device.mailboxId() == mailboxId)
-        .isPresent()) {
-      throw new RestanteException(
-          ErrorCode.CONFLICT,
-          "The mailbox belongs to a device, which would no longer get its envelopes. Forward the mailbox to which the devices submit.");
-    }
-    mailbox.setForwarded(true);
     store.put(mailboxId, settings, caller, clock.instant());
     audit.record(
         entry(caller, present.isEmpty() ? "forward.create" : "forward.change", address)
@@ -76,13 +65,12 @@ public class MailboxForwardAdministration {
 
   /** Deletes a forward. No envelope is forwarded after the commit. */
   public void delete(Caller caller, MailboxAddress address, Precondition precondition) {
-    Mailbox mailbox =
-        mailboxes.lockToChange(requireManager(caller, address)).orElseThrow(NotFoundException::new);
-    if (present(mailbox.id(), precondition).isEmpty()) {
+    long mailboxId = requireManager(caller, address);
+    flag.clear(mailboxId);
+    if (present(mailboxId, precondition).isEmpty()) {
       throw noForward();
     }
-    mailbox.setForwarded(false);
-    store.delete(mailbox.id());
+    store.delete(mailboxId);
     audit.record(entry(caller, "forward.delete", address));
   }
 

@@ -251,6 +251,11 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     return mailbox;
   }
 
+  /** Returns true if a locked mailbox has a forward. Fails as {@link #mailbox} does. */
+  public boolean isForwarded(long mailboxId) {
+    return mailbox(mailboxId).isForwarded();
+  }
+
   public boolean exists(long mailboxId) {
     return mailboxes.containsKey(mailboxId);
   }
