@@ -17,6 +17,7 @@ import io.restante.test.harness.OnExtendedServer;
 import io.restante.test.harness.OwnServer;
 import io.restante.test.harness.Program;
 import io.restante.test.jms.Example;
+import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.record.RestCollection;
 import io.restante.test.route.ScheduleCalls;
@@ -166,6 +167,8 @@ class MonitoringIT {
     RestQueue target = RestQueue.in(domain, Map.of("maxStoredMessages", 1));
     Map<String, ?> forward = Map.of("domain", target.domain(), "queue", target.name());
     source.caller().put(source.path() + "/forward", forward).expect(201);
+    RestMailbox forwarded = domain.mailbox(Map.of("retention", "UNTIL_FINALIZED"));
+    source.caller().put(forwarded.path() + "/forward", Map.of("queue", target.name())).expect(201);
     RestQueue pushed = RestQueue.in(domain, Map.of());
     Map<String, ?> closedPort = Map.of("url", "http://127.0.0.1:9/");
     pushed.caller().put(pushed.path() + "/push", closedPort).expect(201);
@@ -180,11 +183,13 @@ class MonitoringIT {
     failing.enqueue("1").expect(201);
     failing.result("nack", failing.take());
     source.enqueueAll(List.of("1", "2"));
+    forwarded.submitAll(List.of("1", "2"));
     pushed.enqueue("1").expect(201);
     awaitAlerts(filling, "RestanteQueueNearlyFull");
     awaitAlerts(failing, "RestanteQueueDeadLettersRise");
     awaitAlerts(source, "RestanteForwardFailing");
     awaitAlertsOfNode("alertname='RestantePushFailing'", 1);
+    awaitAlertsOfNode("alertname='RestanteMailboxForwardFailing'", 1);
 
     awaitAlerts(expiring, "RestanteQueueMessagesExpire");
 
@@ -196,6 +201,7 @@ class MonitoringIT {
     pushed.caller().delete(pushed.path() + "/push").expect(204);
     pushed.drain();
     awaitAlertsOfNode("alertname='RestantePushFailing'", 0);
+    awaitAlertsOfNode("alertname='RestanteMailboxForwardFailing'", 0);
     awaitAlerts(filling);
     awaitAlerts(failing);
     awaitAlerts(source);
