@@ -164,9 +164,10 @@ class KubernetesIT {
         machine.start(
             "printf '{\"value\":1%60000s}' > slow; "
                 + write
-                + "--limit-rate 10k -T slow "
+                + "--limit-rate 10k -T slow -H 'Expect: 100-continue' -D slow.head "
                 + records
                 + "slow");
+    machine.run("until grep -qs '^HTTP/1.1 100' slow.head; do :; done");
     awaitAnswers(writers.get(0), writers.get(0).output().lines().count() + 30);
 
     Command refusal =
