@@ -90,7 +90,7 @@ public class MailboxForwardAdministration {
     QueueAddress queue = new QueueAddress(address.domain(), settings.queue());
     access.require(caller, Capability.QUEUE_ENQUEUE, queue);
     if (queues.find(queue).isEmpty()) {
-      throw new NotFoundException();
+      throw NotFoundException.without("domain", "queue with this name");
     }
   }
 

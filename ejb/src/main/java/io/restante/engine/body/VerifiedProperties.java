@@ -3,6 +3,7 @@ package io.restante.engine.body;
 import static io.restante.queue.VerifiedSender.DEVICE_PROPERTY;
 import static io.restante.queue.VerifiedSender.SENDER_PROPERTY;
 
+import io.restante.platform.config.WarningOnce;
 import io.restante.queue.VerifiedSender;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,6 +14,9 @@ import java.util.TreeMap;
  * the content, but no consumer and no selector sees them.
  */
 public final class VerifiedProperties {
+  private static final String HIDDEN =
+      "A producer has set restanteVerifiedSender or restanteVerifiedDevice. Consumers do not get its values, because only the forward of a mailbox can set them.";
+
   private VerifiedProperties() {}
 
   /** Returns true if a key of headers or of application properties is reserved. */
@@ -37,7 +41,9 @@ public final class VerifiedProperties {
    */
   public static MessageBody apply(MessageBody content, Map<?, ?> sent) {
     VerifiedSender sender = content.verifiedSender();
-    if (sender == null && !hasReserved(sent)) {
+    if (hasReserved(sent)) {
+      WarningOnce.log(HIDDEN);
+    } else if (sender == null) {
       return content;
     }
     Map<String, String> verified = new TreeMap<>();
@@ -62,6 +68,7 @@ public final class VerifiedProperties {
     if (!headers.containsKey(SENDER_PROPERTY) && !headers.containsKey(DEVICE_PROPERTY)) {
       return headers;
     }
+    WarningOnce.log(HIDDEN);
     Map<String, String> others = new TreeMap<>(headers);
     others.keySet().removeIf(VerifiedProperties::isReserved);
     return others;
