@@ -10,7 +10,6 @@ import io.restante.delivery.mailbox.MailboxForwardTransactions.Batch;
 import io.restante.engine.command.BackgroundCommands;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
-import io.restante.mailbox.service.ReceiverActivity;
 import io.restante.mailbox.store.PageByteLimit;
 import io.restante.platform.backoff.Failing;
 import io.restante.platform.database.TransactionRetry;
@@ -57,7 +56,6 @@ class ForwardRounds {
   @Inject private BackgroundCommands commands;
   @Inject private QueueDirectory queues;
   @Inject private AccessControl access;
-  @Inject private ReceiverActivity receivers;
   @Inject private TransactionRetry retry;
   @Inject private MeterFactory meters;
   @Inject private Clock clock;
@@ -127,7 +125,6 @@ class ForwardRounds {
         end(forward, scan, ForwardPage.EMPTY, Outcome.refused(obstacle));
         return;
       }
-      receivers.note(forward.mailboxId());
       Batch batch = transactions.next(forward, scan);
       if (batch.command().items().isEmpty()) {
         end(forward, scan, batch.page(), Outcome.NOTHING);

@@ -3,16 +3,14 @@ package io.restante.delivery.mailbox;
 import com.github.f4b6a3.uuid.UuidCreator;
 import io.restante.delivery.mailbox.ForwardEnvelopesCommand.Item;
 import io.restante.engine.body.MessageBody;
-import io.restante.engine.body.PageMemory;
 import io.restante.engine.command.ItemsCommand;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.service.ForwardReader;
+import io.restante.mailbox.service.ForwardReader.Unopened;
 import io.restante.mailbox.service.ForwardedContent;
-import io.restante.mailbox.store.EnvelopeDecryption;
-import io.restante.mailbox.store.PageByteLimit;
-import io.restante.mailbox.store.PendingEnvelopeStore;
-import io.restante.mailbox.store.StoredEnvelope;
+import io.restante.mailbox.service.SequenceRange;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.VerifiedSender;
@@ -28,6 +26,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Reads the batches of {@link MailboxForwarder} without locks, and stores their results. */
@@ -35,8 +34,7 @@ import java.util.stream.Collectors;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class MailboxForwardTransactions {
   @Inject private MailboxForwardStore store;
-  @Inject private PendingEnvelopeStore pending;
-  @Inject private EnvelopeDecryption decryption;
+  @Inject private ForwardReader reader;
   @Inject private QueueCommands sends;
   @Inject private Clock clock;
 
@@ -51,32 +49,19 @@ public class MailboxForwardTransactions {
     return store.read(mailboxIds);
   }
 
-  /**
-   * Returns the next batch of a scan. The forward was read with an earlier snapshot, so no envelope
-   * below its end is missing: see {@link io.restante.mailbox.service.EnvelopeReader}.
-   */
+  /** Returns the next batch of a scan. */
   public Batch next(MailboxForward forward, ForwardScan scan) {
-    int size = scan.pageSize();
-    List<StoredEnvelope> found =
-        pending.pending(
-            new PendingEnvelopeStore.Range(
-                forward.mailboxId(),
-                Math.max(scan.position(), forward.pending().first() - 1),
-                forward.pending().end(),
-                null,
-                size,
-                PageMemory.UNMETERED_BYTES / size),
-            clock.instant());
-    List<StoredEnvelope> taken = PageByteLimit.FORWARD.cut(found);
+    SequenceRange range =
+        new SequenceRange(
+            Math.max(scan.position() + 1, forward.pending().first()), forward.pending().end());
+    ForwardReader.Page read = reader.page(forward.mailboxId(), range, scan.pageSize());
+    List<Unopened> all = read.envelopes();
     ForwardPage page =
-        taken.isEmpty()
+        all.isEmpty()
             ? ForwardPage.EMPTY
-            : new ForwardPage(
-                taken.getLast().head().sequence(),
-                taken.size(),
-                found.size() == size || taken.size() < found.size());
-    List<StoredEnvelope> wanted =
-        taken.stream().filter(envelope -> !scan.passes(envelope.head().sender())).toList();
+            : new ForwardPage(all.getLast().head().sequence(), all.size(), read.hasMore());
+    List<Unopened> wanted =
+        all.stream().filter(envelope -> !scan.passes(envelope.head().sender())).toList();
     return new Batch(
         page, new ForwardEnvelopesCommand(forward.mailboxId(), items(forward, wanted)));
   }
@@ -89,7 +74,7 @@ public class MailboxForwardTransactions {
         .forEach(result -> store.record(result, clock.instant()));
   }
 
-  private List<Item> items(MailboxForward forward, List<StoredEnvelope> envelopes) {
+  private List<Item> items(MailboxForward forward, List<Unopened> envelopes) {
     Map<String, String> devices =
         forward.state().deviceNames() && !envelopes.isEmpty()
             ? store.deviceNames(
@@ -97,24 +82,17 @@ public class MailboxForwardTransactions {
                 envelopes.stream().map(each -> each.head().sender()).collect(Collectors.toSet()))
             : Map.of();
     List<Item> items = new ArrayList<>();
-    for (StoredEnvelope stored : envelopes) {
-      RequestDecision<List<PendingEnvelope>> opened =
-          RequestDecision.from(() -> open(forward, stored));
-      // A large body is read late, and its envelope may be finalized by then.
-      if (opened.refusal() != null || !opened.result().isEmpty()) {
+    for (Unopened envelope : envelopes) {
+      RequestDecision<Optional<PendingEnvelope>> opened =
+          reader.open(forward.mailbox(), envelope, forward.state().failing() != null);
+      if (opened.refusal() != null || opened.result().isPresent()) {
         items.add(
-            new Item(stored.head(), opened.then(one -> send(forward, one.getFirst(), devices))));
+            new Item(
+                envelope.head(),
+                opened.then(found -> send(forward, found.orElseThrow(), devices))));
       }
     }
     return items;
-  }
-
-  /** Each scan meets a damaged envelope again, but only the first one logs it. */
-  private List<PendingEnvelope> open(MailboxForward forward, StoredEnvelope stored) {
-    if (forward.state().failing() != null && !decryption.canRead(forward.mailbox(), stored)) {
-      throw EnvelopeDecryption.storageDamaged(List.of(stored.head().sequence()));
-    }
-    return decryption.open(forward.mailbox(), List.of(stored));
   }
 
   /**

@@ -34,7 +34,7 @@ public class ReceiverActivity {
   @Inject private ReceiverStore store;
   @Inject private Clock clock;
 
-  public void note(long mailboxId) {
+  void note(long mailboxId) {
     note(mailboxId, UPDATE_INTERVAL);
   }
 
