@@ -159,14 +159,14 @@ class KubernetesIT {
               write + "--fail-early -d '{\"value\":1}' '" + records + i + "-[1-99999]' || true"));
     }
     awaitAnswers(writers.get(0), 30);
-    // This body needs six seconds to arrive.
+    // This body needs ten minutes to arrive, so the node has not accepted its request.
     Command slow =
         machine.start(
-            "printf '{\"value\":1%60000s}' > slow; "
+            "printf '{\"value\":1%600000s}' > slow; "
                 + write
-                + "--limit-rate 10k -T slow -H 'Expect: 100-continue' -D slow.head "
+                + "--limit-rate 1k -T slow -H 'Expect: 100-continue' -D slow.head "
                 + records
-                + "slow");
+                + "slow || true");
     machine.run("until grep -qs '^HTTP/1.1 100' slow.head; do :; done");
     awaitAnswers(writers.get(0), writers.get(0).output().lines().count() + 30);
 
@@ -178,8 +178,8 @@ class KubernetesIT {
 
     assertThat(refusal.awaitExit(0)).contains("Connection: close", "Retry-After");
     assertThat(poll.awaitExit(0)).contains("\"deliveries\":[]");
-    assertThat(slow.awaitExit(0)).isEqualTo("201\n");
-    long stored = 1;
+    assertThat(slow.awaitExit(0)).isEqualTo("100\n");
+    long stored = 0;
     for (Command writer : writers) {
       String statuses = writer.awaitExit(0).replace("\n", " ");
       assertThat(statuses).matches("(201 )++(503 )*+000 ");
