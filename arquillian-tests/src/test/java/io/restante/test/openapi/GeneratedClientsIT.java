@@ -51,6 +51,8 @@ class GeneratedClientsIT {
         "commonjs",
         "--typeRoots",
         modules.resolve("@types").toString(),
+        "--types",
+        "node",
         "--outDir",
         "out",
         "use.ts");

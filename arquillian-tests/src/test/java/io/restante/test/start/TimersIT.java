@@ -51,6 +51,7 @@ class TimersIT {
       delete the correlation ids of finished messages, 5/10
       delete finished redrives, 4/10
       redrive dead letters, *
+      forward envelopes, *
       forward messages, *
       push messages, *
       read the dispatch state, *
