@@ -145,11 +145,12 @@
     <restante.unit.test.jvms>1</restante.unit.test.jvms>
     <restante.test.soak>false</restante.test.soak>
     <!-- The tests are too short for the optimizing compiler, which would make them slower. Without nodelay, an answer
-         of the JDK's HTTP server, which the stubs use, can wait 40 ms for an acknowledgement of TCP. ADR 25
-         explains the other options. -->
+         of the JDK's HTTP server, which the stubs use, can wait 40 ms for an acknowledgement of TCP. Tests block in
+         the common pool, which on two cores would have one thread. ADR 25 explains the other options. -->
     <restante.test.jvm.options>
       -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dsun.net.httpserver.nodelay=true
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+      -Djava.util.concurrent.ForkJoinPool.common.parallelism=64
     </restante.test.jvm.options>
   </properties>
 

@@ -167,6 +167,8 @@
                   <arguments>
                     <!-- Qpid JMS needs 3 GiB for the links of 10,000 queues. The form builds has them twice. -->
                     <argument>-Xmx6g</argument>
+                    <!-- Loads block in the common pool, which on two cores would have one thread. -->
+                    <argument>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64</argument>
                     <argument>-Dlogback.configurationFile=logback-driver.xml</argument>
                     <argument>-Drestante.distribution=${restante.distribution}</argument>
                     <argument>-Drestante.ear=${maven.multiModuleProjectDirectory}/ear/target/restante.ear</argument>
