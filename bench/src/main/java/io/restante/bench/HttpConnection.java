@@ -9,7 +9,10 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
+import javax.net.SocketFactory;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class HttpConnection implements AutoCloseable {
   private static final int BUFFER = 16 << 10;
   private static final int MAX_RETRIES = 10;
+  private static final String DATA = "data: ";
 
   private final String host;
   private final Socket socket;
@@ -33,10 +37,14 @@ public final class HttpConnection implements AutoCloseable {
   private byte[] body = new byte[0];
 
   public HttpConnection(URI server, String token) {
+    this(server, token, SocketFactory.getDefault());
+  }
+
+  public HttpConnection(URI server, String token, SocketFactory sockets) {
     try {
       host = server.getHost() + ":" + server.getPort();
       this.token = token;
-      socket = new Socket(server.getHost(), server.getPort());
+      socket = sockets.createSocket(server.getHost(), server.getPort());
       socket.setTcpNoDelay(true);
       in = new BufferedInputStream(socket.getInputStream(), BUFFER);
       out = socket.getOutputStream();
@@ -62,8 +70,50 @@ public final class HttpConnection implements AutoCloseable {
     return this;
   }
 
+  /**
+   * Opens an event stream, and returns the data of its first event that has a text. The stream
+   * stays open.
+   */
+  public String firstEvent(String path, String text) {
+    try {
+      send("GET", path, null, new byte[0]);
+      int status = readHead().status();
+      if (status != 200) {
+        throw new IllegalStateException("GET " + path + " answered " + status);
+      }
+      StringBuilder events = new StringBuilder();
+      while (events.indexOf(text) < 0 || events.indexOf("\n", events.indexOf(text)) < 0) {
+        byte[] chunk = readChunk();
+        if (chunk.length == 0) {
+          throw new IOException("The stream has ended.");
+        }
+        events.append(new String(chunk, StandardCharsets.UTF_8));
+      }
+      int found = events.indexOf(text);
+      return events.substring(events.lastIndexOf(DATA, found) + DATA.length(), events.indexOf("\n", found));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the {@code Retry-After} of the last response. */
+  public Optional<Duration> retryAfter() {
+    return Optional.of(Duration.ofSeconds(retryAfterSeconds)).filter(Duration::isPositive);
+  }
+
   /** Sends a request and reads the whole response. Returns its status. */
   private int request(String method, String path, String contentType, byte[] content) {
+    try {
+      send(method, path, contentType, content);
+      Head head = readHead();
+      body = head.isChunked() ? readChunks() : in.readNBytes(head.length());
+      return head.status();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void send(String method, String path, String contentType, byte[] content) throws IOException {
     String head =
         method
             + " "
@@ -83,12 +133,7 @@ public final class HttpConnection implements AutoCloseable {
     byte[] message = new byte[headBytes.length + content.length];
     System.arraycopy(headBytes, 0, message, 0, headBytes.length);
     System.arraycopy(content, 0, message, headBytes.length, content.length);
-    try {
-      out.write(message);
-      return readAnswer();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    out.write(message);
   }
 
   /**
@@ -118,7 +163,9 @@ public final class HttpConnection implements AutoCloseable {
     return body.clone();
   }
 
-  private int readAnswer() throws IOException {
+  private record Head(int status, int length, boolean isChunked) {}
+
+  private Head readHead() throws IOException {
     int status = Integer.parseInt(readLine().substring(9, 12));
     int length = 0;
     boolean chunked = false;
@@ -133,19 +180,25 @@ public final class HttpConnection implements AutoCloseable {
         retryAfterSeconds = Integer.parseInt(lower.substring(12).strip());
       }
     }
-    body = chunked ? readChunks() : in.readNBytes(length);
-    return status;
+    return new Head(status, length, chunked);
   }
 
   private byte[] readChunks() throws IOException {
     ByteArrayOutputStream whole = new ByteArrayOutputStream();
-    int size;
-    do {
-      size = Integer.parseInt(readLine().strip(), 16);
-      whole.write(in.readNBytes(size));
-      readLine();
-    } while (size > 0);
+    for (byte[] chunk = readChunk(); chunk.length > 0; chunk = readChunk()) {
+      whole.write(chunk);
+    }
     return whole.toByteArray();
+  }
+
+  private byte[] readChunk() throws IOException {
+    // The line break that ends a chunk of a stream may come only with the next chunk.
+    String size = readLine();
+    byte[] chunk = in.readNBytes(Integer.parseInt((size.isEmpty() ? readLine() : size).strip(), 16));
+    if (chunk.length == 0) {
+      readLine();
+    }
+    return chunk;
   }
 
   private String readLine() throws IOException {

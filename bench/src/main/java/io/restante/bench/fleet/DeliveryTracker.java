@@ -60,6 +60,11 @@ final class DeliveryTracker {
     window.release(messages);
   }
 
+  /** Counts messages whose arrival the caller has checked. */
+  void addUntracked(int messages) {
+    sent.addAndGet(messages);
+  }
+
   /** Returns the number of messages in all rounds. */
   long sent() {
     return sent.get();

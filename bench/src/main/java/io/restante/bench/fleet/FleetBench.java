@@ -12,14 +12,12 @@ import io.restante.bench.Servers;
 import io.restante.bench.WarmUp;
 import io.restante.bench.queue.ManyQueues;
 import io.restante.server.WildFlyServer;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -34,7 +32,6 @@ public final class FleetBench {
   private static final boolean EARLIER = !System.getProperty("bench.earlier", "").isEmpty();
 
   private static final int FEW = 10;
-  private static final int PROBES_PER_SECOND = 5;
   private static final String BUSY = "busy-";
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
@@ -62,9 +59,9 @@ public final class FleetBench {
     fleet = new Fleet(form, servers);
   }
 
-  /** Raises the limits of a node for connections, streams and webhook calls. */
+  /** Raises the limits of a node for connections, streams and webhook calls, and adds TLS. */
   public static WildFlyServer.Builder configured(WildFlyServer.Builder node) {
-    return node.alsoConfiguredBy("fleet")
+    return NodeCertificate.addTo(node).alsoConfiguredBy("fleet")
         .property("restante.stream.maximum", "100000")
         .property("restante.webhook.calls-per-host", "32");
   }
@@ -89,7 +86,8 @@ public final class FleetBench {
     cases.put("other-node", this::otherNode);
     cases.put("two-nodes", name -> nodes(name, 2));
     cases.put("four-nodes", name -> nodes(name, 4));
-    cases.put("restart", this::restart);
+    cases.put("restart", name -> restart(name, false));
+    cases.put("restart-tls", name -> restart(name, true));
     cases.put("enrolment", this::enrolment);
     cases.put("ordinary", name -> new OrdinaryFleet(form, costs, fleet).run(name));
     cases.put("old-table", name -> new OldTombstones(form, costs, fleet).run(name));
@@ -285,35 +283,10 @@ public final class FleetBench {
     checkBooks(name);
   }
 
-  private void restart(String name) {
-    connectToOneNode(0);
-    servers.wildFly().restart().awaitReady();
-    long start = System.nanoTime();
-    CompletableFuture<Long> allOpen =
-        CompletableFuture.supplyAsync(
-            () -> {
-              fleet.streams().connect(fleet.nodes(), DEVICES, 0, DEVICES);
-              return System.nanoTime();
-            });
-    Client probe =
-        Client.whileTrue(() -> !allOpen.isDone(), Client.of(this::failedProbes, () -> {}));
-    Load probes = Load.paced(1, Duration.ofHours(1), PROBES_PER_SECOND, i -> probe);
-    figures.add(name + ".allOpenMillis", (allOpen.join() - start) / 1e6);
-    figures.add(name + ".failedProbes", (double) probes.messages());
-    figures.add(name + ".slowestProbeMillis", probes.micros().getMaxValue() / 1e3);
+  private void restart(String name, boolean hasTls) {
+    new RestartRound(fleet, hasTls).measure(figures, name);
     figures.print(name + ".");
-    connectToOneNode(DEVICES);
-    fleet.deliver(fleet.nodes(), fleet::closed);
     checkBooks(name);
-  }
-
-  private int failedProbes() {
-    try {
-      get("health/ready");
-      return 0;
-    } catch (IllegalStateException | UncheckedIOException notReady) {
-      return 1;
-    }
   }
 
   private int get(String path) {

@@ -69,6 +69,8 @@ public final class FollowUpBench {
     cases.put("webhook", this::webhook);
     cases.put("broadcast", this::broadcast);
     cases.put("expiry", this::expiry);
+    cases.put("restart", () -> restart("restart", false));
+    cases.put("restart-tls", () -> restart("restart-tls", true));
     List<Runnable> selected = form.select(cases);
     builds.values().forEach(fleet -> fleet.connectToOneNode(Fleet.DEVICES, Fleet.DEVICES));
     warmUp("plain", this::plain, form.warmUp());
@@ -167,6 +169,14 @@ public final class FollowUpBench {
     figures.addMillis("expiry.besideLoad.delivery", load);
     figures.print("expiry.");
     ratioOfBuilds("expiry", "idle");
+  }
+
+  /** The other build has no streams meanwhile, whose heartbeats would take processor time. */
+  private void restart(String name, boolean hasTls) {
+    builds.values().forEach(fleet -> fleet.connectToOneNode(0, 0));
+    alternate((build, fleet) -> new RestartRound(fleet, hasTls).measure(figures, name + "." + build));
+    figures.print(name + ".");
+    List.of("allMillis", "cpuMicrosServer").forEach(figure -> ratioOfBuilds(name, figure));
   }
 
   private Load plain(Fleet fleet) {
