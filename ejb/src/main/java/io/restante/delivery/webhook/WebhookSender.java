@@ -7,7 +7,7 @@ import io.restante.delivery.webhook.WebhookStore.ServedMailbox;
 import io.restante.engine.outbox.AttemptResult;
 import io.restante.engine.outbox.DueOutboxEvent;
 import io.restante.engine.outbox.OutboxEventType;
-import io.restante.engine.pipeline.ReadBatcher;
+import io.restante.platform.database.ReadBatcher;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.platform.config.RateLimitedLog;
 import io.restante.platform.database.FailureLog;

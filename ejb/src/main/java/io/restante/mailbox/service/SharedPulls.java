@@ -1,7 +1,7 @@
 package io.restante.mailbox.service;
 
 import io.restante.engine.notification.LongPollRunner.Attempt;
-import io.restante.engine.pipeline.ReadBatcher;
+import io.restante.platform.database.ReadBatcher;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;

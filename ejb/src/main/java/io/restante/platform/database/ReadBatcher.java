@@ -1,4 +1,4 @@
-package io.restante.engine.pipeline;
+package io.restante.platform.database;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package io.restante.engine.pipeline;
+package io.restante.platform.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
