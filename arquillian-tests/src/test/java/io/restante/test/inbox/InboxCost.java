@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 class InboxCost {
 
   private static final int ORDERS = 10_000;
-  private static final int ROUNDS = 3;
+  private static final int ROUNDS = 6;
 
   @Test
   void printsTheThroughputWithAndWithoutTheInbox() throws SQLException {
-    try (OwnServer own = OwnServer.start();
+    try (OwnServer own = OwnServer.builder().likeProduction().databaseOption("--innodb-flush-log-at-trx-commit=1").start();
         Management management = own.management(0)) {
       ShopArchive.prepare(management);
       own.administerDatabase(

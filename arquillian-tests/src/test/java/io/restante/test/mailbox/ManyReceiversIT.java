@@ -24,6 +24,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The statements of receivers that pull together, wait, or connect at once. */
 @OnFaultServer
@@ -113,6 +116,32 @@ class ManyReceiversIT {
     // Usually two batches. Each of the eight request threads may be late for the second one.
     assertThat(statements(RANGES)).isBetween(2L, 10L);
     assertThat(statements(ENVELOPES)).isBetween(2L, 10L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "access_token, t.token_hash = UNHEX",
+    "access_grant, LEFT JOIN access_grant g",
+    "mailbox, m.name = k.name"
+  })
+  void firstRequestsOfDevicesShareTheirReads(String table, String statement) throws Exception {
+    Map<RestMailbox, TestPrincipal> devices = new LinkedHashMap<>();
+    for (int i = 0; i < 7; i++) {
+      RestMailbox own = domain.mailbox();
+      devices.put(own, domain.principal(domain.grant("mailbox:receive", own.resource())));
+    }
+    GeneralLog.startInTable(server);
+
+    Connection lock = lock(table);
+    List<RawHttp> pulls = new ArrayList<>();
+    devices.forEach((own, device) -> pulls.add(get(own, "/envelopes", device.token())));
+    // This request takes the last of the eight threads, so the earlier ones have had theirs.
+    receiver.client().get("/whoami").expect(200);
+    lock.close();
+
+    assertThat(pulls).allSatisfy(pull -> assertThat(pull.readAll()).contains(" 200 "));
+    // Usually two batches. A batch that waits for the lock lets the next one begin.
+    assertThat(statements(statement)).isBetween(1L, 5L);
   }
 
   @Test
@@ -296,10 +325,14 @@ class ManyReceiversIT {
 
   /** Sends a request, and does not wait. With HTTP/1.0, the response has no chunks. */
   private RawHttp get(RestMailbox target, String rest) {
+    return get(target, rest, receiver.token());
+  }
+
+  private RawHttp get(RestMailbox target, String rest, String token) {
     return closeLater(RawHttp.connect(server.baseUri(0)))
         .send(
             "GET /restante/v1%s%s HTTP/1.0\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n"
-                .formatted(target.path(), rest, receiver.token()));
+                .formatted(target.path(), rest, token));
   }
 
   private Connection lock(String table) throws SQLException {

@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.platform.change.CacheSource;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeTracker;
+import io.restante.platform.change.SharedLoads;
 import io.restante.platform.change.TrackedCache;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,6 +28,7 @@ class PolicyCache {
 
   @Inject private PolicyReader reader;
   @Inject private ChangeTracker tracker;
+  @Inject private SharedLoads loads;
 
   private TrackedCache<TokenHash, TokenOwner> tokens;
   private TrackedCache<String, SubjectOwner> subjects;
@@ -84,11 +86,12 @@ class PolicyCache {
       Function<Collection<K>, Map<K, V>> read,
       BiFunction<K, V, String> principalId,
       ToIntFunction<V> weigher) {
+    Function<K, Optional<V>> shared = loads.of(read);
     return tracker.newCache(
         new CacheSource<K, V>() {
           @Override
           public Optional<V> load(K key) {
-            return Optional.ofNullable(read.apply(List.of(key)).get(key));
+            return shared.apply(key);
           }
 
           @Override

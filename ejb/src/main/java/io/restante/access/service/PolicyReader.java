@@ -7,32 +7,50 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Tuple;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.HexFormat;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import io.restante.access.Capability;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 
 /**
  * Reads tokens, subjects, grants and names for the {@link PolicyCache}, each with one statement for
  * many keys. It runs outside the transaction of the caller, so that the cache has only committed
- * data.
+ * data. Each device reads its token and its grants, so these two bypass the mapping (ADR 22).
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class PolicyReader {
-  private static final String TOKENS =
-      "select t.tokenHash, p.principalId, t.id, t.expiresAt, t.lastUsedOn"
-          + " from AccessToken t join t.principal p"
-          + " where t.tokenHash in :keys and t.revokedAt is null and p.disabledAt is null";
+  private static final SqlStatement TOKENS =
+      new SqlStatement(
+          """
+          SELECT t.token_hash, p.principal_id, t.id, t.expires_at, t.last_used_on
+            FROM JSON_TABLE(?, '$[*]' COLUMNS (hash CHAR(64) CHARACTER SET ascii PATH '$')) k
+            STRAIGHT_JOIN access_token t FORCE INDEX (access_token_hash) ON t.token_hash = UNHEX(k.hash)
+            STRAIGHT_JOIN principal p FORCE INDEX (PRIMARY) ON p.id = t.principal
+            WHERE t.revoked_at IS NULL AND p.disabled_at IS NULL
+          """);
   private static final String SUBJECTS =
       "select p.subject, p.principalId, (select i.issuer from StoredIssuer i) from Principal p"
           + " where p.subject in :keys and p.disabledAt is null";
-  private static final String GRANTS =
-      "select p.principalId, g from Principal p"
-          + " left join GrantRecord g on g.principal = p.id and p.disabledAt is null"
-          + " where p.principalId in :keys order by g.id";
+  private static final SqlStatement GRANTS =
+      new SqlStatement(
+          """
+          SELECT p.principal_id, g.id, g.domain, g.capability, g.resource
+            FROM JSON_TABLE(?, '$[*]' COLUMNS (
+              id VARCHAR(36) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k
+            STRAIGHT_JOIN principal p FORCE INDEX (principal_principal_id) ON p.principal_id = k.id
+            LEFT JOIN access_grant g FORCE INDEX (access_grant_once)
+              ON g.principal = p.id AND p.disabled_at IS NULL
+          """);
   private static final String APPLICATION_IDS =
       "select p.name, p.principalId, p.kind from Principal p"
           + " where p.name in :keys and p.disabledAt is null";
@@ -44,17 +62,14 @@ public class PolicyReader {
 
   /** Returns the owners of tokens, without revoked tokens and disabled principals. */
   public Map<TokenHash, TokenOwner> owners(Collection<TokenHash> hashes) {
-    Map<TokenHash, TokenOwner> found = new HashMap<>();
-    for (Tuple row : select(TOKENS, hashes.stream().map(TokenHash::bytes).toList())) {
-      found.put(
-          new TokenHash(row.get(0, byte[].class)),
-          new TokenOwner(
-              new Caller(row.get(1, String.class)),
-              row.get(2, Long.class),
-              row.get(3, Instant.class),
-              row.get(4, Instant.class)));
-    }
-    return found;
+    String keys = JsonList.of(hashes, (hash, json) -> json.write(HexFormat.of().formatHex(hash.bytes())));
+    return TOKENS
+        .list(
+            entities,
+            row -> Map.entry(new TokenHash(row.bytes()), new TokenOwner(new Caller(row.text()), row.number(), row.instant(), row.instant())),
+            keys)
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Returns the principals with these subjects, unless they are disabled. */
@@ -70,15 +85,29 @@ public class PolicyReader {
 
   /** Returns the grants of the principals that exist. A disabled principal has none. */
   public Map<String, List<Grant>> grants(Collection<String> principalIds) {
-    Map<String, List<Grant>> found = new HashMap<>();
-    for (Tuple row : select(GRANTS, principalIds)) {
-      List<Grant> held = found.computeIfAbsent(row.get(0, String.class), id -> new ArrayList<>());
-      if (row.get(1) instanceof GrantRecord stored) {
-        held.add(stored.grant());
+    Map<String, SortedMap<Long, Grant>> byId = new HashMap<>();
+    String keys = JsonList.of(principalIds, (id, json) -> json.write(id));
+    for (GrantRow row : GRANTS.list(entities, GrantRow::read, keys)) {
+      SortedMap<Long, Grant> held = byId.computeIfAbsent(row.principalId(), _ -> new TreeMap<>());
+      if (row.grant() != null) {
+        held.put(row.id(), row.grant());
       }
     }
-    found.replaceAll((id, held) -> List.copyOf(held));
+    Map<String, List<Grant>> found = new HashMap<>();
+    byId.forEach((principalId, held) -> found.put(principalId, List.copyOf(held.values())));
     return found;
+  }
+
+  /** The id and the grant are null for a principal without grants. */
+  private record GrantRow(String principalId, Long id, Grant grant) {
+    static GrantRow read(ResultRow row) throws SQLException {
+      String principalId = row.text();
+      Long id = row.numberOrNull();
+      return new GrantRow(
+          principalId,
+          id,
+          id == null ? null : new Grant(row.text(), Capability.parse("capability", row.text()), row.text()));
+    }
   }
 
   /** Returns the ids of the enabled applications with these names. */

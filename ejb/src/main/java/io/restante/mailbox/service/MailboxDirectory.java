@@ -9,19 +9,28 @@ import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import io.restante.platform.change.SharedLoads;
 
 /** Caches the id and the encryption setting of each mailbox by its address. */
 @ApplicationScoped
 class MailboxDirectory extends ResourceDirectory<MailboxAddress, MailboxEntry> {
   @Inject private MailboxService mailboxes;
 
+  private Function<MailboxAddress, Optional<MailboxEntry>> shared;
+
   MailboxDirectory() {
     super(ResourceKind.MAILBOX);
   }
 
+  @Inject
+  void shareLoads(SharedLoads loads) {
+    shared = loads.of(addresses -> mailboxes.findAll(addresses));
+  }
+
   @Override
   protected Optional<MailboxEntry> read(MailboxAddress address) {
-    return mailboxes.find(address);
+    return shared.apply(address);
   }
 
   @Override

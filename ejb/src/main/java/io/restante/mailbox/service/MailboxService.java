@@ -181,8 +181,8 @@ public class MailboxService {
 
   /** Reads outside the caller's transaction, whose snapshot may be old. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public Optional<MailboxEntry> find(MailboxAddress address) {
-    return store.findEntry(address.domain(), address.mailbox());
+  public Map<MailboxAddress, MailboxEntry> findAll(Collection<MailboxAddress> addresses) {
+    return store.findEntries(addresses);
   }
 
   /** Returns the entries of those mailboxes that exist. */

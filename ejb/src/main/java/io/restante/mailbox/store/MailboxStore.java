@@ -64,6 +64,16 @@ public class MailboxStore {
           STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = m.domain_id
           """);
 
+  private static final SqlStatement NAMED_ENTRIES =
+      new SqlStatement(
+          """
+          SELECT d.name, m.name, m.id, m.encrypted FROM JSON_TABLE(?, '$[*]' COLUMNS (
+              domain VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[0]',
+              name VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[1]')) k
+            STRAIGHT_JOIN domain d FORCE INDEX (domain_name) ON d.name = k.domain
+            STRAIGHT_JOIN mailbox m FORCE INDEX (mailbox_name) ON m.domain_id = d.id AND m.name = k.name
+          """);
+
   private static final BulkInsert<List<?>> ADD =
       BulkInsert.ofValues(
           "mailbox",
@@ -130,18 +140,14 @@ public class MailboxStore {
     SAVE_COUNTERS.run(entities, changed, Mailbox::counterValues);
   }
 
-  /** Returns the entry of a mailbox, read without a lock. */
-  public Optional<MailboxEntry> findEntry(String domain, String mailbox) {
-    return entities
-        .createQuery(
-            "select new io.restante.mailbox.store.MailboxEntry(m.id, m.encrypted)"
-                + " from Mailbox m join Domain d on d.id = m.domainId"
-                + " where d.name = :domain and m.name = :mailbox",
-            MailboxEntry.class)
-        .setParameter("domain", domain)
-        .setParameter("mailbox", mailbox)
-        .getResultStream()
-        .findFirst();
+  /** Returns the entries of those mailboxes that exist, read without a lock. */
+  public Map<MailboxAddress, MailboxEntry> findEntries(Collection<MailboxAddress> addresses) {
+    return entries(
+        NAMED_ENTRIES,
+        JsonList.of(
+            addresses,
+            (address, json) ->
+                json.writeStartArray().write(address.domain()).write(address.mailbox()).writeEnd()));
   }
 
   /** Returns the ids of those mailboxes that exist, read without a lock. */
@@ -151,21 +157,25 @@ public class MailboxStore {
 
   /** Returns the entries of those mailboxes that exist by their addresses, read without a lock. */
   public Map<MailboxAddress, MailboxEntry> entriesByAddress(Collection<Long> ids) {
-    return ENTRIES
+    return entries(ENTRIES, JsonList.ofIds(ids));
+  }
+
+  private Map<MailboxAddress, MailboxEntry> entries(SqlStatement query, String keys) {
+    return query
         .list(
             entities,
             row ->
                 Map.entry(
                     new MailboxAddress(row.text(), row.text()),
                     new MailboxEntry(row.number(), row.flag())),
-            JsonList.ofIds(ids))
+            keys)
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Returns the id of a mailbox if it exists, read without a lock. */
   public Optional<Long> findId(MailboxAddress address) {
-    return findEntry(address.domain(), address.mailbox()).map(MailboxEntry::id);
+    return Optional.ofNullable(findEntries(List.of(address)).get(address)).map(MailboxEntry::id);
   }
 
   /**

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * A cache of rows that learns of their changes on all nodes, from the {@link ChangeTracker}.
  *
- * <p>No caller waits for the load of another one. A slow load may overwrite a newer entry, which is
+ * <p>No caller gets the result of a read that began before its call. A slow load may overwrite a newer entry, which is
  * harmless: each entry has the time at which its read began.
  *
  * @param <K> the key
