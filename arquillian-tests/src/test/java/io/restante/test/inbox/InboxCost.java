@@ -28,7 +28,7 @@ class InboxCost {
 
   @Test
   void printsTheThroughputWithAndWithoutTheInbox() throws SQLException {
-    try (OwnServer own = OwnServer.builder().likeProduction().databaseOption("--innodb-flush-log-at-trx-commit=1").start();
+    try (OwnServer own = OwnServer.builder().likeProduction().databaseOption("--skip-debug-no-sync").start();
         Management management = own.management(0)) {
       ShopArchive.prepare(management);
       own.administerDatabase(
