@@ -14,6 +14,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** The self-signed certificate of the nodes of a fleet. It has an RSA key of 2,048 bits. */
 final class NodeCertificate {
+  /** The script {@code fleet.cli} has it too. */
   private static final String PASSWORD = "bench-only";
   private static final Path FILE =
       Path.of(System.getProperty("bench.directory", "target"), "node.p12").toAbsolutePath();
@@ -27,9 +28,7 @@ final class NodeCertificate {
     if (!Files.exists(FILE)) {
       create();
     }
-    return node.alsoConfiguredBy("90-tls")
-        .environment("RESTANTE_TLS_KEYSTORE", FILE.toString())
-        .environment("RESTANTE_TLS_PASSWORD", PASSWORD);
+    return node.environment("BENCH_KEYSTORE", FILE.toString());
   }
 
   static URI address(WildFlyServer node) {
