@@ -47,6 +47,11 @@ public interface ListedKind<T> {
     return "TRUE";
   }
 
+  /** Returns a text that identifies the {@link #filter}. All pages of a list have the same. */
+  default String filterKey() {
+    return filter();
+  }
+
   /**
    * Returns the numbers that the list can be sorted by: the field of an item, and its SQL. The SQL
    * must not return NULL.

@@ -22,10 +22,11 @@ import java.util.TreeSet;
  * Lists the resources of a domain that a caller may read, with their counters. Reads committed data
  * without locks.
  *
- * <p>One statement reads a page, and one the total. Neither reads messages or envelopes. A page
- * begins after the {@link SortPosition} of the last item before it, so resources that are created
- * or deleted between two requests do not move the others. If the list is sorted by name, the
- * database reads only the rows of the page, else the rows of all resources that match.
+ * <p>One statement reads a page. The first page also counts the list, and the cursors carry this
+ * total ({@link CountedPosition}). No statement reads messages or envelopes. A page begins after
+ * the {@link SortPosition} of the last item before it, so resources that are created or deleted
+ * between two requests do not move the others. If the list is sorted by name, the database reads
+ * only the rows of the page, else the rows of all resources that match.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -48,17 +49,17 @@ public class ResourceLists {
     String collection = kind.collection();
     GrantedPatterns granted = access.patterns(caller, kind.readers(), query.domain(), collection);
     String list = query.list(collection);
-    SortPosition after =
+    String cursor =
         query.cursor() == null
-            ? SortPosition.BEFORE_ALL
-            : SortPosition.parse(cursors.decryptText(list, query.cursor()));
+            ? SortPosition.BEFORE_ALL.text()
+            : cursors.decryptText(list, query.cursor());
     ListFromClause rows =
         ListFromClause.of(kind, domains.requireId(query.domain()), granted, query);
+    String selection = kind.tables() + kind.filterKey() + rows.parameters();
+    CountedPosition start = CountedPosition.parse(cursor, selection);
+    SortPosition after = SortPosition.parse(start.position());
 
-    long total =
-        new SqlStatement("SELECT COUNT(*)" + rows.sql())
-            .list(entities, ResultRow::number, rows.parametersAnd())
-            .get(0);
+    long total = start.total() == null ? count(rows) : start.total();
     List<PositionedItem<T>> found =
         new SqlStatement(page(number, kind.columns(), rows.sql()))
             .list(
@@ -72,7 +73,14 @@ public class ResourceLists {
         total,
         taken.size() == found.size()
             ? null
-            : cursors.encryptText(list, taken.get(taken.size() - 1).place().text()));
+            : cursors.encryptText(
+                list, new CountedPosition(taken.getLast().place().text(), total).text(selection)));
+  }
+
+  private long count(ListFromClause rows) {
+    return new SqlStatement("SELECT COUNT(*)" + rows.sql())
+        .list(entities, ResultRow::number, rows.parametersAnd())
+        .getFirst();
   }
 
   /**

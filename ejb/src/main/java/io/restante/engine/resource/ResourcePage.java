@@ -6,7 +6,7 @@ import java.util.function.Function;
 /**
  * A page of a list.
  *
- * @param total how many resources the whole list has
+ * @param total how many resources the whole list had when its first page was read
  * @param nextCursor null if there is no further page
  */
 public record ResourcePage<T>(List<T> items, long total, String nextCursor) {

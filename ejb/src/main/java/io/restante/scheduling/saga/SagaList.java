@@ -52,6 +52,12 @@ public record SagaList(SagaState state, Instant overdueAt) implements ListedKind
             .formatted(ofState, SQL_TIME.format(overdueAt));
   }
 
+  /** Leaves out the time, because each page has another one. */
+  @Override
+  public String filterKey() {
+    return state + (overdueAt == null ? "" : " overdue");
+  }
+
   @Override
   public SagaStatus read(String domain, String name, ResultRow row) throws SQLException {
     return SagaRow.read(row).status();
