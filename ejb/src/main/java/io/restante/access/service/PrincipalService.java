@@ -19,8 +19,11 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Lets administrators manage principals. Each change and its audit record share a transaction. */
 @Stateless
@@ -152,22 +155,56 @@ public class PrincipalService {
     return devices.states(store.oldest(after, limit));
   }
 
-  /** A page of principals, and how many the filter selects. */
-  public record Page(List<PrincipalState> principals, long total, boolean hasMore) {}
-
   /**
-   * Returns principals in the order of their names.
+   * A page that a caller asks for.
    *
    * @param after the last name of the page before, or {@code ""}
+   * @param total the total of the page before, or null to count the principals
+   */
+  public record PageQuery(
+      PrincipalFilter filter, String after, Long total, int limit, boolean withGrants) {}
+
+  /**
+   * A principal in a page.
+   *
+   * @param grants null unless the caller has asked for them. Null for an enrolled device, so that a
+   *     fleet does not make the pages large
+   */
+  public record Listed(PrincipalState principal, List<Grant> grants) {}
+
+  /** A page of principals, and how many the filter selects. */
+  public record Page(List<Listed> principals, long total, boolean hasMore) {}
+
+  /**
+   * Returns principals in the order of their names. Reads the grants after their principals. So if
+   * they change meanwhile, the policy epoch is outdated, and a change that names it is refused.
    */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public Page page(Caller caller, PrincipalFilter filter, String after, int limit) {
+  public Page page(Caller caller, PageQuery query) {
     access.requireAdministrator(caller, "principal.list");
-    List<Principal> found = store.page(filter, after, limit + 1);
+    PrincipalSearch search = store.search(query.filter());
+    List<Principal> found = search.page(query.after(), query.limit() + 1);
     return new Page(
-        devices.states(found.stream().limit(limit).toList()),
-        store.count(filter),
-        found.size() > limit);
+        listed(found.stream().limit(query.limit()).toList(), query.withGrants()),
+        query.total() == null ? search.count() : query.total(),
+        found.size() > query.limit());
+  }
+
+  private List<Listed> listed(List<Principal> principals, boolean withGrants) {
+    List<PrincipalState> states = devices.states(principals);
+    List<Principal> shown =
+        IntStream.range(0, principals.size())
+            .filter(i -> withGrants && states.get(i).device() == null)
+            .mapToObj(principals::get)
+            .toList();
+    Map<Long, List<GrantRecord>> stored = store.grantsOf(shown);
+    Map<String, List<Grant>> grants = new HashMap<>();
+    for (Principal principal : shown) {
+      grants.put(
+          principal.state().principalId(),
+          stored.getOrDefault(principal.id(), List.of()).stream().map(GrantRecord::grant).toList());
+    }
+    return states.stream().map(each -> new Listed(each, grants.get(each.principalId()))).toList();
   }
 
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)

@@ -10,7 +10,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.TypedQuery;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -39,16 +38,6 @@ class PrincipalStore {
           STRAIGHT_JOIN access_grant g FORCE INDEX (PRIMARY) ON g.id = k.id
           """);
 
-  /** Names have only visible ASCII characters. */
-  private static final char PREFIX_RANGE_END = '\u007f';
-
-  private static final String IN_RANGE = " where p.name >= :lowest and p.name < :end";
-
-  /** No index has the resource, so this reads all grants. Only administrators can ask for it. */
-  private static final String WITH_GRANT =
-      " and p.disabledAt is null and p.id in (select g.principal from GrantRecord g"
-          + " where g.domain in ('*', :domain) and g.resource in :patterns)";
-
   @PersistenceContext private EntityManager entities;
   @Inject private IdleTransactionLimit idleLimit;
 
@@ -67,46 +56,8 @@ class PrincipalStore {
         .getResultList();
   }
 
-  /** Returns principals in the order of their names. */
-  List<Principal> page(PrincipalFilter filter, String after, int limit) {
-    return select("p", filter, " and p.name > :after order by p.name", Principal.class)
-        .setParameter("after", after)
-        .setMaxResults(limit)
-        .getResultList();
-  }
-
-  long count(PrincipalFilter filter) {
-    return select("count(p)", filter, "", Long.class).getSingleResult();
-  }
-
-  private <T> TypedQuery<T> select(
-      String what, PrincipalFilter filter, String rest, Class<T> type) {
-    boolean byGrant = filter.resource() != null;
-    TypedQuery<T> query =
-        entities
-            .createQuery(
-                "select "
-                    + what
-                    + " from Principal p"
-                    + IN_RANGE
-                    + (byGrant ? WITH_GRANT : "")
-                    + (filter.subject() == null ? "" : " and p.subject = :subject")
-                    + (filter.kind() == null ? "" : " and p.kind = :kind")
-                    + rest,
-                type)
-            .setParameter("lowest", filter.prefix())
-            .setParameter("end", filter.prefix() + PREFIX_RANGE_END);
-    if (filter.subject() != null) {
-      query.setParameter("subject", filter.subject());
-    }
-    if (filter.kind() != null) {
-      query.setParameter("kind", filter.kind());
-    }
-    return byGrant
-        ? query
-            .setParameter("domain", filter.domain())
-            .setParameter("patterns", Grant.patternsOf(filter.resource()))
-        : query;
+  PrincipalSearch search(PrincipalFilter filter) {
+    return new PrincipalSearch(entities, filter);
   }
 
   Optional<Principal> find(String principalId) {

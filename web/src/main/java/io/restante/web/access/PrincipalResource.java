@@ -9,6 +9,7 @@ import io.restante.access.service.PrincipalPolicy;
 import io.restante.access.service.PrincipalService;
 import io.restante.access.service.PrincipalState;
 import io.restante.access.service.TokenState;
+import io.restante.engine.resource.CountedPosition;
 import io.restante.engine.resource.CursorCodec;
 import io.restante.engine.resource.DomainService;
 import io.restante.error.ValidationFailedException;
@@ -118,10 +119,15 @@ public class PrincipalResource {
           String subject,
       @Parameter(description = "Only `DEVICE`, `APPLICATION` or `OPERATOR`") @QueryParam("kind")
           String kind,
+      @Parameter(description = "Add `grants` to the principals, except to enrolled devices")
+          @QueryParam("grants")
+          @DefaultValue("false")
+          boolean grants,
       @Context HttpServletRequest http) {
     Caller caller = RequestFacts.of(http).caller();
-    if (Stream.of(prefix, limit, cursor, domain, resource, subject, kind)
-        .allMatch(Objects::isNull)) {
+    if (!grants
+        && Stream.of(prefix, limit, cursor, domain, resource, subject, kind)
+            .allMatch(Objects::isNull)) {
       Iterable<PrincipalView> all =
           lists.of(
               (after, batch) -> principals.list(caller, after, batch),
@@ -138,22 +144,26 @@ public class PrincipalResource {
             subject,
             QueryValues.constant("kind", kind, PrincipalKind.class));
     String list = "principals?prefix=" + filter.prefix();
+    String selection = filter.toString();
+    CountedPosition start =
+        CountedPosition.parse(cursor == null ? "" : cursors.decryptText(list, cursor), selection);
+    int size = (int) QueryNumbers.parse("limit", limit, 50, 1, 100);
     PrincipalService.Page page =
         principals.page(
             caller,
-            filter,
-            cursor == null ? "" : cursors.decryptText(list, cursor),
-            (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
-    List<PrincipalView> views = views(page.principals());
+            new PrincipalService.PageQuery(filter, start.position(), start.total(), size, grants));
+    List<PrincipalView> views =
+        page.principals().stream()
+            .map(each -> PrincipalView.of(each.principal(), each.grants()))
+            .toList();
     return new PrincipalView.Page(
         views,
         page.total(),
         page.hasMore(),
-        page.hasMore() ? cursors.encryptText(list, views.get(views.size() - 1).name()) : null);
-  }
-
-  private static List<PrincipalView> views(List<PrincipalState> states) {
-    return states.stream().map(PrincipalView::of).toList();
+        page.hasMore()
+            ? cursors.encryptText(
+                list, new CountedPosition(views.getLast().name(), page.total()).text(selection))
+            : null);
   }
 
   @GET

@@ -1,5 +1,6 @@
 package io.restante.web.access;
 
+import io.restante.access.service.Grant;
 import io.restante.access.service.GrantWarnings;
 import io.restante.access.service.IssuedToken;
 import io.restante.access.service.PrincipalKind;
@@ -27,9 +28,17 @@ public record PrincipalView(
     String subject,
     Instant erasingSince,
     Device device,
-    String etag)
+    String etag,
+    List<GrantsRequest.Item> grants)
     implements TaggedSettings {
   static PrincipalView of(PrincipalState state) {
+    return of(state, null);
+  }
+
+  /**
+   * @param grants null to leave them out
+   */
+  static PrincipalView of(PrincipalState state, List<Grant> grants) {
     return new PrincipalView(
         state.principalId(),
         state.name(),
@@ -42,7 +51,8 @@ public record PrincipalView(
         state.device() == null
             ? null
             : new Device(state.device().domain(), state.device().mailbox()),
-        state.etag());
+        state.etag(),
+        grants == null ? null : grants.stream().map(GrantsRequest.Item::of).toList());
   }
 
   /** The device for which a principal was enrolled. */
