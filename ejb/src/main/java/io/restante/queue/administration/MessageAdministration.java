@@ -139,7 +139,8 @@ public class MessageAdministration {
     if (listing.filter().selectsAll()) {
       return page(lists.page(id, after, limit + 1), details, after, limit, QueueMessage::sequence);
     }
-    MessageListStore.SearchResult found = lists.search(id, listing.filter(), after, limit + 1);
+    MessageListStore.SearchResult found =
+        lists.searchCommitted(id, listing.filter(), after, limit + 1, clock.laterTime());
     return found.messages().size() > limit
         ? page(found.messages(), details, after, limit, QueueMessage::sequence)
         : new MessagePage(details.apply(found.messages()), found.end(), !found.complete());

@@ -39,6 +39,10 @@ public record MessageFilter(MessageState state, String orderingKey, String holde
     return equals(of(null));
   }
 
+  boolean selectsOnlyLeased() {
+    return holder != null || state == MessageState.LEASED;
+  }
+
   boolean selectsOnlyUnfinished() {
     return holder != null || (state != null && !state.isTerminal());
   }

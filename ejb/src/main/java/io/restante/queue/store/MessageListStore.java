@@ -1,15 +1,18 @@
 package io.restante.queue.store;
 
 import io.restante.engine.resource.HolderStore;
+import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Table {@code queue_message} in pages, by sequence.
@@ -20,7 +23,7 @@ import java.util.Optional;
  *
  * <p>No index has the state, because each lease would change it. A search with a filter looks at a
  * limited number of messages. Unfinished messages are found by their bodies, because only they have
- * one.
+ * one. Leased messages are found by their timers ({@link LeaseRanges}).
  */
 @ApplicationScoped
 public class MessageListStore {
@@ -58,16 +61,24 @@ public class MessageListStore {
       MessageStore.messages(
           MESSAGES + " WHERE m.queue_id = ? ORDER BY m.queue_id DESC, m.sequence DESC LIMIT 1");
 
-  private static final SqlStatement PAGE_OF_FILTER =
+  private static final String FILTER =
+      " AND (? IS NULL OR IF(m.marked_at IS NULL, m.state, 3) = ?)"
+          + " AND (? IS NULL OR m.ordering_key = ?)"
+          + " AND (? IS NULL OR m.state = 2 AND m.marked_at IS NULL"
+          + " AND (m.holder = ? OR m.holder IN (%s)))".formatted(HolderStore.OF_PRINCIPAL)
+          + " AND (? IS NULL OR m.reason = ?)"
+          + " ORDER BY m.sequence LIMIT ?";
+
+  private static final SqlStatement FILTERED_RANGE =
       MessageStore.messages(
-          MESSAGES
-              + " WHERE m.queue_id = ? AND m.sequence > ? AND m.sequence <= ?"
-              + " AND (? IS NULL OR IF(m.marked_at IS NULL, m.state, 3) = ?)"
-              + " AND (? IS NULL OR m.ordering_key = ?)"
-              + " AND (? IS NULL OR m.state = 2 AND m.marked_at IS NULL"
-              + " AND (m.holder = ? OR m.holder IN (%s)))".formatted(HolderStore.OF_PRINCIPAL)
-              + " AND (? IS NULL OR m.reason = ?)"
-              + " ORDER BY m.sequence LIMIT ?");
+          MESSAGES + " WHERE m.queue_id = ? AND m.sequence > ? AND m.sequence <= ?" + FILTER);
+
+  private static final SqlStatement FILTERED_SEQUENCES =
+      MessageStore.messages(
+          "JSON_TABLE(?, '$[*]' COLUMNS (sequence BIGINT PATH '$')) k STRAIGHT_JOIN "
+              + MESSAGES
+              + " ON m.sequence = k.sequence WHERE m.queue_id = ?"
+              + FILTER);
 
   private static final SqlStatement LARGEST =
       new SqlStatement("SELECT MAX(m.body_bytes) FROM " + UNFINISHED + " WHERE b.queue_id = ?");
@@ -134,7 +145,6 @@ public class MessageListStore {
   /** Searches messages by ascending sequence. */
   public SearchResult search(long queueId, MessageFilter filter, long after, int limit) {
     SqlStatement windows = filter.selectsOnlyUnfinished() ? Window.OF_BODIES : Window.OF_MESSAGES;
-    Integer state = filter.state() == null ? null : Integer.valueOf(filter.state().code());
     List<QueueMessage> found = new ArrayList<>();
     long position = after;
     for (int i = 0; i < MAX_WINDOWS; i++) {
@@ -151,22 +161,7 @@ public class MessageListStore {
         return new SearchResult(found, position, true);
       }
       found.addAll(
-          PAGE_OF_FILTER.list(
-              entities,
-              MessageStore::message,
-              queueId,
-              position,
-              window.end(),
-              state,
-              state,
-              filter.orderingKey(),
-              filter.orderingKey(),
-              filter.holder(),
-              filter.holder(),
-              filter.holder(),
-              filter.reason(),
-              filter.reason(),
-              limit - found.size()));
+          select(FILTERED_RANGE, List.of(queueId, position, window.end()), filter, limit - found.size()));
       if (found.size() == limit) {
         return new SearchResult(found, found.get(limit - 1).sequence(), false);
       }
@@ -176,6 +171,50 @@ public class MessageListStore {
       }
     }
     return new SearchResult(found, position, false);
+  }
+
+  /**
+   * Does a {@link #search}, but looks for leased messages only where a lease can be. Not for a
+   * transaction that has changed the queue, because its timers are written last.
+   */
+  public SearchResult searchCommitted(
+      long queueId, MessageFilter filter, long after, int limit, Instant now) {
+    Optional<LeaseRanges> leases =
+        filter.selectsOnlyLeased()
+            ? LeaseRanges.read(entities, queueId, after, now)
+            : Optional.empty();
+    return leases
+        .map(ranges -> searchIn(ranges, queueId, filter, limit))
+        .orElseGet(() -> search(queueId, filter, after, limit));
+  }
+
+  private SearchResult searchIn(LeaseRanges ranges, long queueId, MessageFilter filter, int limit) {
+    List<QueueMessage> found = new ArrayList<>();
+    for (int i = 0; i < MAX_WINDOWS && ranges.hasNext(); i++) {
+      // Mostly, all messages in the ranges are leased, and the first window fills the page.
+      List<Long> window = ranges.next(i == 0 ? limit : WINDOW_SIZE);
+      if (!window.isEmpty()) {
+        List<Object> keys = List.of(JsonList.ofIds(window), queueId);
+        found.addAll(select(FILTERED_SEQUENCES, keys, filter, limit - found.size()));
+      }
+      if (found.size() == limit) {
+        return new SearchResult(found, found.getLast().sequence(), false);
+      }
+    }
+    return new SearchResult(found, ranges.position(), !ranges.hasNext());
+  }
+
+  /** Runs a statement that has the parameters of its keys, and then those of {@link #FILTER}. */
+  private List<QueueMessage> select(
+      SqlStatement statement, List<?> keys, MessageFilter filter, int limit) {
+    Integer state = filter.state() == null ? null : Integer.valueOf(filter.state().code());
+    String key = filter.orderingKey();
+    String holder = filter.holder();
+    String reason = filter.reason();
+    Stream<Object> values =
+        Stream.of(state, state, key, key, holder, holder, holder, reason, reason, limit);
+    return statement.list(
+        entities, MessageStore::message, Stream.concat(keys.stream(), values).toArray());
   }
 
   /**
