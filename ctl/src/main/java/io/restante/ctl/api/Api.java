@@ -19,14 +19,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import javax.net.ssl.SSLContext;
 
 /** Calls the routes of one server. */
 public final class Api implements AutoCloseable {
   private static final int PAGE = 100;
+
+  /** Enough to share the flushes of the database, and few of a node's connections to it. */
+  private static final int MAX_IN_FLIGHT = 8;
 
   /**
    * These failures pass by themselves. The client would also repeat a request for a full queue or a
@@ -47,6 +54,12 @@ public final class Api implements AutoCloseable {
   private final Endpoint endpoint;
   private final RestanteClient client;
   private final Terminal terminal;
+
+  /**
+   * One call at a time waits for a rate limit. If each retried by itself, concurrent calls would
+   * use up the retry budget of the client.
+   */
+  private final ReentrantLock rateLimit = new ReentrantLock(true);
 
   /**
    * @param trust null for the certificates of Java
@@ -88,17 +101,42 @@ public final class Api implements AutoCloseable {
       if (!PASSING.contains(first.codeName())) {
         throw first;
       }
-      if (first.code() != ErrorCode.RATE_LIMITED) {
+      boolean isLimited = first.code() == ErrorCode.RATE_LIMITED;
+      if (!isLimited) {
         terminal.note(first.codeName() + ": " + first.detail() + " Trying again.");
       }
       try {
-        return client.transport().withKey(key).send(request);
+        Supplier<Response> again = () -> client.transport().withKey(key).send(request);
+        return isLimited ? afterOtherLimitedCalls(again) : again.get();
       } catch (RestanteClientException last) {
         boolean stillUnknown =
             first instanceof UnknownOutcomeException && !(last instanceof RequestRejectedException);
         throw stillUnknown ? first : last;
       }
     }
+  }
+
+  private Response afterOtherLimitedCalls(Supplier<Response> call) {
+    rateLimit.lock();
+    try {
+      return call.get();
+    } finally {
+      rateLimit.unlock();
+    }
+  }
+
+  /**
+   * Runs a call for each item, several at a time. Passes each item with its result to a handler, on
+   * this thread and in the order of the items.
+   *
+   * @param call runs on another thread
+   */
+  public <T, R> void concurrently(List<T> items, Function<T, R> call, BiConsumer<T, R> handler) {
+    record Answered<T, R>(T item, R result) {}
+    items.stream()
+        .gather(
+            Gatherers.mapConcurrent(MAX_IN_FLIGHT, item -> new Answered<>(item, call.apply(item))))
+        .forEachOrdered(each -> handler.accept(each.item(), each.result()));
   }
 
   /** Sends a read. Returns nothing if the resource does not exist or is hidden. */

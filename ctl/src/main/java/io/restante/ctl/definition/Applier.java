@@ -19,8 +19,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Makes the changes of a plan, one after another. A refused change does not stop the others, unless
- * its resource has changed since the plan.
+ * Makes the changes of a plan, and reports them in its order. A refused change does not stop the
+ * others, unless its resource has changed since the plan.
+ *
+ * <p>Creations that do not depend on each other run concurrently ({@link ConcurrentChanges}). Only
+ * the calling thread records their results.
  */
 public final class Applier {
   /** A read of these kinds shows all that a definition has. */
@@ -39,8 +42,13 @@ public final class Applier {
   private final Terminal terminal;
   private final Map<Address, String> errors = new LinkedHashMap<>();
   private final Set<Address> done = new HashSet<>();
-  private Failure outage;
-  private boolean isOutdated;
+  private boolean hasOutage;
+
+  /** Set after an outage or a conflict. No further change starts, and those in flight end. */
+  private volatile boolean isStopped;
+
+  /** The result of one change. It has a refusal if it was started, but not made. */
+  private record Attempt(boolean isStarted, RestanteClientException refusal) {}
 
   public Applier(Plan plan, Api api, Terminal terminal) {
     this.plan = plan;
@@ -67,15 +75,15 @@ public final class Applier {
   public void run(Consumer<String> report) {
     List<Change> possible = plan.changes().stream().filter(c -> c.obstacle() == null).toList();
     List<Change> writes = possible.stream().filter(change -> change.wanted() != null).toList();
-    writes.forEach(change -> make(change, report));
+    make(writes, report);
     // A change can need a later one: a topic keeps a filter header until its groups have dropped
     // it.
     if (!done.isEmpty()) {
-      writes.stream().filter(c -> errors.containsKey(c.address())).forEach(c -> make(c, report));
+      make(writes.stream().filter(change -> errors.containsKey(change.address())).toList(), report);
     }
     // A thing that was to replace a deleted one may be among the refused.
     if (errors.isEmpty()) {
-      possible.stream().filter(change -> change.wanted() == null).forEach(c -> make(c, report));
+      make(possible.stream().filter(change -> change.wanted() == null).toList(), report);
     }
   }
 
@@ -108,7 +116,7 @@ public final class Applier {
     if (done.size() == plan.changes().size()) {
       return ExitCode.OK;
     }
-    return outage != null && done.isEmpty() ? ExitCode.UNREACHABLE : ExitCode.PARTLY;
+    return hasOutage && done.isEmpty() ? ExitCode.UNREACHABLE : ExitCode.PARTLY;
   }
 
   public JsonObject toJson() {
@@ -124,21 +132,46 @@ public final class Applier {
             .toList());
   }
 
-  private void make(Change change, Consumer<String> report) {
-    if (outage != null || isOutdated) {
-      return;
+  private void make(List<Change> changes, Consumer<String> report) {
+    for (List<Change> together : ConcurrentChanges.of(changes)) {
+      boolean isAlone = together.size() == 1;
+      api.concurrently(
+          together, this::attempt, (change, attempt) -> record(change, attempt, isAlone, report));
+    }
+  }
+
+  private Attempt attempt(Change change) {
+    if (isStopped) {
+      return new Attempt(false, null);
     }
     try {
       makeUnlessMade(change);
+      return new Attempt(true, null);
     } catch (RestanteClientException refused) {
-      Failure failure = api.explain(refused);
-      isOutdated = refused.code() == ErrorCode.REVISION_CONFLICT;
+      if (refused.code() == ErrorCode.REVISION_CONFLICT || isOutage(refused)) {
+        isStopped = true;
+      }
+      return new Attempt(true, refused);
+    }
+  }
+
+  private boolean isOutage(RestanteClientException refused) {
+    return api.explain(refused).exitCode() == ExitCode.UNREACHABLE;
+  }
+
+  private void record(Change change, Attempt attempt, boolean isAlone, Consumer<String> report) {
+    if (!attempt.isStarted()) {
+      return;
+    }
+    RestanteClientException refused = attempt.refusal();
+    if (refused != null) {
       errors.put(
           change.address(),
-          isOutdated
-              ? "REVISION_CONFLICT: It has changed since the plan, so no further change was made."
-              : failure.getMessage());
-      outage = failure.exitCode() == ExitCode.UNREACHABLE ? failure : null;
+          refused.code() == ErrorCode.REVISION_CONFLICT
+              ? "REVISION_CONFLICT: It has changed since the plan, so no further change was %s."
+                  .formatted(isAlone ? "made" : "started")
+              : api.explain(refused).getMessage());
+      hasOutage |= isOutage(refused);
       return;
     }
     errors.remove(change.address());

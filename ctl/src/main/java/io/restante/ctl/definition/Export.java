@@ -66,18 +66,13 @@ public final class Export {
       Api api, Terminal terminal, String domain, Parts parts) {
     Installation server = new Installation(api, terminal, parts.omitted());
     Collection<ExistingResource> things = server.whole(domain);
-    for (ExistingResource thing : List.copyOf(things)) {
-      if (parts.items()
-          && !parts.omitted().kinds().contains(Kind.SCHEDULE)
-          && thing.address().kind() == Kind.SCHEDULE
-          && !thing.isUnmanaged()) {
-        server
-            .addItem(thing)
-            .ifPresent(
-                why ->
-                    terminal.note(
-                        "The item of %s is left out. %s".formatted(thing.address(), why)));
-      }
+    if (parts.items() && !parts.omitted().kinds().contains(Kind.SCHEDULE)) {
+      server.addItems(
+          things.stream()
+              .filter(thing -> thing.address().kind() == Kind.SCHEDULE && !thing.isUnmanaged())
+              .toList(),
+          (schedule, why) ->
+              terminal.note("The item of %s is left out. %s".formatted(schedule, why)));
     }
     Export export = new Export(things, parts.omitted());
     boolean seesPushes = domain == null || Visibility.showsPushes(api, domain);

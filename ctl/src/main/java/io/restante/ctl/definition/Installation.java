@@ -14,12 +14,19 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads the definitions that a server has. It sees only what the grants of the caller show. */
+/**
+ * Reads the definitions that a server has. It sees only what the grants of the caller show.
+ *
+ * <p>Lists show most definitions. The others need a request each, and these run concurrently.
+ */
 final class Installation {
   private static final Set<String> NO_ITEM = Set.of("FORBIDDEN", "NOT_FOUND", "STORAGE_DAMAGED");
 
@@ -28,6 +35,9 @@ final class Installation {
   private final Omitted omitted;
   private final Map<Address, ExistingResource> things = new TreeMap<>();
   private final Set<Section> listed = new HashSet<>();
+
+  /** The item of a schedule. If it has a fault, a file cannot have it. */
+  private record Item(JsonObject content, String fault) {}
 
   /**
    * @param omitted the kinds that the caller does not need. The result may still have some of them
@@ -48,7 +58,7 @@ final class Installation {
     }
     if (only == null && !omitted.kinds().contains(Kind.PRINCIPAL)) {
       list(Section.PRINCIPALS);
-      List.copyOf(things.values()).stream().filter(t -> !t.isUnmanaged()).forEach(this::addGrants);
+      addGrants(things.values().stream().filter(thing -> !thing.isUnmanaged()).toList());
     }
     return things.values();
   }
@@ -56,33 +66,35 @@ final class Installation {
   /** Reads the sections of a file, and the things to which its definitions refer. */
   Snapshot around(Definitions file, boolean prune) {
     JsonObject caller = api.whoami();
-    for (Definition definition : file.all()) {
-      if (definition.address().kind() == Kind.DOMAIN) {
-        find(definition.address());
-      }
-    }
+    find(file.all().stream().map(Definition::address).filter(at -> at.kind() == Kind.DOMAIN));
     for (Section section : file.sections()) {
       if (section.kind() == Kind.PRINCIPAL
           || (Section.OF_DOMAIN.contains(section.kind()) && exists(section))) {
         list(section);
       }
     }
-    for (Definition definition : file.all()) {
-      Kind kind = definition.address().kind();
-      if ((kind != Kind.DOMAIN && !file.covers(definition.address()))
-          || (kind == Kind.PRINCIPAL && omitted.devices())) {
-        find(definition.address());
-      }
-      definition.targets().stream().filter(target -> !file.has(target)).forEach(this::find);
-      Optional.ofNullable(things.get(definition.address())).ifPresent(this::addGrants);
-      if (definition.hasItem()) {
-        Optional.ofNullable(things.get(definition.address())).ifPresent(this::addItem);
-      }
-    }
+    find(file.all().stream().flatMap(definition -> unlisted(definition, file)));
+    addGrants(existing(file.all().stream()));
+    addItems(existing(file.all().stream().filter(Definition::hasItem)), (schedule, why) -> {});
     if (prune) {
       listSenders(caller);
     }
     return new Snapshot(things, caller.text("principalId"));
+  }
+
+  /** Returns the things that a definition needs, and that the lists of its file may lack. */
+  private Stream<Address> unlisted(Definition definition, Definitions file) {
+    Address address = definition.address();
+    boolean mayBeUnlisted =
+        (address.kind() != Kind.DOMAIN && !file.covers(address))
+            || (address.kind() == Kind.PRINCIPAL && omitted.devices());
+    return Stream.concat(
+        mayBeUnlisted ? Stream.of(address) : Stream.empty(),
+        definition.targets().stream().filter(target -> !file.has(target)));
+  }
+
+  private List<ExistingResource> existing(Stream<Definition> definitions) {
+    return definitions.map(each -> things.get(each.address())).filter(Objects::nonNull).toList();
   }
 
   /** A schedule or forward of any domain may need a thing that the file lacks. */
@@ -109,18 +121,20 @@ final class Installation {
     return api.domains().stream().map(domain -> domain.text("domain")).toList();
   }
 
-  private void find(Address address) {
-    if (things.containsKey(address)) {
-      return;
-    }
-    Optional<JsonObject> state =
-        switch (address.kind()) {
-          // Only administrators may list the domains.
-          case DOMAIN -> api.find(address.get("/queues").query("limit", 1));
-          case PRINCIPAL -> api.findPrincipal(address.name());
-          default -> api.find(address.get(""));
-        };
-    state.ifPresent(found -> add(address, found));
+  private void find(Stream<Address> addresses) {
+    api.concurrently(
+        addresses.filter(address -> !things.containsKey(address)).distinct().toList(),
+        this::read,
+        (address, state) -> state.ifPresent(found -> add(address, found)));
+  }
+
+  private Optional<JsonObject> read(Address address) {
+    return switch (address.kind()) {
+      // Only administrators may list the domains.
+      case DOMAIN -> api.find(address.get("/queues").query("limit", 1));
+      case PRINCIPAL -> api.findPrincipal(address.name());
+      default -> api.find(address.get(""));
+    };
   }
 
   private void list(Section section) {
@@ -128,13 +142,16 @@ final class Installation {
       return;
     }
     Kind kind = section.kind();
-    Address owner = new Address(kind == Kind.GROUP ? Kind.TOPIC : Kind.DOMAIN, section.owner());
-    List<JsonObject> states = kind == Kind.PRINCIPAL ? principals() : members(owner, kind);
-    for (JsonObject state : states) {
-      ExistingResource thing = add(section.address(state.text(kind.nameField())), state);
-      if (kind == Kind.TOPIC && thing.count("groups") > 0) {
-        list(new Section(Kind.GROUP, thing.address().names()));
-      }
+    List<ExistingResource> found =
+        addAll(section, kind == Kind.PRINCIPAL ? principals() : members(section));
+    if (kind == Kind.TOPIC) {
+      api.concurrently(
+          found.stream()
+              .filter(topic -> topic.count("groups") > 0)
+              .map(topic -> new Section(Kind.GROUP, topic.address().names()))
+              .toList(),
+          this::members,
+          this::addAll);
     }
     if (kind == Kind.QUEUE) {
       list(new Section(Kind.FORWARD, section.owner()));
@@ -143,11 +160,19 @@ final class Installation {
       list(new Section(Kind.MAILBOX_FORWARD, section.owner()));
     }
     if (kind == Kind.QUEUE || kind == Kind.TOPIC) {
-      listPushes(owner, kind);
+      listPushes(new Address(Kind.DOMAIN, section.owner()), kind);
     }
   }
 
-  private List<JsonObject> members(Address owner, Kind kind) {
+  private List<ExistingResource> addAll(Section section, List<JsonObject> states) {
+    return states.stream()
+        .map(state -> add(section.address(state.text(section.kind().nameField())), state))
+        .toList();
+  }
+
+  private List<JsonObject> members(Section section) {
+    Kind kind = section.kind();
+    Address owner = new Address(kind == Kind.GROUP ? Kind.TOPIC : Kind.DOMAIN, section.owner());
     try {
       return api.pages(() -> owner.get('/' + kind.plural()), kind.listField());
     } catch (RequestRejectedException refused) {
@@ -177,7 +202,16 @@ final class Installation {
   }
 
   private List<JsonObject> principals(String kind) {
-    return api.pages(() -> Request.get("/principals").query("kind", kind), "principals");
+    Supplier<Request> list = () -> Request.get("/principals").query("kind", kind);
+    try {
+      return api.pages(() -> list.get().query("grants", true), "principals");
+    } catch (RequestRejectedException refused) {
+      if (refused.code() != ErrorCode.VALIDATION_FAILED) {
+        throw refused;
+      }
+      // Releases up to 7 cannot list the grants.
+      return api.pages(list, "principals");
+    }
   }
 
   /** The list has no pages. If it is cut off, this asks each source. */
@@ -189,46 +223,61 @@ final class Installation {
         push -> add(Address.named(Kind.PUSH, domain.name(), push.text("resource")), push));
     if (list.has("total") && list.number("total") > pushes.size()) {
       Kind source = of == Kind.QUEUE ? Kind.QUEUE : Kind.GROUP;
-      List.copyOf(things.keySet()).stream()
-          .filter(each -> each.kind() == source && each.domain().equals(domain.name()))
-          .forEach(each -> find(new Address(Kind.PUSH, each.names())));
+      find(
+          things.keySet().stream()
+              .filter(each -> each.kind() == source && each.domain().equals(domain.name()))
+              .map(each -> new Address(Kind.PUSH, each.names())));
     }
   }
 
-  /** Adds the item to a schedule. Returns why it cannot, such as a missing grant. */
-  Optional<String> addItem(ExistingResource schedule) {
+  /** Adds their items to schedules. Reports why it cannot, such as a missing grant. */
+  void addItems(List<ExistingResource> schedules, BiConsumer<Address, String> leftOut) {
+    api.concurrently(
+        schedules,
+        this::readItem,
+        (schedule, item) -> {
+          if (item.fault() == null) {
+            add(schedule.address(), schedule.state().with(Items.FIELD, item.content()));
+          } else {
+            leftOut.accept(schedule.address(), item.fault());
+          }
+        });
+  }
+
+  private Item readItem(ExistingResource schedule) {
     try {
       JsonObject item = api.call(schedule.address().get("/item"));
       Optional<String> fault =
           Json.fault(item.toString()).map(why -> "YAML cannot have it, because " + why + ".");
-      if (fault.isEmpty()) {
-        add(schedule.address(), schedule.state().with(Items.FIELD, item));
-      }
-      return fault;
+      return new Item(item, fault.orElse(null));
     } catch (RequestRejectedException refused) {
       if (!NO_ITEM.contains(refused.codeName())) {
         throw refused;
       }
-      return Optional.of(refused.detail());
+      return new Item(null, refused.detail());
     }
   }
 
-  private void addGrants(ExistingResource thing) {
-    if (thing.address().kind() == Kind.PRINCIPAL) {
-      JsonObject state = thing.state();
-      JsonObject grants =
-          api.find(Request.get("/principals/{}/grants", state.text("principalId"))).orElse(null);
-      if (grants == null) {
-        // It was erased after the list was read.
-        things.remove(thing.address());
-        return;
-      }
-      add(
-          thing.address(),
-          state
-              .withJson("grants", grants.json("grants"))
-              .with("policyEpoch", grants.number("policyEpoch")));
-    }
+  /** Reads the grants of those principals that their list has shown without them. */
+  private void addGrants(List<ExistingResource> needed) {
+    api.concurrently(
+        needed.stream()
+            .filter(thing -> thing.address().kind() == Kind.PRINCIPAL)
+            .filter(principal -> !principal.state().has("grants"))
+            .toList(),
+        principal ->
+            api.find(Request.get("/principals/{}/grants", principal.state().text("principalId"))),
+        (principal, policy) ->
+            policy.ifPresentOrElse(
+                found ->
+                    add(
+                        principal.address(),
+                        principal
+                            .state()
+                            .withJson("grants", found.json("grants"))
+                            .with("policyEpoch", found.number("policyEpoch"))),
+                // It was erased after the list was read.
+                () -> things.remove(principal.address())));
   }
 
   private ExistingResource add(Address address, JsonObject state) {

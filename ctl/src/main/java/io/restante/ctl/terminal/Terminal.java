@@ -168,7 +168,7 @@ public final class Terminal {
   }
 
   /** Writes a note at most once in a second, so that short work prints none. */
-  public void progress(String line) {
+  public synchronized void progress(String line) {
     if (lastProgress == null) {
       lastProgress = System.nanoTime();
     } else if (System.nanoTime() - lastProgress >= PROGRESS_NANOS) {

@@ -227,6 +227,23 @@ class PlanTest {
         .anyMatch(line -> line.contains("! The principal is being erased"));
   }
 
+  @Test
+  void onlyCreationsOfOneKindThatDoNotNameEachOtherRunConcurrently() {
+    has(Kind.QUEUE, "main/g", "'maxAttempts':1");
+    has(Kind.QUEUE, "main/h", "'maxAttempts':1");
+
+    Plan plan =
+        plan(
+            "queues: {a: {deadLetterQueue: c}, b: , c: , d: , e: {expiryQueue: d}, f: ,"
+                + " g: {maxAttempts: 2}, h: {maxAttempts: 2}, i: }, mailboxes: {j: , k: },"
+                + " topics: {t: {groups: {l: , m: , n: {start: {group: l}}}}}",
+            false);
+
+    assertThat(ConcurrentChanges.of(plan.changes()))
+        .map(part -> String.join("", part.stream().map(each -> each.address().name()).toList()))
+        .containsExactly("ab", "cd", "ef", "g", "h", "i", "jk", "t", "lm", "n");
+  }
+
   private void hasForwardingMailbox(int envelopes) {
     has(Kind.QUEUE, "main/q", "");
     has(Kind.MAILBOX, "main/m", "'retention':'UNTIL_FINALIZED','pendingCount':" + envelopes);
