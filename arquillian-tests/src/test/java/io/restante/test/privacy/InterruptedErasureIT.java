@@ -45,14 +45,15 @@ class InterruptedErasureIT {
     MarkedDevice disabled = new MarkedDevice(fixture).used();
     Changes.submit(halfEmpty.mailbox, halfEmpty.mail, 1_200, Map.of());
     Hold hold = new Hold(directory);
-    String steps = "mailbox.erasure.ErasureSteps";
+    long mailboxId =
+        own.queryNumber("SELECT mailbox_id FROM device WHERE name = '%s'".formatted(halfEmpty.name));
     addRule(
-        steps,
-        "eraseMailbox",
+        "mailbox.store.MailboxContentEraser",
+        "eraseFullBatch",
         "ENTRY",
-        "$1.name().endsWith(\"%1$s\") AND incrementCounter(\"%1$s\") > 1".formatted(halfEmpty.name),
-        "return false");
-    addRule(steps, "erasePrincipal", "EXIT", "TRUE", hold.action());
+        "$1 == %d AND incrementCounter(\"%s\") > 1".formatted(mailboxId, halfEmpty.name),
+        "return true");
+    addRule("mailbox.erasure.ErasureSteps", "erasePrincipals", "EXIT", "TRUE", hold.action());
     try {
       admin.delete(halfEmpty.path).expect(202);
       admin.delete(withoutAnswers.path).expect(202);

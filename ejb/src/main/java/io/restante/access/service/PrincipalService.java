@@ -11,7 +11,6 @@ import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.platform.change.Change;
 import io.restante.platform.change.ChangeLog;
-import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.precondition.Precondition;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -24,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Lets administrators manage principals. Each change and its audit record share a transaction. */
 @Stateless
@@ -95,20 +96,27 @@ public class PrincipalService {
   }
 
   /**
-   * Deletes a batch of the tokens of a marked principal. The last batch deletes the principal, and
-   * frees its name and subject. Checks no grant. Returns true if the principal is gone.
+   * Deletes marked principals, and so frees their names and subjects. Checks no grant. A principal
+   * with many tokens must be alone, and loses a batch of them.
+   *
+   * @param ids the keys of the rows of principals that the transaction has locked
+   * @return true for each principal that is gone, and false for one with many tokens or grants.
+   *     Principals for which the transaction has no room are absent
    */
-  public boolean eraseBatch(String principalId) {
-    Principal principal = store.lock(principalId);
-    if (principal.state().kind() == PrincipalKind.OPERATOR) {
-      firstTokens.addOf(principal);
-    }
-    if (store.deleteTokens(principal, BoundedSweep.BATCH_SIZE) == BoundedSweep.BATCH_SIZE) {
-      return false;
-    }
-    store.deleteWithGrants(principal);
-    audit.record(AuditEntry.of(null, "principal.erased").on("principals/" + principalId));
-    return true;
+  public Map<Long, Boolean> eraseBatch(SortedSet<Long> ids) {
+    List<Principal> principals = store.lockAll(ids);
+    principals.stream()
+        .filter(principal -> principal.state().kind() == PrincipalKind.OPERATOR)
+        .forEach(firstTokens::addOf);
+    Map<Long, Boolean> results = store.prepareDeletion(ids);
+    List<Principal> deleted =
+        principals.stream().filter(each -> results.getOrDefault(each.id(), false)).toList();
+    store.deleteWithTokensAndGrants(new TreeSet<>(deleted.stream().map(Principal::id).toList()));
+    audit.recordAll(
+        deleted.stream()
+            .map(each -> AuditEntry.of(null, "principal.erased").on(resourceOf(each)))
+            .toList());
+    return results;
   }
 
   /**
@@ -393,7 +401,11 @@ public class PrincipalService {
   }
 
   private static AuditEntry entry(Caller caller, String action, Principal principal) {
-    return AuditEntry.of(caller.principalId(), action).on("principals/" + principal.principalId());
+    return AuditEntry.of(caller.principalId(), action).on(resourceOf(principal));
+  }
+
+  private static String resourceOf(Principal principal) {
+    return "principals/" + principal.principalId();
   }
 
   static String newId() {

@@ -2,7 +2,9 @@ package io.restante.access.service;
 
 import io.restante.error.NotFoundException;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.database.BoundedSweep;
 import io.restante.platform.database.JsonList;
+import io.restante.platform.database.OwnedRows;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.pool.IdleTransactionLimit;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +27,14 @@ import java.util.stream.Collectors;
 class PrincipalStore {
   private static final SqlStatement DELETE_TOKENS =
       new SqlStatement("DELETE FROM access_token WHERE principal = ? LIMIT ?");
+
+  private static final OwnedRows TOKENS_AND_GRANTS =
+      new OwnedRows(
+          new OwnedRows.Table("access_token", "access_token_principal", "principal"),
+          new OwnedRows.Table("access_grant", "access_grant_once", "principal"));
+
+  private static final OwnedRows.Table PRINCIPALS =
+      new OwnedRows.Table("principal", "PRIMARY", "id");
 
   private static final String BY_IDS =
       """
@@ -176,14 +187,23 @@ class PrincipalStore {
         .getResultList();
   }
 
-  int deleteTokens(Principal principal, int limit) {
-    return DELETE_TOKENS.execute(entities, principal.id(), limit);
+  /**
+   * Returns true for each locked principal that this transaction can delete, and false for one with
+   * many rows. Deletes a batch of the tokens of a principal that is alone. Principals for which the
+   * transaction has no room are absent.
+   */
+  Map<Long, Boolean> prepareDeletion(SortedSet<Long> locked) {
+    if (locked.size() != 1) {
+      return TOKENS_AND_GRANTS.choose(entities, locked);
+    }
+    int tokens = DELETE_TOKENS.execute(entities, locked.first(), BoundedSweep.BATCH_SIZE);
+    return Map.of(locked.first(), tokens < BoundedSweep.BATCH_SIZE);
   }
 
-  /** Deletes a principal that has no tokens. A foreign key deletes its row in {@code device}. */
-  void deleteWithGrants(Principal principal) {
-    replaceGrants(principal, List.of());
-    entities.remove(principal);
+  /** Deletes locked principals. A foreign key deletes their rows in {@code device}. */
+  void deleteWithTokensAndGrants(SortedSet<Long> ids) {
+    TOKENS_AND_GRANTS.delete(entities, ids);
+    PRINCIPALS.delete(entities, ids);
   }
 
   AccessToken requireToken(Principal principal, String tokenId) {

@@ -4,13 +4,15 @@ import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Deletes the stored answers of owners, by a scan of table {@code idempotency_record} in batches
- * (ADR 76). A batch locks only the answers that it deletes.
+ * (ADR 76). A batch locks only the answers that it deletes, and before them their owners.
  */
 @ApplicationScoped
 public class AnswerEraser {
@@ -30,32 +32,44 @@ public class AnswerEraser {
    * Runs one batch in the current transaction.
    *
    * @param after the result of the previous batch, or an empty array
+   * @param lock locks the owners of the answers that the batch has found, and returns those whose
+   *     answers must still be deleted
    * @return the position for the next batch, or nothing at the end of the table
    */
-  public Optional<byte[]> eraseAfter(byte[] after, Set<AnswerOwner> owners) {
+  public Optional<byte[]> eraseAfter(
+      byte[] after, Set<AnswerOwner> owners, UnaryOperator<Set<AnswerOwner>> lock) {
     List<ScannedAnswer> read =
         SCAN.list(
             entities,
-            row -> new ScannedAnswer(row.bytes(), AnswerOwner.hasAny(row.bytes(), owners)),
+            row -> new ScannedAnswer(row.bytes(), AnswerOwner.among(row.bytes(), owners)),
             after,
             MAX_READ);
-    List<byte[]> owned =
-        read.stream()
-            .filter(ScannedAnswer::isOwned)
-            .map(ScannedAnswer::keyHash)
-            .limit(MAX_DELETED)
-            .toList();
+    List<ScannedAnswer> owned =
+        read.stream().filter(answer -> !answer.owners().isEmpty()).limit(MAX_DELETED).toList();
     if (!owned.isEmpty()) {
-      entities
-          .createQuery("delete from IdempotencyRecord r where r.keyHash in :hashes")
-          .setParameter("hashes", owned)
-          .executeUpdate();
+      Set<AnswerOwner> found = new HashSet<>();
+      owned.forEach(answer -> found.addAll(answer.owners()));
+      delete(owned, lock.apply(found));
     }
     if (owned.size() == MAX_DELETED) {
-      return Optional.of(owned.get(MAX_DELETED - 1));
+      return Optional.of(owned.getLast().keyHash());
     }
     return read.stream().skip(MAX_READ - 1).map(ScannedAnswer::keyHash).findFirst();
   }
 
-  private record ScannedAnswer(byte[] keyHash, boolean isOwned) {}
+  private void delete(List<ScannedAnswer> answers, Set<AnswerOwner> locked) {
+    List<byte[]> hashes =
+        answers.stream()
+            .filter(answer -> answer.owners().stream().anyMatch(locked::contains))
+            .map(ScannedAnswer::keyHash)
+            .toList();
+    if (!hashes.isEmpty()) {
+      entities
+          .createQuery("delete from IdempotencyRecord r where r.keyHash in :hashes")
+          .setParameter("hashes", hashes)
+          .executeUpdate();
+    }
+  }
+
+  private record ScannedAnswer(byte[] keyHash, List<AnswerOwner> owners) {}
 }

@@ -2,6 +2,7 @@ package io.restante.engine.idempotency;
 
 import io.restante.platform.keys.Sha256;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -35,20 +36,22 @@ public record AnswerOwner(long hash) {
   }
 
   /**
-   * Returns true if the stored form has one of the wanted owners.
+   * Returns those owners of the stored form that are wanted.
    *
    * @param column null if an earlier build has stored the answer
    */
-  static boolean hasAny(byte[] column, Set<AnswerOwner> wanted) {
+  static List<AnswerOwner> among(byte[] column, Set<AnswerOwner> wanted) {
     if (column == null) {
-      return false;
+      return List.of();
     }
+    List<AnswerOwner> found = new ArrayList<>();
     ByteBuffer hashes = ByteBuffer.wrap(column);
     while (hashes.remaining() >= Long.BYTES) {
-      if (wanted.contains(new AnswerOwner(hashes.getLong()))) {
-        return true;
+      AnswerOwner owner = new AnswerOwner(hashes.getLong());
+      if (wanted.contains(owner)) {
+        found.add(owner);
       }
     }
-    return false;
+    return found;
   }
 }

@@ -29,6 +29,12 @@ public class RetiredSequenceStore {
               + " UPDATE last_sequence = GREATEST(last_sequence, VALUES(last_sequence))");
   private static final SqlStatement FORGET =
       new SqlStatement("DELETE FROM retired_sequence WHERE name_hash = ?");
+  private static final SqlStatement FORGET_ALL =
+      new SqlStatement(
+          """
+          DELETE r FROM JSON_TABLE(?, '$[*]' COLUMNS (hash CHAR(64) PATH '$')) k
+          STRAIGHT_JOIN retired_sequence r FORCE INDEX (PRIMARY) ON r.name_hash = UNHEX(k.hash)
+          """);
 
   /** The lock also sees a row that is newer than the snapshot of an application's transaction. */
   private static final SqlStatement LOCK =
@@ -59,20 +65,25 @@ public class RetiredSequenceStore {
     return FORGET.execute(entities, Sha256.of(domain)) > 0;
   }
 
-  /** Deletes the row of a name, because a guess of the name would match its hash. */
-  public void forget(Address address) {
-    FORGET.execute(entities, hashOf(address));
+  /** Deletes the rows of names, because a guess of a name would match its hash. */
+  public void forget(List<? extends Address> addresses) {
+    if (!addresses.isEmpty()) {
+      FORGET_ALL.execute(entities, hashesOf(addresses));
+    }
   }
 
   /** Returns the last sequences of those new resources whose names have had one. */
   public <A extends Address> Map<A, Long> lock(List<A> inserted) {
-    String hashes =
-        JsonList.of(
-            inserted, (address, json) -> json.write(HexFormat.of().formatHex(hashOf(address))));
+    String hashes = hashesOf(inserted);
     return LOCK
         .list(entities, row -> Map.entry(inserted.get(row.integer() - 1), row.number()), hashes)
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  private static String hashesOf(List<? extends Address> addresses) {
+    return JsonList.of(
+        addresses, (address, json) -> json.write(HexFormat.of().formatHex(hashOf(address))));
   }
 
   private static byte[] hashOf(Address address) {

@@ -1,8 +1,11 @@
 package io.restante.mailbox.erasure;
 
+import io.restante.engine.idempotency.AnswerOwner;
 import io.restante.platform.database.FailureLog;
 import io.restante.platform.job.RunBudget;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Takes each erasure through its steps: the mailbox, the stored answers, the principal (ADR 76).
@@ -24,10 +27,17 @@ final class ErasureRunner {
   /** Each node evicts a principal or a mailbox within two seconds of its change (ADR 71). */
   static final Duration EVICTION_DELAY = Duration.ofSeconds(3);
 
-  private static final int MAX_ERASURES = 5_000;
+  /** So many erasures share the waits and the scan. */
+  private static final int MAX_ERASURES = 20_000;
 
-  /** So many erasures share a transaction. */
-  static final int MAX_SHARED = 32;
+  /** So many erasures share a transaction that deletes mailboxes or principals. */
+  static final int MAX_SHARED = 100;
+
+  /** So many erasures share a search for outbox events, which gets all their names. */
+  static final int MAX_SHARED_SEARCH = 5_000;
+
+  /** If more erasures are due, the steps use the whole run. */
+  private static final int BACKLOG = 32;
 
   /** After this time, a step begins no further transaction in one turn. */
   private static final Duration STEP_BUDGET = Duration.ofMillis(400);
@@ -38,7 +48,11 @@ final class ErasureRunner {
     PRINCIPAL
   }
 
-  private record NextStep(Step step, long dueNanos) {}
+  private record NextStep(Step step, long dueNanos) {
+    boolean isDue(long now) {
+      return now - dueNanos >= 0;
+    }
+  }
 
   private final ErasureSteps steps;
   private final LongSupplier nanos;
@@ -49,6 +63,8 @@ final class ErasureRunner {
 
   /** The erasures that share the current scan of stored answers. Others wait for the next scan. */
   private List<PendingErasure> scanning = List.of();
+
+  private Map<AnswerOwner, List<PendingErasure>> scanningByOwner = Map.of();
 
   /** Is empty if the scan has reached the end of the stored answers. */
   private Optional<byte[]> position = Optional.empty();
@@ -65,6 +81,7 @@ final class ErasureRunner {
       Set<PendingErasure> known = Set.copyOf(unfinished);
       next.keySet().retainAll(known);
       isolated.retainAll(known);
+      scanning = scanning.stream().filter(known::contains).toList();
       unfinished.forEach(erasure -> next.putIfAbsent(erasure, afterEviction(Step.MAILBOX)));
       do {
         runEach(Step.MAILBOX, this::eraseMailboxes);
@@ -80,17 +97,22 @@ final class ErasureRunner {
   }
 
   private boolean hasBacklog() {
-    return next.values().stream().filter(step -> hasPassed(step.dueNanos())).count() > MAX_SHARED;
+    long now = nanos.getAsLong();
+    return next.values().stream().filter(step -> step.isDue(now)).count() > BACKLOG;
   }
 
   /** Gives the erasures one batch each in turn, so that a full or locked mailbox stops no other. */
   private void runEach(Step step, Consumer<List<PendingErasure>> batch) {
     long end = in(STEP_BUDGET);
-    for (List<PendingErasure> due = due(step); !due.isEmpty() && !hasPassed(end); due = due(step)) {
+    while (!hasPassed(end)) {
+      Optional<PendingErasure> first = due(step).findFirst();
+      if (first.isEmpty()) {
+        return;
+      }
       List<PendingErasure> shared =
-          isolated.contains(due.get(0))
-              ? due.subList(0, 1)
-              : due.stream().filter(each -> !isolated.contains(each)).limit(MAX_SHARED).toList();
+          isolated.contains(first.get())
+              ? List.of(first.get())
+              : due(step).filter(each -> !isolated.contains(each)).limit(MAX_SHARED).toList();
       try {
         batch.accept(shared);
       } catch (RuntimeException failure) {
@@ -103,41 +125,59 @@ final class ErasureRunner {
   }
 
   private void eraseMailboxes(List<PendingErasure> erasures) {
-    steps
-        .eraseMailboxes(erasures)
-        .forEach(
-            (erasure, isGone) -> {
-              if (isGone) {
-                moveBack(
-                    erasure, afterEviction(steps.hasMail(erasure) ? Step.MAILBOX : Step.ANSWERS));
-              } else {
-                repeatAlone(erasure, Step.MAILBOX);
-              }
-            });
+    Map<PendingErasure, Boolean> results = steps.eraseMailboxes(erasures);
+    Set<PendingErasure> withMail =
+        steps.withMail(results.keySet().stream().filter(results::get).toList());
+    results.forEach(
+        (erasure, isGone) -> {
+          if (isGone) {
+            moveBack(
+                erasure, afterEviction(withMail.contains(erasure) ? Step.MAILBOX : Step.ANSWERS));
+          } else {
+            repeatAlone(erasure, Step.MAILBOX);
+          }
+        });
   }
 
   private void scan() {
     if (scanning.isEmpty()) {
-      scanning = due(Step.ANSWERS);
+      scanning = due(Step.ANSWERS).toList();
+      scanningByOwner = byOwner(scanning);
       position = Optional.of(new byte[0]);
     }
     long end = in(STEP_BUDGET);
     while (!scanning.isEmpty() && !hasPassed(end)) {
       if (position.isPresent()) {
-        position = steps.eraseAnswers(scanning, position.get());
-      } else if (steps.eraseDeadEvents(scanning)) {
-        scanning.forEach(erasure -> next.replace(erasure, atOnce(Step.PRINCIPAL)));
-        scanning = List.of();
+        position = steps.eraseAnswers(scanningByOwner, position.get());
+      } else {
+        eraseDeadEvents();
       }
     }
   }
 
+  private static Map<AnswerOwner, List<PendingErasure>> byOwner(List<PendingErasure> erasures) {
+    Map<AnswerOwner, List<PendingErasure>> byOwner = new HashMap<>();
+    for (PendingErasure erasure : erasures) {
+      erasure
+          .answerOwners()
+          .forEach(owner -> byOwner.computeIfAbsent(owner, key -> new ArrayList<>()).add(erasure));
+    }
+    return byOwner;
+  }
+
+  private void eraseDeadEvents() {
+    List<PendingErasure> shared = scanning.stream().limit(MAX_SHARED_SEARCH).toList();
+    if (steps.eraseDeadEvents(shared)) {
+      shared.forEach(erasure -> next.replace(erasure, atOnce(Step.PRINCIPAL)));
+      scanning = scanning.subList(shared.size(), scanning.size());
+    }
+  }
+
   private void erasePrincipals(List<PendingErasure> erasures) {
-    Map<Boolean, List<PendingErasure>> byMail =
-        erasures.stream().collect(Collectors.partitioningBy(steps::hasMail));
-    byMail.get(true).forEach(erasure -> moveBack(erasure, afterEviction(Step.MAILBOX)));
+    Set<PendingErasure> withMail = steps.withMail(erasures);
+    withMail.forEach(erasure -> moveBack(erasure, afterEviction(Step.MAILBOX)));
     steps
-        .erasePrincipals(byMail.get(false))
+        .erasePrincipals(erasures.stream().filter(each -> !withMail.contains(each)).toList())
         .forEach(
             (erasure, isGone) -> {
               if (isGone) {
@@ -158,11 +198,11 @@ final class ErasureRunner {
     next.put(erasure, step);
   }
 
-  private List<PendingErasure> due(Step step) {
+  private Stream<PendingErasure> due(Step step) {
+    long now = nanos.getAsLong();
     return next.entrySet().stream()
-        .filter(each -> each.getValue().step() == step && hasPassed(each.getValue().dueNanos()))
-        .map(Map.Entry::getKey)
-        .toList();
+        .filter(each -> each.getValue().step() == step && each.getValue().isDue(now))
+        .map(Map.Entry::getKey);
   }
 
   private NextStep atOnce(Step step) {

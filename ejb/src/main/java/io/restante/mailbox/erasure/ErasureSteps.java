@@ -6,19 +6,19 @@ import io.restante.engine.idempotency.AnswerOwner;
 import io.restante.engine.outbox.DeadOutboxEventEraser;
 import io.restante.mailbox.service.MailboxService;
 import io.restante.mailbox.store.MailboxNames;
-import io.restante.platform.time.Deadline;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
-import java.time.Duration;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -26,13 +26,11 @@ import java.util.stream.Collectors;
  *
  * <p>A step locks its principals first, and skips those that are gone. Their names may belong to
  * new devices, whose data must stay. Then it locks mailboxes, stored answers or outbox events.
+ * The erasures of a call share each statement.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
 public class ErasureSteps {
-  /** After this time, a shared transaction begins no further erasure. */
-  private static final Duration MAX_SHARED_TIME = Duration.ofSeconds(1);
-
   @Inject private ErasureStore store;
   @Inject private MailboxService mailboxes;
   @Inject private AnswerEraser answers;
@@ -45,50 +43,57 @@ public class ErasureSteps {
   }
 
   /**
-   * Runs {@link #eraseMailbox} for several erasures, by ascending mailbox. Returns the results of
-   * those that it has reached.
+   * Deletes mailboxes, or a batch of a large one that is alone.
+   *
+   * @return true for each erasure whose mailbox is gone, and false for one that must continue
+   *     alone. Erasures for which the transaction has no room are absent
    */
   public Map<PendingErasure, Boolean> eraseMailboxes(List<PendingErasure> erasures) {
-    Comparator<PendingErasure> lockOrder =
-        Comparator.comparing(PendingErasure::mailboxId, Comparator.nullsFirst(Long::compare));
-    return share(erasures.stream().sorted(lockOrder).toList(), this::eraseMailbox);
+    return share(erasures, PendingErasure::mailboxId, mailboxes::eraseBatch);
   }
 
-  /** Runs {@link #erasePrincipal} for several erasures, as {@link #eraseMailboxes} does. */
+  /** Deletes principals with their tokens and grants, as {@link #eraseMailboxes} does. */
   public Map<PendingErasure, Boolean> erasePrincipals(List<PendingErasure> erasures) {
-    return share(erasures, this::erasePrincipal);
+    return share(erasures, PendingErasure::id, principals::eraseBatch);
   }
 
-  /** Ends after the first full batch, so that the transaction stays small. */
+  /**
+   * @param key returns the id of the row to delete, or null if the erasure has none
+   */
   private Map<PendingErasure, Boolean> share(
-      List<PendingErasure> erasures, Predicate<PendingErasure> batch) {
-    var unused = store.lock(erasures);
-    Deadline end = Deadline.in(MAX_SHARED_TIME);
+      List<PendingErasure> erasures,
+      Function<PendingErasure, Long> key,
+      Function<SortedSet<Long>, Map<Long, Boolean>> batch) {
+    Set<PendingErasure> open = new HashSet<>(store.lock(erasures));
+    open.removeIf(erasure -> key.apply(erasure) == null);
+    Map<Long, Boolean> byKey =
+        open.isEmpty() ? Map.of() : batch.apply(new TreeSet<>(open.stream().map(key).toList()));
     Map<PendingErasure, Boolean> results = new LinkedHashMap<>();
     for (PendingErasure erasure : erasures) {
-      boolean isDone = batch.test(erasure);
-      results.put(erasure, isDone);
-      if (!isDone || end.isOver()) {
-        break;
+      if (!open.contains(erasure)) {
+        results.put(erasure, true);
+      } else if (byKey.containsKey(key.apply(erasure))) {
+        results.put(erasure, byKey.get(key.apply(erasure)));
       }
     }
     return results;
   }
 
-  /** Deletes a batch of the mailbox. Returns true if the mailbox is gone. */
-  public boolean eraseMailbox(PendingErasure erasure) {
-    return erasure.mailboxId() == null
-        || isFinished(erasure)
-        || mailboxes.eraseBatch(erasure.mailboxId());
-  }
-
-  /** Runs a batch of {@link AnswerEraser#eraseAfter}. */
-  public Optional<byte[]> eraseAnswers(List<PendingErasure> erasures, byte[] after) {
-    Set<AnswerOwner> owners =
-        store.lock(erasures).stream()
-            .flatMap(PendingErasure::answerOwners)
-            .collect(Collectors.toSet());
-    return owners.isEmpty() ? Optional.empty() : answers.eraseAfter(after, owners);
+  /**
+   * Runs a batch of {@link AnswerEraser#eraseAfter}. If a principal exists after the batch has read
+   * an answer, no new device had its name at the read. So the lock may follow the read.
+   */
+  public Optional<byte[]> eraseAnswers(
+      Map<AnswerOwner, List<PendingErasure>> byOwner, byte[] after) {
+    return answers.eraseAfter(
+        after,
+        byOwner.keySet(),
+        found ->
+            store
+                .lock(found.stream().map(byOwner::get).flatMap(List::stream).distinct().toList())
+                .stream()
+                .flatMap(PendingErasure::answerOwners)
+                .collect(Collectors.toSet()));
   }
 
   /** Deletes a batch of dead outbox events and waiting reports. Returns true if none is left. */
@@ -100,18 +105,9 @@ public class ErasureSteps {
             .collect(Collectors.toMap(PendingErasure::mailboxId, PendingErasure::mailbox)));
   }
 
-  /** Returns true if a prepared commit has mail, or if a restore has brought the mailbox back. */
+  /** Returns the erasures with mail in a prepared commit, or whose mailbox is back. */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
-  public boolean hasMail(PendingErasure erasure) {
-    return store.hasMail(erasure);
-  }
-
-  /** Deletes a batch of tokens, and with the last one the principal. Returns true if it is gone. */
-  public boolean erasePrincipal(PendingErasure erasure) {
-    return isFinished(erasure) || principals.eraseBatch(erasure.principalId());
-  }
-
-  private boolean isFinished(PendingErasure erasure) {
-    return store.lock(List.of(erasure)).isEmpty();
+  public Set<PendingErasure> withMail(List<PendingErasure> erasures) {
+    return store.withMail(erasures);
   }
 }

@@ -8,7 +8,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,8 +50,10 @@ class ErasureStore {
   private static final SqlStatement MAIL =
       SqlStatement.numbered(
           """
-          SELECT 1 FROM mailbox WHERE id = ?1
-          UNION ALL SELECT 1 FROM prepared_part WHERE kind = 'MAILBOX' AND resource_id = ?1 LIMIT 1
+          SELECT m.id FROM JSON_TABLE(?1, '$[*]' COLUMNS (id BIGINT PATH '$')) k
+            STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id
+          UNION SELECT resource_id FROM prepared_part WHERE kind = 'MAILBOX' AND resource_id IN
+            (SELECT j.id FROM JSON_TABLE(?1, '$[*]' COLUMNS (id BIGINT PATH '$')) j)
           """);
 
   @PersistenceContext private EntityManager entities;
@@ -77,10 +81,17 @@ class ErasureStore {
     return erasures.stream().filter(erasure -> locked.contains(erasure.principalId())).toList();
   }
 
-  /** Returns true if the mailbox exists, or if a prepared commit has an envelope for it. */
-  boolean hasMail(PendingErasure erasure) {
-    return erasure.mailboxId() != null
-        && !MAIL.list(entities, ResultRow::number, erasure.mailboxId()).isEmpty();
+  /** Returns the erasures whose mailbox exists, or has an envelope in a prepared commit. */
+  Set<PendingErasure> withMail(List<PendingErasure> erasures) {
+    Map<Long, PendingErasure> byMailbox = new HashMap<>();
+    erasures.stream()
+        .filter(erasure -> erasure.mailboxId() != null)
+        .forEach(erasure -> byMailbox.put(erasure.mailboxId(), erasure));
+    if (byMailbox.isEmpty()) {
+      return Set.of();
+    }
+    String ids = JsonList.ofIds(byMailbox.keySet());
+    return Set.copyOf(MAIL.list(entities, row -> byMailbox.get(row.number()), ids));
   }
 
   private static PendingErasure read(ResultRow row) throws SQLException {

@@ -36,9 +36,13 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -152,7 +156,8 @@ public class MailboxService {
         "envelopes %d (%d bytes), quarantined %d"
             .formatted(last.pendingCount(), last.pendingBytes(), last.quarantinedCount());
     retired.retire(address, mailbox.nextSequence() - 1);
-    deleteWithContent(mailbox);
+    store.deleteWithContent(mailbox);
+    forget(new TreeSet<>(Set.of(mailbox.id())));
     audit.record(
         entry(caller, force ? "mailbox.delete.force" : "mailbox.delete", address)
             .withDetail(force ? removed : null)
@@ -160,23 +165,33 @@ public class MailboxService {
   }
 
   /**
-   * Deletes a batch of the content of an erased device's mailbox, and with the last batch the
-   * mailbox. Checks no grant. Returns true if the mailbox is gone.
+   * Deletes the mailboxes of erased devices with their content. Checks no grant. Only a mailbox
+   * that is alone waits for its lock, and loses a batch of its content if it is large.
+   *
+   * @return true for each mailbox that is gone, and false for one that is large or locked.
+   *     Mailboxes for which the transaction has no room are absent
    */
-  public boolean eraseBatch(long mailboxId) {
-    Optional<Mailbox> mailbox = store.lockToChange(mailboxId);
-    if (mailbox.isPresent() && content.eraseFullBatch(mailboxId)) {
-      return false;
-    }
-    store.address(mailboxId).ifPresent(retired::forget);
-    mailbox.ifPresent(this::deleteWithContent);
-    return true;
+  public Map<Long, Boolean> eraseBatch(SortedSet<Long> ids) {
+    SortedSet<Long> locked = new TreeSet<>();
+    store.lock(ids, ids.size() == 1).forEach(mailbox -> locked.add(mailbox.id()));
+    Map<Long, MailboxAddress> existing = new HashMap<>();
+    store.entriesByAddress(ids).forEach((address, entry) -> existing.put(entry.id(), address));
+
+    Map<Long, Boolean> results = new HashMap<>(content.prepareDeletion(locked));
+    SortedSet<Long> deleted = new TreeSet<>(locked);
+    deleted.removeIf(id -> !results.getOrDefault(id, false));
+    retired.forget(deleted.stream().map(existing::get).toList());
+    store.deleteWithContent(deleted);
+    forget(deleted);
+    ids.stream()
+        .filter(id -> !locked.contains(id))
+        .forEach(id -> results.put(id, !existing.containsKey(id)));
+    return results;
   }
 
-  private void deleteWithContent(Mailbox mailbox) {
-    store.deleteWithContent(mailbox);
-    receivers.forget(mailbox.id());
-    directory.changed(mailbox.id());
+  private void forget(SortedSet<Long> deleted) {
+    receivers.forget(deleted);
+    deleted.forEach(directory::changed);
   }
 
   /** Reads outside the caller's transaction, whose snapshot may be old. */

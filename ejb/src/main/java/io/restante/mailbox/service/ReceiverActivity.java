@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -87,7 +88,7 @@ public class ReceiverActivity {
     return batch.size();
   }
 
-  void forget(long mailboxId) {
-    store.delete(mailboxId);
+  void forget(SortedSet<Long> mailboxIds) {
+    store.delete(mailboxIds);
   }
 }

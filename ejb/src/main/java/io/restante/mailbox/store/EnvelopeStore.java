@@ -167,12 +167,4 @@ public class EnvelopeStore {
   public int deleteTombstones(Instant finalizedUntil, int limit) {
     return oldestEntries.delete(TOMBSTONES_BY_AGE, finalizedUntil, limit);
   }
-
-  /** Deletes the envelopes and tombstones of a mailbox that is being deleted. */
-  void deleteAll(long mailboxId) {
-    for (String table : List.of("envelope", "tombstone")) {
-      new SqlStatement("DELETE FROM " + table + " WHERE mailbox_id = ?")
-          .execute(entities, mailboxId);
-    }
-  }
 }

@@ -2,6 +2,7 @@ package io.restante.mailbox.store;
 
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.platform.database.BoundedSweep;
+import io.restante.platform.database.OwnedRows;
 import io.restante.platform.database.SqlStatement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -9,6 +10,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /**
@@ -18,9 +20,6 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 public class MailboxContentEraser {
-  /** A batch ends with the envelope that reaches this size. */
-  private static final long MAX_BYTES = 16L << 20;
-
   private static final String FIRST =
       "SELECT "
           + StoredEnvelope.WITHOUT_BODY
@@ -49,11 +48,24 @@ public class MailboxContentEraser {
   @Inject private SenderStore senders;
 
   /**
+   * Returns true for each mailbox that this transaction can delete with its content, and false for
+   * a large one. Deletes a batch of a large mailbox that is alone. Mailboxes for which the
+   * transaction has no room are absent.
+   */
+  public Map<Long, Boolean> prepareDeletion(SortedSet<Long> locked) {
+    return switch (locked.size()) {
+      case 0 -> Map.of();
+      case 1 -> Map.of(locked.first(), !eraseFullBatch(locked.first()));
+      default -> MailboxStore.CONTENT.choose(entities, locked);
+    };
+  }
+
+  /**
    * Deletes one full batch of envelopes, of their keys, or of tombstones.
    *
    * @return false if no table has a full batch. Then one transaction can delete the mailbox
    */
-  public boolean eraseFullBatch(long mailboxId) {
+  private boolean eraseFullBatch(long mailboxId) {
     return erasePending(mailboxId)
         || eraseQuarantined(mailboxId)
         || deletesFullBatch(DELETE_REPLACE_KEYS, mailboxId)
@@ -116,7 +128,7 @@ public class MailboxContentEraser {
     long bytes = 0;
     for (int count = 1; count <= first.size(); count++) {
       bytes += first.get(count - 1).bodyBytes();
-      if (bytes >= MAX_BYTES || count == BoundedSweep.BATCH_SIZE) {
+      if (bytes >= OwnedRows.MAX_BYTES || count == BoundedSweep.BATCH_SIZE) {
         return first.subList(0, count);
       }
     }

@@ -6,6 +6,7 @@ import io.restante.mailbox.MailboxAddress;
 import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.BulkUpdate;
 import io.restante.platform.database.JsonList;
+import io.restante.platform.database.OwnedRows;
 import io.restante.platform.database.RowLock;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.database.entity.EntityLookup;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -88,9 +90,17 @@ public class MailboxStore {
           "UPDATE mailbox SET retired_sequence = ?1, first_sequence = ?1 + 1, next_sequence = ?1 + 1"
               + " WHERE id = ?2");
 
+  /** The rows of which a mailbox can have many. Foreign keys delete the few of other tables. */
+  static final OwnedRows CONTENT =
+      new OwnedRows(
+          new OwnedRows.Table("envelope", "PRIMARY", "mailbox_id", "t.body_bytes"),
+          new OwnedRows.Table("tombstone", "PRIMARY", "mailbox_id"),
+          new OwnedRows.Table("quarantined_envelope", "PRIMARY", "mailbox_id", "t.body_bytes"),
+          new OwnedRows.Table("envelope_replaceable", "PRIMARY", "mailbox_id"));
+
+  private static final OwnedRows.Table MAILBOXES = new OwnedRows.Table("mailbox", "PRIMARY", "id");
+
   @PersistenceContext private EntityManager entities;
-  @Inject private EnvelopeStore envelopes;
-  @Inject private QuarantineStore quarantine;
   @Inject private RetiredSequenceStore retired;
 
   public void add(MailboxAddress address, Mailbox mailbox) {
@@ -244,10 +254,15 @@ public class MailboxStore {
     entities.refresh(locked);
   }
 
-  /** Deletes a locked mailbox with its envelopes and tombstones. */
+  /** Deletes a mailbox of {@link #lockToChange} with its envelopes and tombstones. */
   public void deleteWithContent(Mailbox mailbox) {
-    envelopes.deleteAll(mailbox.id());
-    quarantine.removeAll(mailbox.id());
+    CONTENT.delete(entities, new TreeSet<>(Set.of(mailbox.id())));
     entities.remove(mailbox);
+  }
+
+  /** Does the same for mailboxes of {@link #lock}. */
+  public void deleteWithContent(SortedSet<Long> ids) {
+    CONTENT.delete(entities, ids);
+    MAILBOXES.delete(entities, ids);
   }
 }

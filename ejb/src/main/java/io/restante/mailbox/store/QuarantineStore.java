@@ -49,9 +49,6 @@ public class QuarantineStore {
           "DELETE FROM quarantined_envelope WHERE mailbox_id = ? AND sender = ?"
               + " AND message_id = ?");
 
-  private static final SqlStatement REMOVE_ALL =
-      new SqlStatement("DELETE FROM quarantined_envelope WHERE mailbox_id = ?");
-
   private static final SqlStatement ADD_TO_COUNTER =
       new SqlStatement("UPDATE mailbox SET quarantined_count = quarantined_count + ? WHERE id = ?");
 
@@ -124,11 +121,6 @@ public class QuarantineStore {
   /** Returns up to {@code limit} expired envelopes of a mailbox. */
   public List<EnvelopeHead> expired(long mailboxId, Instant now, int limit) {
     return StoredEnvelope.heads(entities, EXPIRED, mailboxId, now, limit);
-  }
-
-  /** Deletes the rows of a mailbox that is being deleted. */
-  void removeAll(long mailboxId) {
-    REMOVE_ALL.execute(entities, mailboxId);
   }
 
   public Optional<EnvelopeHead> head(long mailboxId, long sequence) {

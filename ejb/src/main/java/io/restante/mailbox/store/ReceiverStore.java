@@ -2,6 +2,7 @@ package io.restante.mailbox.store;
 
 import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.JsonList;
+import io.restante.platform.database.OwnedRows;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
@@ -10,10 +11,10 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import jakarta.ws.rs.DELETE;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /**
@@ -32,8 +33,8 @@ public class ReceiverStore {
           SELECT r.mailbox_id, r.seen_at FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
           STRAIGHT_JOIN mailbox_receiver r FORCE INDEX (PRIMARY) ON r.mailbox_id = k.id
           """);
-  private static final SqlStatement DELETE =
-      new SqlStatement("DELETE FROM mailbox_receiver WHERE mailbox_id = ?");
+  private static final OwnedRows.Table ROWS =
+      new OwnedRows.Table("mailbox_receiver", "PRIMARY", "mailbox_id");
   private static final BulkInsert<Map.Entry<Long, Instant>> SAVE =
       new BulkInsert<>(
           "INSERT INTO mailbox_receiver (mailbox_id, seen_at) VALUES (?, ?)"
@@ -67,7 +68,7 @@ public class ReceiverStore {
             .toList());
   }
 
-  public void delete(long mailboxId) {
-    DELETE.execute(entities, mailboxId);
+  public void delete(SortedSet<Long> mailboxIds) {
+    ROWS.delete(entities, mailboxIds);
   }
 }

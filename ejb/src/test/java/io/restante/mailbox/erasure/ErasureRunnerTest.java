@@ -3,6 +3,7 @@ package io.restante.mailbox.erasure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.restante.engine.idempotency.AnswerOwner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -79,7 +82,28 @@ class ErasureRunnerTest {
     run();
 
     assertThat(unfinished).isEmpty();
-    assertThat(transactions).isEqualTo(2 * (1_000 / ErasureRunner.MAX_SHARED + 1));
+    assertThat(transactions).isEqualTo(2 * 1_000 / ErasureRunner.MAX_SHARED);
+  }
+
+  @Test
+  void tenThousandErasuresShareTheWaitsAndTheScan() {
+    begin(IntStream.range(0, 10_000).mapToObj(i -> "d" + i).toArray(String[]::new));
+    run();
+
+    assertThat(run()).filteredOn(call -> call.startsWith("answers")).hasSize(1);
+    assertThat(calls).filteredOn("events"::equals).hasSize(2);
+    assertThat(unfinished).isEmpty();
+  }
+
+  @Test
+  void scanEndsWhenAnotherNodeHasFinishedItsErasures() {
+    scanBatches = 3;
+    begin("a");
+    run();
+    assertThat(run()).containsExactly("answers [a] 0");
+    unfinished.clear();
+
+    assertThat(run()).isEmpty();
   }
 
   @Test
@@ -133,7 +157,7 @@ class ErasureRunnerTest {
       if (isDown) {
         throw new IllegalStateException("down");
       }
-      return List.copyOf(unfinished);
+      return unfinished.stream().limit(limit).toList();
     }
 
     @Override
@@ -146,8 +170,7 @@ class ErasureRunnerTest {
       return untilFirstFullBatch(erasures, this::erasePrincipal);
     }
 
-    @Override
-    public boolean eraseMailbox(PendingErasure erasure) {
+    private boolean eraseMailbox(PendingErasure erasure) {
       calls.add("mailbox " + erasure.name());
       if (erasure.name().equals("locked")) {
         throw new IllegalStateException("locked");
@@ -156,9 +179,11 @@ class ErasureRunnerTest {
     }
 
     @Override
-    public Optional<byte[]> eraseAnswers(List<PendingErasure> erasures, byte[] after) {
-      calls.add(
-          "answers " + erasures.stream().map(PendingErasure::name).toList() + " " + after.length);
+    public Optional<byte[]> eraseAnswers(
+        Map<AnswerOwner, List<PendingErasure>> byOwner, byte[] after) {
+      Set<String> names = new TreeSet<>();
+      byOwner.values().forEach(erasures -> erasures.forEach(each -> names.add(each.name())));
+      calls.add("answers " + names + " " + after.length);
       int done = after.length + 1;
       return ends(done == scanBatches) ? Optional.empty() : Optional.of(new byte[done]);
     }
@@ -169,12 +194,13 @@ class ErasureRunnerTest {
     }
 
     @Override
-    public boolean hasMail(PendingErasure erasure) {
-      return withMail.contains(erasure.name());
+    public Set<PendingErasure> withMail(List<PendingErasure> erasures) {
+      return erasures.stream()
+          .filter(erasure -> withMail.contains(erasure.name()))
+          .collect(Collectors.toSet());
     }
 
-    @Override
-    public boolean erasePrincipal(PendingErasure erasure) {
+    private boolean erasePrincipal(PendingErasure erasure) {
       calls.add("principal " + erasure.name());
       return unfinished.remove(erasure);
     }
