@@ -155,7 +155,8 @@ class RevocationOnTwoNodesIT {
     TestPrincipal principal = fixture.receiver();
     Pattern reset =
         Pattern.compile(
-            "(?s)\\s(\\d+) Execute\\s+SET idle_transaction_timeout.*?\\s\\1 Query\\s+SET innodb_lock");
+            "(?s)\\s(\\d+) Execute\\s+SET idle_transaction_timeout.*?\\s\\1 Query\\s+"
+                + "SET idle_transaction_timeout = DEFAULT");
     GeneralLog log = GeneralLog.startInFile(own, directory);
     try {
       own.admin(0).delete(pathOfToken(principal)).expect(204);

@@ -195,8 +195,8 @@ final class PooledConnection extends CommitCheckingConnection {
   public void beginRequest() throws SQLException {
     member.taken();
     client.state().begin();
-    if (client.state().isChanged()) {
-      orClose(this::resetSession);
+    if (client.state().isChanged() || client.state().limitsIdleTime()) {
+      orClose(this::undoChanges);
     }
   }
 
@@ -233,10 +233,18 @@ final class PooledConnection extends CommitCheckingConnection {
       rollback();
     }
     // The pool decides whether an open transaction of JDBC commits.
-    if (client.state().isChanged() && !client.transaction().isOpen()) {
-      resetSession();
+    if (!client.transaction().isOpen()) {
+      undoChanges();
     }
     client.goHome();
+  }
+
+  private void undoChanges() throws SQLException {
+    if (client.state().isChanged()) {
+      resetSession();
+    } else if (client.state().limitsIdleTime()) {
+      client.endIdleLimit();
+    }
   }
 
   private void resetSession() throws SQLException {

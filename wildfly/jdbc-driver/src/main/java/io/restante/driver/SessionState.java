@@ -50,6 +50,14 @@ final class SessionState {
           .map(name -> "%s = @restante_%<s".formatted(name))
           .collect(Collectors.joining(", ", "SET ", ""));
 
+  /** Restante begins each change of a principal or a resource with this statement (ADR 82). */
+  private static final String LIMIT_IDLE_TIME =
+      "SET idle_transaction_timeout = 5, idle_write_transaction_timeout = 5,"
+          + " idle_readonly_transaction_timeout = 5";
+
+  /** Undoes {@link #LIMIT_IDLE_TIME}. Unlike a reset, it keeps the prepared statements. */
+  static final String END_IDLE_LIMIT = LIMIT_IDLE_TIME.replace("5", "DEFAULT");
+
   private static final Pattern LOCKS =
       Pattern.compile("(?i)\\bGET_LOCK\\s*\\(|\\b(?:LOCK|FLUSH)\\s+TABLES?\\b");
 
@@ -68,6 +76,10 @@ final class SessionState {
   private boolean lacksRequired;
   private boolean hasHadUser;
   private boolean changed;
+  private boolean limitsIdleTime;
+
+  /** If true, the session has its own limits of idle time, which only a reset restores. */
+  private boolean setsUpIdleTime;
 
   /** Notes the values of {@link #VARIABLES} after the login. */
   void loggedIn(Map<String, String> values) {
@@ -117,16 +129,33 @@ final class SessionState {
     if (sql.isEmpty() || hasOnlyLimits(sql)) {
       return;
     }
-    if (hasHadUser) {
+    if (hasHadUser && !setsUpIdleTime && sql.equals(LIMIT_IDLE_TIME)) {
+      limitsIdleTime = true;
+    } else if (hasHadUser) {
       changed = true;
     } else if (setUp.size() < MAX_SETUP_STATEMENTS) {
       setUp.add(sql);
+      setsUp(sql);
       lacksRequired |= REQUIRED.keySet().stream().anyMatch(sql.toLowerCase(Locale.ROOT)::contains);
     }
   }
 
+  /** Notes SQL or variables with which each session begins. */
+  void setsUp(String text) {
+    setsUpIdleTime |= text != null && text.toLowerCase(Locale.ROOT).contains("idle_");
+  }
+
   boolean isChanged() {
     return changed;
+  }
+
+  /** Returns true if the session needs {@link #END_IDLE_LIMIT}, or a reset. */
+  boolean limitsIdleTime() {
+    return limitsIdleTime;
+  }
+
+  void idleLimitEnded() {
+    limitsIdleTime = false;
   }
 
   /** Returns the statement that keeps the application's values, and sets those of Restante. */
@@ -137,6 +166,7 @@ final class SessionState {
   /** Notes a reset of the session. Returns the statements of the pool that must run again. */
   List<String> reset() {
     changed = false;
+    limitsIdleTime = false;
     return setUp;
   }
 

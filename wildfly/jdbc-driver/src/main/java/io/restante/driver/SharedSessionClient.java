@@ -75,6 +75,8 @@ class SharedSessionClient extends TransactionGuardClient {
       values.put(row.getString(1), row.getString(2));
     }
     state.loggedIn(values);
+    state.setsUp(getContext().getConf().sessionVariables());
+    state.setsUp(getContext().getConf().initSql());
     if ("ON".equals(values.get("wsrep_on"))) {
       runsOnGalera();
       waitsForCluster = !urlSets("wsrep_sync_wait");
@@ -111,6 +113,12 @@ class SharedSessionClient extends TransactionGuardClient {
     } finally {
       isQuiet = before;
     }
+  }
+
+  /** Ends the limit of idle time that Restante has set for a transaction. */
+  void endIdleLimit() throws SQLException {
+    send(SessionState.END_IDLE_LIMIT);
+    state.idleLimitEnded();
   }
 
   /** Returns to the schema of the login. */

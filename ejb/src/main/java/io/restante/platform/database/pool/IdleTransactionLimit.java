@@ -14,7 +14,10 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
  */
 @ApplicationScoped
 public class IdleTransactionLimit {
-  /** An operator's value for one of the last two variables would override the first one. */
+  /**
+   * An operator's value for one of the last two variables would override the first one. The driver
+   * knows this text, and undoes it without a reset of the session.
+   */
   private static final SqlStatement SET =
       new SqlStatement(
           "SET idle_transaction_timeout = 5, idle_write_transaction_timeout = 5,"
@@ -25,7 +28,7 @@ public class IdleTransactionLimit {
   @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
   private TransactionSynchronizationRegistry transaction;
 
-  /** Limits the current transaction. The driver resets the session when the pool takes it back. */
+  /** Limits the current transaction. The driver ends the limit when the transaction is over. */
   public void apply() {
     if (transaction.getResource(IdleTransactionLimit.class) == null) {
       transaction.putResource(IdleTransactionLimit.class, true);
