@@ -62,6 +62,25 @@ class DeviceCommandsIT {
   }
 
   @Test
+  void manyDevicesAreErasedInBatchesAndUnknownNamesAreReported() {
+    List<String> names = IntStream.range(0, 101).mapToObj(i -> "d" + i).toList();
+    var items = names.stream().skip(1).map(name -> Map.of("name", name)).toList();
+    domain
+        .admin()
+        .post("/domains/" + domain.domain() + "/devices", Map.of("items", items))
+        .expect(200);
+    ctl.ok("device enrol stays");
+    String erase = "device erase " + String.join(" ", names);
+    assertThat(ctl.run(erase).expect(2).err()).contains("101 devices", "--yes");
+
+    Ctl.Result result = ctl.run(erase + " --yes --wait --timeout 120").expect(5);
+
+    assertThat(result.out()).startsWith("Erased 100 devices.");
+    assertThat(result.err()).containsPattern("There is no device .*d0");
+    assertThat(names("list devices")).containsExactly("stays");
+  }
+
+  @Test
   void otherPrincipalIsFoundBySubjectAndErased() {
     ctl.ok("create principal " + phone + " --set subject=" + phone);
 

@@ -191,6 +191,9 @@ class WriteRoutesIT {
     ctl.ok("webhook delete --all-mailboxes --yes");
     ctl.ok("device enrol phone");
     ctl.ok("device erase phone --yes");
+    ctl.ok("device enrol watch");
+    ctl.ok("device enrol tablet");
+    ctl.ok("device erase watch tablet --yes");
   }
 
   /** A new operator finds why a friend is refused, clears a newsletter, and gives it a share. */

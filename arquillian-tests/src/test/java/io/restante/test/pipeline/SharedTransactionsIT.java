@@ -159,9 +159,32 @@ class SharedTransactionsIT {
     String task = "erase principals";
     suspend(task);
     send("/devices", i -> Map.of("name", "d" + i, "issueToken", true));
+    send("/envelopes", i -> Map.of("mailbox", "d" + i, "messageId", "m", "body", ""));
+    long commits = commits();
+    long statements = status("QUESTIONS");
+
+    for (int from = 0; from < RESOURCES; from += 100) {
+      List<String> names = IntStream.range(from, from + 100).mapToObj(i -> "d" + i).toList();
+      domain.admin().post(domainPath + "/device-erasures", Map.of("names", names)).expect(200);
+    }
+
+    assertThat(commits() - commits).as("commits of the requests").isLessThan(FEW);
+    assertThat(status("QUESTIONS") - statements).as("statements").isLessThan(2L * RESOURCES);
+    long deletions = deletions();
+    requireFew("device r", () -> activate(task));
+    assertThat(deletions() - deletions).as("deletions of the task").isLessThan(RESOURCES);
+  }
+
+  @Test
+  void erasureOfOneDeviceKeepsThePreparedStatementsOfItsConnection() throws SQLException {
+    suspend("erase principals");
+    send("/devices", i -> Map.of("name", "d" + i));
+    long before = status("COM_STMT_PREPARE");
+
     each(i -> domain.admin().delete(domainPath + "/devices/d" + i).expect(202));
 
-    requireFew("device r", () -> activate(task));
+    assertThat(status("COM_STMT_PREPARE") - before).isLessThan(2L * RESOURCES);
+    requireFew("device r", () -> activate("erase principals"));
   }
 
   /**
@@ -183,8 +206,17 @@ class SharedTransactionsIT {
   }
 
   private long commits() throws SQLException {
+    return status("COM_COMMIT");
+  }
+
+  private long deletions() throws SQLException {
+    return status("COM_DELETE") + status("COM_DELETE_MULTI");
+  }
+
+  private long status(String name) throws SQLException {
     return own.queryNumber(
-        "SELECT variable_value FROM information_schema.global_status WHERE variable_name = 'COM_COMMIT'");
+        "SELECT variable_value FROM information_schema.global_status WHERE variable_name = '%s'"
+            .formatted(name));
   }
 
   private Runnable trigger(String task) {

@@ -14,7 +14,9 @@ import io.restante.test.retention.Changes;
 import io.restante.test.start.Timers;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,7 @@ class ErasureIT {
   private final TestDomain fixture = TestDomain.newDomain();
   private final RestClient admin = fixture.admin();
   private final MarkedDevice device = new MarkedDevice(fixture);
+  private final String erasures = "/domains/" + fixture.domain() + "/device-erasures";
 
   @Test
   void deviceIsDisabledAtOnceAndItsNameIsFreeAfterTheErasure() {
@@ -61,6 +64,71 @@ class ErasureIT {
 
     plain.get().expect(200);
     device.client.get("/whoami").expect(200);
+  }
+
+  @Test
+  void batchNeedsTheGrantOnEachNameAndOtherwiseErasesNothing() {
+    RestClient eraser =
+        fixture.principal(fixture.grant("device:erase", device.mailbox.resource())).client();
+
+    eraser.post(erasures, Map.of("names", List.of(device.name, "other"))).expect(404);
+    for (String names : List.of("null", "[]", "[null]", "[\"a b\"]", "[\"%s\",\"\"]")) {
+      admin.post(erasures, "{\"names\":" + names.formatted(device.name) + "}").expect(400);
+    }
+    admin.post(erasures, Map.of("names", Collections.nCopies(101, device.name))).expect(400);
+
+    device.client.get("/whoami").expect(200);
+  }
+
+  @Test
+  @Tag("slow")
+  void batchErasesEachDeviceOnceAndItsRetryErasesNoNewDevice() throws SQLException {
+    MarkedDevice second = new MarkedDevice(fixture).used();
+    MarkedDevice large = new MarkedDevice(fixture).used();
+    MarkedDevice stays = new MarkedDevice(fixture).used();
+    Changes.submit(large.mailbox, large.mail, 600, Map.of());
+    RestClient keyed = fixture.principalWith("device:erase").client().withKey("batch");
+    Map<String, ?> batch =
+        Map.of("names", List.of(second.name, "absent", device.used().name, large.name, second.name));
+
+    assertThat(keyed.post(erasures, batch).expect(200).json().findValuesAsText("status"))
+        .containsExactly("202", "404", "202", "202", "202");
+
+    List<MarkedDevice> erased = List.of(device, second, large);
+    erased.forEach(each -> each.client.get("/whoami").expect(401));
+    for (MarkedDevice each : erased) {
+      Erasures.awaitEnd(admin, each.path);
+      each.requireOnlyAudited(TestServer.openDatabase());
+      assertThat(
+              Rows.texts(
+                  "SELECT action FROM audit_record WHERE action LIKE '%.erase%'"
+                      + " AND resource IN (?, ?) ORDER BY id",
+                  each.mailbox.resource(), "principals/" + each.principalId))
+          .containsExactly("device.erase", "principal.erased");
+    }
+    assertThat(stays.mailbox.as(stays.client).pendingIds()).hasSize(1);
+    device.enrol(admin).expect(201);
+    keyed.post(erasures, batch).expect(200);
+    assertThat(admin.get(device.path).expect(200).json().has("erasingSince")).isFalse();
+  }
+
+  @Test
+  @Tag("slow")
+  void lockedMailboxLeavesTheTransactionOfTheOthers() throws SQLException {
+    MarkedDevice free = new MarkedDevice(fixture);
+    try (Connection database = TestServer.openDatabase();
+        Statement lock = database.createStatement()) {
+      database.setAutoCommit(false);
+      lock.execute("SELECT id FROM mailbox WHERE id = " + mailboxId() + " FOR UPDATE");
+      admin.post(erasures, Map.of("names", List.of(device.name, free.name))).expect(200);
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> free.mailbox.get().status() == 404);
+
+      device.mailbox.get().expect(200);
+      database.rollback();
+    }
+    Erasures.awaitEnd(admin, device.path);
+    Erasures.awaitEnd(admin, free.path);
   }
 
   @Test

@@ -17,6 +17,7 @@ public final class MailboxCalls {
   public static final String STATUS = MAILBOX + "/envelopes/status";
   private static final String ENROL = "device:enrol";
   private static final String DEVICES = "/restante/v1/domains/{domain}/devices";
+  static final String DEVICE_ERASURES = "/restante/v1/domains/{domain}/device-erasures";
   private static final String QUARANTINE = MAILBOX + "/quarantine";
   private static final String WEBHOOK = MAILBOX + "/webhook";
   public static final String FORWARD = MAILBOX + "/forward";
@@ -45,6 +46,7 @@ public final class MailboxCalls {
           new Sample("PUT", DEVICES + "/{device}", ENROL, "{\"submitTo\":[\"team-*\"]}"),
           new Sample("GET", DEVICES + "/{device}", ENROL, null),
           new Sample("DELETE", DEVICES + "/{device}", "device:erase", null),
+          new Sample("POST", DEVICE_ERASURES, "device:erase", "{\"names\":[\"{device}\"]}"),
           new Sample("GET", MAILBOX + "/samples", MANAGE, null),
           new Sample("PUT", MAILBOX, MANAGE, "{\"maxPendingCount\":7}"),
           new Sample("GET", MAILBOX, MANAGE, null),

@@ -35,7 +35,8 @@ public final class WriteParameters {
     if (route.template().contains("{topic}") || route.template().endsWith("{domain}/events")) {
       parameters.putAll(TopicCalls.topicFor(route, fixture));
     }
-    if (route.template().contains("{device}")) {
+    if (route.template().contains("{device}")
+        || route.template().equals(MailboxCalls.DEVICE_ERASURES)) {
       parameters.put("device", TestDomain.unique("phone"));
       RestDevice.named(fixture, parameters.get("device")).enrol();
     }

@@ -1,5 +1,6 @@
 package io.restante.ctl.operation;
 
+import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Request;
 import io.restante.client.http.Response;
 import io.restante.client.json.JsonObject;
@@ -13,6 +14,8 @@ import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Table;
+import io.restante.ctl.terminal.Texts;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,11 +162,16 @@ public final class DeviceCommand {
 
   @Command(
       name = "erase",
-      description = "Erase a device with its mailbox, envelopes, tokens, subject and name.",
-      footer = "  restantectl device erase d-7f3a --yes --wait")
+      description = "Erase devices with their mailboxes, envelopes, tokens, subjects and names.",
+      footer = {
+        "  restantectl device erase d-7f3a --yes --wait",
+        "  xargs restantectl device erase --yes < names.txt"
+      })
   static final class Erase implements Action {
-    @Parameters(paramLabel = "NAME", description = "The device.")
-    String name;
+    private static final int BATCH_SIZE = 100;
+
+    @Parameters(arity = "1..*", paramLabel = "NAME", description = "The devices.")
+    List<String> names;
 
     @Option(names = "--yes", description = "Confirm the erasure.")
     boolean yes;
@@ -173,12 +181,17 @@ public final class DeviceCommand {
 
     @Override
     public ExitCode run(Session session) {
-      Address device = session.address(name, Kind.MAILBOX);
+      List<Address> devices =
+          names.stream().map(name -> session.address(name, Kind.MAILBOX)).distinct().toList();
+      return devices.size() == 1 ? eraseOne(session, devices.get(0)) : eraseAll(session, devices);
+    }
+
+    private ExitCode eraseOne(Session session, Address device) {
       Session.requireYes(
           yes, "The erasure of the device " + device.path() + " and its mail cannot be undone.");
       SeenResource seen = SeenResource.read(session.api(), get(device));
       session.api().call(seen.guard(Request.delete(ROUTE, device.domain(), device.name())));
-      boolean erased = waits && endsInTime(session, device);
+      boolean erased = waits && endInTime(session, List.of(device));
       session.result(
           JsonObject.of("domain", device.domain())
               .with("name", device.name())
@@ -189,8 +202,62 @@ public final class DeviceCommand {
       return waits && !erased ? ExitCode.PARTLY : ExitCode.OK;
     }
 
-    private static boolean endsInTime(Session session, Address device) {
+    private ExitCode eraseAll(Session session, List<Address> devices) {
+      Session.requireYes(
+          yes, "The erasure of " + devices.size() + " devices and their mail cannot be undone.");
+      List<Address> begun = new ArrayList<>();
+      List<String> notFound = new ArrayList<>();
+      for (int first = 0; first < devices.size(); first += BATCH_SIZE) {
+        List<Address> batch = devices.subList(first, Math.min(first + BATCH_SIZE, devices.size()));
+        List<JsonObject> results = begin(session, batch, begun.size());
+        for (int i = 0; i < batch.size(); i++) {
+          if (results.get(i).integer("status") == 202) {
+            begun.add(batch.get(i));
+          } else {
+            notFound.add(batch.get(i).name());
+            session.terminal().note("There is no device " + batch.get(i).path() + ".");
+          }
+        }
+      }
+      boolean erased = waits && endInTime(session, begun);
+      String count = Texts.count(begun.size(), "device");
+      session.result(
+          JsonObject.of("domain", devices.get(0).domain())
+              .with("names", begun.stream().map(Address::name).toList())
+              .with("notFound", notFound)
+              .with("erased", erased),
+          erased
+              ? "Erased " + count + "."
+              : "Disabled " + count + ". The erasure continues on the server.");
+      return (waits && !erased) || !notFound.isEmpty() ? ExitCode.PARTLY : ExitCode.OK;
+    }
+
+    private static List<JsonObject> begin(Session session, List<Address> batch, int begunBefore) {
+      Request request =
+          Request.post("/domains/{}/device-erasures", batch.get(0).domain())
+              .body(JsonObject.of("names", batch.stream().map(Address::name).toList()));
+      try {
+        return session.api().call(request).objects("items");
+      } catch (RestanteClientException failure) {
+        if (begunBefore == 0) {
+          throw failure;
+        }
+        throw new Failure(
+            ExitCode.PARTLY,
+            "Disabled %s, and stopped at %s. %s"
+                .formatted(
+                    Texts.count(begunBefore, "device"),
+                    batch.get(0).name(),
+                    session.api().explain(failure).getMessage()));
+      }
+    }
+
+    private static boolean endInTime(Session session, List<Address> devices) {
       long end = System.nanoTime() + session.timeout().toNanos();
+      return devices.stream().allMatch(device -> endsUntil(end, session, device));
+    }
+
+    private static boolean endsUntil(long end, Session session, Address device) {
       // A device without erasingSince is a new one with this name.
       while (session.api().find(get(device)).orElse(JsonObject.EMPTY).has("erasingSince")) {
         if (System.nanoTime() - end > 0) {

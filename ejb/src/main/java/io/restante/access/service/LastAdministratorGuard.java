@@ -3,6 +3,7 @@ package io.restante.access.service;
 import io.restante.access.jwt.JwtVerifier;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import io.restante.platform.time.ForExpiry;
@@ -12,6 +13,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Refuses a change after which no administrator of the instance could authenticate. Only a new
@@ -40,9 +42,11 @@ class LastAdministratorGuard {
 
   private static final SqlStatement HAS_ACCESS =
       SqlStatement.numbered(
-          "SELECT p.id FROM principal p STRAIGHT_JOIN access_grant g ON g.principal = p.id "
+          "SELECT p.id FROM JSON_TABLE(?3, '$[*]' COLUMNS (id BIGINT PATH '$')) k"
+              + " STRAIGHT_JOIN principal p FORCE INDEX (PRIMARY) ON p.id = k.id"
+              + " STRAIGHT_JOIN access_grant g FORCE INDEX (access_grant_once) ON g.principal = p.id "
               + WITH_ACCESS
-              + " AND p.id = ?3 LIMIT 1");
+              + " LIMIT 1");
 
   private static final SqlStatement LOCK_ANY =
       SqlStatement.numbered(
@@ -63,11 +67,16 @@ class LastAdministratorGuard {
    * @throws RestanteException CONFLICT if no administrator remains. The caller must roll back
    */
   void run(Principal principal, Runnable change) {
+    run(List.of(principal), change);
+  }
+
+  /** Runs a change that may end the access of several locked principals. */
+  void run(List<Principal> principals, Runnable change) {
     boolean bySubject = verifier.issuer().filter(issuers::admits).isPresent();
     Instant now = clock.instant();
-    boolean administers = hasAccess(principal, now, bySubject);
+    boolean administers = hasAccess(principals, now, bySubject);
     boolean lasts =
-        administers && tokens.maxLifetime().isEmpty() && hasAccess(principal, FOREVER, bySubject);
+        administers && tokens.maxLifetime().isEmpty() && hasAccess(principals, FOREVER, bySubject);
     change.run();
     if (administers && !lockAny(lasts ? FOREVER : now, bySubject)) {
       throw lockOut(lasts ? "a token that does not expire" : "a valid token");
@@ -89,8 +98,9 @@ class LastAdministratorGuard {
             + ".");
   }
 
-  private boolean hasAccess(Principal principal, Instant at, boolean bySubject) {
-    return !HAS_ACCESS.list(entities, ResultRow::number, at, bySubject, principal.id()).isEmpty();
+  private boolean hasAccess(List<Principal> anyOf, Instant at, boolean bySubject) {
+    String ids = JsonList.ofIds(anyOf.stream().map(Principal::id).toList());
+    return !HAS_ACCESS.list(entities, ResultRow::number, at, bySubject, ids).isEmpty();
   }
 
   private boolean lockAny(Instant at, boolean bySubject) {

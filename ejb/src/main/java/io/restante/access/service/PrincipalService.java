@@ -89,10 +89,26 @@ public class PrincipalService {
    * @throws RestanteException CONFLICT if the principal is the last administrator
    */
   public boolean beginErasure(String principalId) {
-    Principal principal = store.lock(principalId);
-    lastAdministrator.run(principal, () -> principal.disable(clock.instant()));
-    changed(principalId);
-    return principal.beginErasure(clock.instant());
+    return beginErasures(List.of(store.lock(principalId))).get(principalId);
+  }
+
+  /**
+   * Does {@link #beginErasure} for those principals that exist, and locks them by ascending id.
+   *
+   * @param ids the keys of their rows
+   * @return the result for each principal id
+   */
+  public Map<String, Boolean> beginErasures(SortedSet<Long> ids) {
+    return ids.isEmpty() ? Map.of() : beginErasures(store.lockAll(ids));
+  }
+
+  private Map<String, Boolean> beginErasures(List<Principal> locked) {
+    Instant now = clock.instant();
+    Map<String, Boolean> isNew = new HashMap<>();
+    lastAdministrator.run(
+        locked, () -> locked.forEach(each -> isNew.put(each.principalId(), each.beginErasure(now))));
+    isNew.keySet().forEach(this::changed);
+    return isNew;
   }
 
   /**

@@ -9,6 +9,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +21,14 @@ import java.util.Set;
  */
 @ApplicationScoped
 class ErasureStore {
-  private static final SqlStatement OF_DEVICE =
+  private static final SqlStatement OF_DEVICES =
       new SqlStatement(
           """
-          SELECT p.principal_id FROM domain d JOIN device v ON v.domain_id = d.id
-            JOIN principal p ON p.id = v.principal WHERE d.name = ? AND v.name = ?
+          SELECT p.id, p.principal_id, v.name FROM JSON_TABLE(?, '$[*]' COLUMNS (
+              name VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$')) k
+            STRAIGHT_JOIN device v FORCE INDEX (PRIMARY)
+              ON v.domain_id = (SELECT d.id FROM domain d WHERE d.name = ?) AND v.name = k.name
+            STRAIGHT_JOIN principal p FORCE INDEX (PRIMARY) ON p.id = v.principal
           """);
   private static final SqlStatement OF_PRINCIPAL =
       new SqlStatement(
@@ -58,9 +62,17 @@ class ErasureStore {
 
   @PersistenceContext private EntityManager entities;
 
-  Optional<String> principalOf(MailboxAddress device) {
-    return OF_DEVICE.list(entities, ResultRow::text, device.domain(), device.mailbox()).stream()
-        .findAny();
+  /** An enrolled device, with the key of its principal's row. */
+  record Device(long id, String principalId, MailboxAddress address) {}
+
+  /** Returns those devices of one domain that exist, read without a lock. */
+  List<Device> find(List<MailboxAddress> devices) {
+    String domain = devices.getFirst().domain();
+    return OF_DEVICES.list(
+        entities,
+        row -> new Device(row.number(), row.text(), new MailboxAddress(domain, row.text())),
+        JsonList.of(new LinkedHashSet<>(devices), (device, json) -> json.write(device.mailbox())),
+        domain);
   }
 
   Optional<MailboxAddress> deviceOf(String principalId) {

@@ -76,6 +76,8 @@ record AdminScenarios(RestanteClient client, TestDomain fixture) {
     assertThat(devices.list(fixture.domain()))
         .extracting(each -> each.text("name"))
         .containsExactly("phone");
+    MailboxAddress absent = new MailboxAddress(fixture.domain(), "absent");
+    assertThat(devices.erase(List.of(absent, phone))).containsExactly(phone);
     devices.erase(phone);
     assertThat(devices.find(phone).filter(found -> found.erasingSince() == null)).isEmpty();
   }

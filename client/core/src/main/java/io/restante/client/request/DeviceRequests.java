@@ -86,6 +86,27 @@ public final class DeviceRequests {
     transport.send(path(device).delete());
   }
 
+  /**
+   * Does {@link #erase(MailboxAddress)} for up to 100 devices of one domain, in one transaction.
+   *
+   * @return the devices that are being erased. The others are not enrolled
+   */
+  public List<MailboxAddress> erase(List<MailboxAddress> devices) {
+    if (devices.isEmpty()) {
+      return List.of();
+    }
+    String domain = ItemJson.domainOf(devices.stream().map(MailboxAddress::domain));
+    List<String> names = devices.stream().map(MailboxAddress::mailbox).toList();
+    List<JsonObject> answers =
+        transport.send(
+            Request.post("/domains/{}/device-erasures", domain).body(JsonObject.of("names", names)),
+            answer -> answer.objects("items"));
+    return IntStream.range(0, answers.size())
+        .filter(i -> answers.get(i).integer("status") == 202)
+        .mapToObj(devices::get)
+        .toList();
+  }
+
   private static ItemResult<EnrolmentReceipt> resultOfItem(Enrolment asked, JsonObject item) {
     return item.has("problem")
         ? new ItemResult<>(null, RestanteClientException.of(item.object("problem")))
