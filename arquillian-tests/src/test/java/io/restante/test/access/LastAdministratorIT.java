@@ -61,6 +61,34 @@ class LastAdministratorIT {
   }
 
   @Test
+  void batchOfErasuresWithTheLastAdministratorsErasesNothing() {
+    String domain = "/domains/" + fixture.domain();
+    admin.put(domain + "/devices/plain", "{}").expect(201);
+    RestClient first = deviceThatAdministers(domain + "/devices/first");
+    RestClient second = deviceThatAdministers(domain + "/devices/second");
+    admin.delete(path(last)).expect(204);
+    String erasures = domain + "/device-erasures";
+
+    requireRefused(first.post(erasures, Map.of("names", List.of("plain", "first", "second"))));
+
+    assertThat(second.get(domain + "/devices/plain").expect(200).json().has("disabledAt"))
+        .isFalse();
+    first.post(erasures, Map.of("names", List.of("plain", "second"))).expect(200);
+  }
+
+  private RestClient deviceThatAdministers(String device) {
+    Reply enrolled = admin.put(device, Map.of("issueToken", true)).expect(201);
+    Map<String, String> grant = Map.of("domain", "*", "capability", "admin", "resource", "*");
+    admin
+        .with("If-Match", "\"1\"")
+        .put(
+            "/principals/" + enrolled.text("principalId") + "/grants",
+            Map.of("grants", List.of(grant)))
+        .expect(200);
+    return admin.withToken(enrolled.text("token"));
+  }
+
+  @Test
   void lastTokenIsReplacedOnlyByOneThatDoesNotExpire() {
     String tomorrow = TestServer.now().plus(Duration.ofDays(1)).toString();
     String expiring = issue(last, Map.of("expiresAt", tomorrow)).text("tokenId");

@@ -89,7 +89,8 @@ class ErasureIT {
     Changes.submit(large.mailbox, large.mail, 600, Map.of());
     RestClient keyed = fixture.principalWith("device:erase").client().withKey("batch");
     Map<String, ?> batch =
-        Map.of("names", List.of(second.name, "absent", device.used().name, large.name, second.name));
+        Map.of(
+            "names", List.of(second.name, "absent", device.used().name, large.name, second.name));
 
     assertThat(keyed.post(erasures, batch).expect(200).json().findValuesAsText("status"))
         .containsExactly("202", "404", "202", "202", "202");

@@ -46,7 +46,8 @@ class InterruptedErasureIT {
     Changes.submit(halfEmpty.mailbox, halfEmpty.mail, 1_200, Map.of());
     Hold hold = new Hold(directory);
     long mailboxId =
-        own.queryNumber("SELECT mailbox_id FROM device WHERE name = '%s'".formatted(halfEmpty.name));
+        own.queryNumber(
+            "SELECT mailbox_id FROM device WHERE name = '%s'".formatted(halfEmpty.name));
     addRule(
         "mailbox.store.MailboxContentEraser",
         "eraseFullBatch",

@@ -106,7 +106,8 @@ public class PrincipalService {
     Instant now = clock.instant();
     Map<String, Boolean> isNew = new HashMap<>();
     lastAdministrator.run(
-        locked, () -> locked.forEach(each -> isNew.put(each.principalId(), each.beginErasure(now))));
+        locked,
+        () -> locked.forEach(each -> isNew.put(each.principalId(), each.beginErasure(now))));
     isNew.keySet().forEach(this::changed);
     return isNew;
   }
