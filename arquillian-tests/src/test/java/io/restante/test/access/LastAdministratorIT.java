@@ -69,8 +69,9 @@ class LastAdministratorIT {
     admin.delete(path(last)).expect(204);
     String erasures = domain + "/device-erasures";
 
-    requireRefused(first.post(erasures, Map.of("names", List.of("plain", "first", "second"))));
+    Reply refused = first.post(erasures, Map.of("names", List.of("plain", "first", "second")));
 
+    Refusals.require(refused, 409, "CONFLICT");
     assertThat(second.get(domain + "/devices/plain").expect(200).json().has("disabledAt"))
         .isFalse();
     first.post(erasures, Map.of("names", List.of("plain", "second"))).expect(200);
