@@ -67,15 +67,27 @@ final class JsonCursor {
 
   /** Reads a name and its colon. */
   String name() {
-    require(peek() == '"');
-    position++;
-    StringBuilder name = new StringBuilder();
-    for (int next = nextInString(); next != END; next = nextInString()) {
-      name.append((char) next);
-    }
+    String name = string();
     peek();
     require(takes(':'));
-    return name.toString();
+    return name;
+  }
+
+  /** Reads a string. */
+  String string() {
+    require(peek() == '"');
+    int start = position + 1;
+    int length = skipString();
+    boolean hasEscapes = start + length + 1 < position;
+    if (!hasEscapes) {
+      return text.substring(start, start + length);
+    }
+    position = start;
+    StringBuilder string = new StringBuilder(length);
+    for (int next = nextInString(); next != END; next = nextInString()) {
+      string.append((char) next);
+    }
+    return string.toString();
   }
 
   /** Reads the string at which each of two cursors is. Returns true if they are equal. */

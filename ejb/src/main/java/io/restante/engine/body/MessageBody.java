@@ -7,12 +7,8 @@ import io.restante.content.Payloads;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Headers;
 import io.restante.queue.VerifiedSender;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
-import jakarta.json.JsonString;
 import jakarta.json.spi.JsonProvider;
-import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -193,11 +189,12 @@ public record MessageBody(
     return json.build().toString();
   }
 
+  /** Reads {@link #headersAsJson}. It builds no JSON tree, because a search reads many headers. */
   public static Map<String, String> headersOf(String json) {
     Map<String, String> headers = new TreeMap<>();
-    try (JsonReader reader = JSON.createReader(new StringReader(json))) {
-      JsonObject object = reader.readObject();
-      object.forEach((name, value) -> headers.put(name, ((JsonString) value).getString()));
+    JsonCursor cursor = new JsonCursor(json);
+    for (boolean hasMore = cursor.enter('}'); hasMore; hasMore = cursor.hasNext('}')) {
+      headers.put(cursor.name(), cursor.string());
     }
     return headers;
   }
