@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.RowsRead;
 import io.restante.test.topic.RestTopic;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,23 @@ class GroupSelectorIT {
   }
 
   @Test
+  void singleReceivesOfRareMatchesReadEachBodyAboutOnce() {
+    RestGroup group = withOneMatchInAHundred(2_000);
+    long before = RowsRead.ofTable("topic_body");
+
+    for (int match = 99; match < 2_000; match += 100) {
+      assertThat(group.consume(1)).containsExactly("e" + match);
+    }
+
+    assertThat(RowsRead.ofTable("topic_body") - before).isLessThan(4_000);
+  }
+
+  @Test
+  void oneReceiveLeasesTheMatchesAmongThousandsOfEvents() {
+    assertThat(withOneMatchInAHundred(2_000).consume(100)).hasSize(20);
+  }
+
+  @Test
   void malformedSelectorCreatesNoGroup() {
     RestGroup group = RestGroup.named(topic, "wrong");
 
@@ -83,6 +102,21 @@ class GroupSelectorIT {
         .startsWith("filter.selector")
         .contains("quotes");
     group.get().expect(404);
+  }
+
+  private RestGroup withOneMatchInAHundred(int events) {
+    for (int from = 0; from < events; from += 100) {
+      List<Map<String, Object>> items =
+          IntStream.range(from, from + 100)
+              .mapToObj(
+                  i ->
+                      topic.item(
+                          "e" + i,
+                          Map.of("headers", Map.of("region", i % 100 == 99 ? "eu" : "us"))))
+              .toList();
+      assertThat(RestTopic.statuses(topic.publishBatch(items))).containsOnly(201);
+    }
+    return RestGroup.of(topic, Map.of("filter", Map.of("selector", "region = 'eu'")));
   }
 
   private void publish(String id, String type, String region) {

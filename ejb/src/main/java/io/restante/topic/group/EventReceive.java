@@ -26,7 +26,10 @@ final class EventReceive {
   private static final int MAX_FETCH_SIZE = 1_000;
 
   /** The most events of a receive if a selector decrypts them. */
-  private static final int MAX_DECRYPTED = 1_000;
+  private static final int MAX_DECRYPTED = 4_000;
+
+  /** Another read costs about as much as this many events. */
+  private static final int MIN_DECRYPTED_AT_ONCE = 32;
 
   private final LockedGroups groups;
   private final LockedGroup group;
@@ -81,11 +84,12 @@ final class EventReceive {
     groups.readDue(group);
     chooseAvailable();
     leaseChosen();
-    int limit = request.maxMessages() - leased.size();
+    int wanted = request.maxMessages() - leased.size();
+    int limit = wanted;
     while (wantsNewEvent() && group.window().issued() + 1 < group.topicEnd() && mayExamine()) {
       chooseNew(groups.cache().next(group, limit), limit);
       leaseChosen();
-      limit = Math.min(4 * limit, MAX_FETCH_SIZE);
+      limit = nextLimit(limit, wanted);
     }
     if (leased.size() > 1) {
       group.events().join(leased);
@@ -98,6 +102,24 @@ final class EventReceive {
         false,
         !ended && (!mayExamine() || !group.events().knowsAllDue()),
         leased.isEmpty() ? neededBytes : null);
+  }
+
+  /**
+   * Returns how many events to examine next. The next receive decrypts the events behind a full
+   * page again. So with a selector, the share of the matches so far limits the number.
+   *
+   * @param wanted how many new events the page had room for at the start
+   */
+  private int nextLimit(int limit, int wanted) {
+    int grown = Math.min(4 * limit, MAX_FETCH_SIZE);
+    if (!group.selection().hasSelector()) {
+      return grown;
+    }
+    int missing = request.maxMessages() - leased.size();
+    int expected = missing * examined / Math.max(1, wanted - missing);
+    // The minimum rises, so that few reads pass a long range without matches.
+    int least = Math.max(MIN_DECRYPTED_AT_ONCE, examined / 8);
+    return Math.min(Math.min(grown, MAX_DECRYPTED - examined), Math.max(expected, least));
   }
 
   private boolean mayExamine() {
@@ -183,8 +205,7 @@ final class EventReceive {
 
   /** Applies the filter to all events, or to as many as the limits for a selector allow. */
   private EventFilterEvaluator.FilterResult decideFirst(List<StoredEvent> events, int limit) {
-    int most =
-        group.selection().hasSelector() ? Math.min(limit, MAX_DECRYPTED - examined) : events.size();
+    int most = group.selection().hasSelector() ? limit : events.size();
     try {
       EventFilterEvaluator.FilterResult part =
           group
