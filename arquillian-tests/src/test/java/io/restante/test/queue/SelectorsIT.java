@@ -1,12 +1,14 @@
 package io.restante.test.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RowsRead;
 import io.restante.test.request.Refusals;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -75,15 +79,7 @@ class SelectorsIT {
   @Test
   void repeatedSearchWithoutACursorDoesNotReadTheQueueAgain() {
     RestQueue queue = RestQueue.in(domain, Map.of());
-    Map<String, ?> american = Map.of("queue", queue.name(), "headers", Map.of("region", "us"));
-    for (int batch = 0; batch < 50; batch++) {
-      List<Map<String, Object>> items =
-          IntStream.range(100 * batch, 100 * batch + 100)
-              .mapToObj(i -> RestQueue.message("m" + i, american))
-              .toList();
-      domain.admin().post("/domains/" + domain.domain() + "/messages", Map.of("items", items));
-    }
-    assertThat(queue.counter("storedMessages")).isEqualTo(5_000);
+    fill(queue, 5_000, _ -> "us");
     assertThat(receive(queue, Map.of())).isEmpty();
     long before = RowsRead.ofTable("queue_body");
 
@@ -93,6 +89,63 @@ class SelectorsIT {
     send(queue, "eu", "eu", Map.of());
     queue.settle("release", queue.take(Map.of("selector", EUROPE))).expect(200);
     assertThat(receive(queue, Map.of())).containsExactly("eu");
+    queue.delete(true).expect(204);
+  }
+
+  @Test
+  void consumerThatKnowsAThousandMatchesReadsFewMessagesForEachPage() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    fill(queue, 3_000, _ -> "eu");
+    Map<String, Object> request = new HashMap<>(Map.of("selector", EUROPE, "maxMessages", 10));
+    List<String> received = new ArrayList<>();
+    long before = RowsRead.ofTable("queue_body");
+
+    for (int round = 0; round < 20; round++) {
+      Reply page = queue.receive(request);
+      request.put("cursor", page.text("cursor"));
+      received.addAll(ids(page));
+      queue.settle("ack", RestQueue.deliveries(page).toArray(RestQueue.Given[]::new)).expect(200);
+    }
+
+    // A whole step for each page would read 38,000 rows.
+    assertThat(RowsRead.ofTable("queue_body") - before).isLessThan(10_000);
+    assertThat(received).isEqualTo(IntStream.range(0, 200).mapToObj(i -> "m" + i).toList());
+    queue.delete(true).expect(204);
+  }
+
+  /** A slow node ends the page earlier, so the test repeats the search with new selectors. */
+  @Test
+  void onePageHasTheMatchesOfSeveralSteps() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    fill(queue, 1_500, i -> i % 100 == 99 ? "eu" : "us");
+    AtomicInteger searches = new AtomicInteger();
+
+    await()
+        .untilAsserted(
+            () -> {
+              String selector = EUROPE + " AND 0 < " + searches.incrementAndGet();
+              Reply page = queue.receive(Map.of("selector", selector, "maxMessages", 100));
+              queue.settle("release", RestQueue.deliveries(page).toArray(RestQueue.Given[]::new));
+              assertThat(ids(page)).hasSize(15);
+            });
+
+    queue.delete(true).expect(204);
+  }
+
+  @Test
+  void searchFindsMatchesBehindMoreBytesThanOneStepReads() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    Map<String, ?> large = Map.of("payload", "x".repeat(250_000));
+    IntStream.range(0, 20).forEach(i -> send(queue, "m" + i, i % 4 == 0 ? "eu" : "us", large));
+    List<String> received = new ArrayList<>();
+
+    await()
+        .untilAsserted(
+            () -> {
+              received.addAll(receive(queue, Map.of()));
+              assertThat(received).containsExactly("m0", "m4", "m8", "m12", "m16");
+            });
+
     queue.delete(true).expect(204);
   }
 
@@ -205,6 +258,22 @@ class SelectorsIT {
         }
       }
     }
+  }
+
+  private void fill(RestQueue queue, int count, IntFunction<String> region) {
+    for (int from = 0; from < count; from += 100) {
+      List<Map<String, Object>> items =
+          IntStream.range(from, from + 100)
+              .mapToObj(
+                  i ->
+                      RestQueue.message(
+                          "m" + i,
+                          Map.of(
+                              "queue", queue.name(), "headers", Map.of("region", region.apply(i)))))
+              .toList();
+      domain.admin().post("/domains/" + domain.domain() + "/messages", Map.of("items", items));
+    }
+    assertThat(queue.counter("storedMessages")).isEqualTo(count);
   }
 
   private static void send(RestQueue queue, String id, String region, Map<String, ?> more) {

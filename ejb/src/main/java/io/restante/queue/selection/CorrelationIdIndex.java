@@ -102,10 +102,9 @@ class CorrelationIdIndex {
   }
 
   private void extend(IndexState index, long last) {
-    MessageListStore.SearchResult found =
-        lists.unfinishedUpTo(
-            index.queueId(), index.end(), last, MessageHeadReader.MAX_STEP_MESSAGES);
-    MessageHeadReader.Step step = heads.first(found.messages(), found.end());
+    MessageHeadReader.Step step =
+        heads.next(
+            new MessageKey(index.queueId(), index.end()), last, MessageHeadReader.STEP_LIMIT);
     Map<MessageKey, byte[]> hashes = new LinkedHashMap<>();
     for (MessageHeadReader.MessageWithHead read : step.read()) {
       if (read.head() == null) {

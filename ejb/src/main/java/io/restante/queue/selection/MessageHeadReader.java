@@ -5,14 +5,17 @@ import io.restante.engine.body.MessageHead;
 import io.restante.engine.body.PageMemory;
 import io.restante.engine.resource.MessageVolume;
 import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.MessageSummary;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.store.MessageEncryption;
+import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessageStore;
 import io.restante.queue.store.ReadyMessageCursor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Reads and decrypts the message heads that selectors evaluate. Takes no lock, and stays within the
@@ -24,9 +27,10 @@ class MessageHeadReader {
   static final int MAX_STEP_MESSAGES = 1_000;
 
   /** The most bytes of one step, unless its first message has more. */
-  private static final MessageVolume STEP_LIMIT = new MessageVolume(MAX_STEP_MESSAGES, 4 << 20);
+  static final MessageVolume STEP_LIMIT = new MessageVolume(MAX_STEP_MESSAGES, 4 << 20);
 
   @Inject private MessageStore messages;
+  @Inject private MessageListStore lists;
   @Inject private MessageEncryption encryption;
   @Inject private PageMemory memory;
 
@@ -35,7 +39,7 @@ class MessageHeadReader {
    *
    * @param head null if this node cannot decrypt the message
    */
-  record MessageWithHead(QueueMessage message, MessageHead head) {}
+  record MessageWithHead(MessageSummary message, MessageHead head) {}
 
   /**
    * The result of one step.
@@ -43,7 +47,27 @@ class MessageHeadReader {
    * @param read without the messages that were finished in the meantime
    * @param last the sequence up to which the step has read
    */
-  record Step(List<MessageWithHead> read, long last) {}
+  record Step(List<MessageWithHead> read, long last) {
+    MessageVolume volume() {
+      return new MessageVolume(
+          read.size(), read.stream().mapToLong(each -> each.message().bytes()).sum());
+    }
+  }
+
+  /** Reads the first unfinished messages of a range of sequences. */
+  Step next(MessageKey after, long last, MessageVolume limit) {
+    List<MessageSummary> found = lists.summaries(after, last, (int) limit.messages());
+    if (found.isEmpty()) {
+      return new Step(List.of(), last);
+    }
+    List<MessageSummary> first = ReadyMessageCursor.firstOf(limit, found, MessageSummary::bytes);
+    long end = first.getLast().sequence();
+    boolean isComplete = first.size() == found.size() && found.size() < limit.messages();
+    // Only unfinished messages have a body, so the range has no other bodies.
+    return new Step(
+        decrypt(first, () -> messages.bodiesFrom(first.getFirst().key(), end)),
+        isComplete ? last : end);
+  }
 
   /**
    * Reads the first messages of a list.
@@ -51,22 +75,27 @@ class MessageHeadReader {
    * @param end the sequence up to which the list has all messages of interest
    */
   Step first(List<QueueMessage> ascending, long end) {
-    List<QueueMessage> first = ReadyMessageCursor.firstOf(STEP_LIMIT, ascending);
-    List<MessageWithHead> read =
-        memory.read(first.stream().mapToLong(QueueMessage::bytes).sum(), () -> decrypt(first));
+    List<MessageSummary> first =
+        ReadyMessageCursor.firstOf(STEP_LIMIT, ascending).stream().map(MessageSummary::of).toList();
     return new Step(
-        read, first.size() == ascending.size() ? end : first.get(first.size() - 1).sequence());
+        decrypt(first, () -> messages.bodies(first.stream().map(MessageSummary::key).toList())),
+        first.size() == ascending.size() ? end : first.getLast().sequence());
   }
 
-  private List<MessageWithHead> decrypt(List<QueueMessage> wanted) {
-    Map<MessageKey, EncryptedBody> bodies =
-        messages.bodies(wanted.stream().map(QueueMessage::key).toList());
-    return wanted.stream()
-        .filter(message -> bodies.containsKey(message.key()))
-        .map(
-            message ->
-                new MessageWithHead(
-                    message, encryption.head(message, bodies.get(message.key())).orElse(null)))
-        .toList();
+  private List<MessageWithHead> decrypt(
+      List<MessageSummary> wanted, Supplier<Map<MessageKey, EncryptedBody>> reader) {
+    return memory.read(
+        wanted.stream().mapToLong(MessageSummary::bytes).sum(),
+        () -> {
+          Map<MessageKey, EncryptedBody> bodies = reader.get();
+          return wanted.stream()
+              .filter(message -> bodies.containsKey(message.key()))
+              .map(
+                  message ->
+                      new MessageWithHead(
+                          message,
+                          encryption.head(message, bodies.get(message.key())).orElse(null)))
+              .toList();
+        });
   }
 }

@@ -1,6 +1,7 @@
 package io.restante.queue.selection;
 
 import io.restante.access.Protection;
+import io.restante.engine.resource.MessageVolume;
 import io.restante.engine.selector.SelectorTimer;
 import io.restante.error.NotFoundException;
 import io.restante.platform.keys.Sha256;
@@ -29,6 +30,9 @@ import java.util.Optional;
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class MessageSearch {
+  /** Another read costs about as much as this many messages. */
+  private static final int SPARE_MESSAGES = 16;
+
   @Inject private QueueStore queues;
   @Inject private MessageStore messages;
   @Inject private MessageListStore lists;
@@ -92,38 +96,59 @@ public class MessageSearch {
     long last = selection.lastSeen().sequence();
     Optional<String> correlationId = selector.correlationId();
     if (correlationId.isEmpty()) {
-      decide(
-          lists.unfinishedUpTo(
-              after.queueId(), after.sequence(), last, MessageHeadReader.MAX_STEP_MESSAGES),
-          selector,
-          selection);
+      scan(after.queueId(), selector, selection);
       return;
     }
     correlations
         .next(after, last, correlationId.get(), MessageHeadReader.MAX_STEP_MESSAGES)
-        .ifPresent(found -> decide(found, selector, selection));
+        .map(
+            found ->
+                heads.first(
+                    found.messages().stream().filter(each -> !each.state().isTerminal()).toList(),
+                    found.end()))
+        .ifPresent(step -> decide(step, selector, selection));
   }
 
-  private void decide(
-      MessageListStore.SearchResult found, QueueSelector selector, SelectorSearchState selection) {
-    MessageHeadReader.Step step =
-        heads.first(
-            found.messages().stream().filter(message -> !message.state().isTerminal()).toList(),
-            found.end());
+  /**
+   * Decides the next unfinished messages. The search ends at the first match without room, and the
+   * next step reads the messages behind it again. So with little room, it begins with few messages.
+   */
+  private void scan(long queueId, QueueSelector selector, SelectorSearchState selection) {
+    Deadline end = Deadline.in(SelectorTimer.LIMIT);
+    MessageVolume left = MessageHeadReader.STEP_LIMIT;
+    for (long count = 2L * selection.room() + SPARE_MESSAGES; left.messages() > 0; count *= 2) {
+      MessageVolume limit = left.atMost(new MessageVolume(count, left.bytes()));
+      MessageHeadReader.Step step =
+          heads.next(
+              new MessageKey(queueId, selection.place()), selection.lastSeen().sequence(), limit);
+      left = left.minus(step.volume());
+      if (!decide(step, selector, selection)
+          || selection.isComplete()
+          || step.read().size() < limit.messages()
+          || end.isOver()) {
+        return;
+      }
+    }
+  }
+
+  /** Returns false if the room or the time has ended before the last message. */
+  private static boolean decide(
+      MessageHeadReader.Step step, QueueSelector selector, SelectorSearchState selection) {
     Deadline end = Deadline.in(SelectorTimer.LIMIT);
     for (MessageHeadReader.MessageWithHead read : step.read()) {
       if (selector.selects(read)) {
         if (selection.room() == 0) {
           selection.decidedThrough(read.message().sequence() - 1);
-          return;
+          return false;
         }
         selection.add(read.message().sequence(), read.message().subqueue().priority());
       }
       if (end.isOver() && read.message().sequence() < step.last()) {
         selection.decidedThrough(read.message().sequence());
-        return;
+        return false;
       }
     }
     selection.decidedThrough(step.last());
+    return true;
   }
 }

@@ -36,9 +36,11 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads the ready messages of a queue in the order of their sequences. It locks and leases nothing.
@@ -129,17 +131,20 @@ public class QueueBrowsers {
     }
     MessageHeadReader.Step step = heads.first(ready, found.end());
     QueueSelector selector = new QueueSelector(browser.selector(), hidden);
-    List<QueueMessage> selected = new ArrayList<>();
+    Set<MessageKey> selected = new HashSet<>();
+    long last = step.last();
     Deadline end = Deadline.in(SelectorTimer.LIMIT);
     for (MessageHeadReader.MessageWithHead read : step.read()) {
       if (selector.selects(read)) {
-        selected.add(read.message());
+        selected.add(read.message().key());
       }
       if (end.isOver()) {
-        return new MessageListStore.SearchResult(selected, read.message().sequence(), false);
+        last = read.message().sequence();
+        break;
       }
     }
-    return new MessageListStore.SearchResult(selected, step.last(), false);
+    return new MessageListStore.SearchResult(
+        ready.stream().filter(message -> selected.contains(message.key())).toList(), last, false);
   }
 
   /** A message whose delay is over is ready, even if no command has changed its row yet. */

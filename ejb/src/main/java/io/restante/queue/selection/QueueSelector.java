@@ -6,7 +6,7 @@ import io.restante.engine.selector.JmsIds;
 import io.restante.engine.selector.MessageFields;
 import io.restante.engine.selector.Selector;
 import io.restante.identifier.Ids;
-import io.restante.queue.message.QueueMessage;
+import io.restante.queue.message.MessageSummary;
 import java.util.Optional;
 
 /**
@@ -17,7 +17,7 @@ import java.util.Optional;
 record QueueSelector(Selector selector, Protection hidden) {
 
   /** Returns the values of a message for a selector. */
-  static MessageFields fields(QueueMessage message, MessageHead head, Protection hidden) {
+  static MessageFields fields(MessageSummary message, MessageHead head, Protection hidden) {
     return new MessageFields(
         head,
         new MessageFields.RowFields(

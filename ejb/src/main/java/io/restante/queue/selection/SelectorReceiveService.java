@@ -9,12 +9,14 @@ import io.restante.engine.notification.LongPoll;
 import io.restante.engine.notification.LongPollRunner;
 import io.restante.engine.notification.WaitingClient;
 import io.restante.engine.selector.Selector;
+import io.restante.engine.selector.SelectorTimer;
 import io.restante.platform.database.TransactionRetry;
 import io.restante.platform.time.Deadline;
 import io.restante.queue.Delivery;
 import io.restante.queue.DeliveryPage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
+import io.restante.queue.message.MessageSummary;
 import io.restante.queue.message.QueueCounterRow;
 import io.restante.queue.message.ReceivedPage;
 import io.restante.queue.message.SelectorCandidates;
@@ -99,7 +101,7 @@ public class SelectorReceiveService {
     while (true) {
       ReceiveCommand checked = command(asked, false);
       // After a command, the search state may lack messages that a rollback brings back.
-      step(checked, selection, !hasRunCommand);
+      searchPage(checked, selection, !hasRunCommand);
       boolean isLast = selection.isComplete() || deadline.isOver();
       if (isLast || selection.hasMatches()) {
         ReceiveCommand command = among(checked, selection);
@@ -109,6 +111,27 @@ public class SelectorReceiveService {
         if (isLast || !isBlocked(received)) {
           return withCursor(asked, commands.deliveries(command, received));
         }
+      }
+    }
+  }
+
+  /**
+   * Runs steps of a search for a limited time, until they have found a page of matches. With rare
+   * matches, one step would leave the page almost empty. It stops after a step without a match, so
+   * a fruitless search is still throttled. Returns the counters as they were before the last step.
+   */
+  private QueueCounterRow searchPage(
+      ReceiveCommand command, SelectorSearchState selection, boolean isShared) {
+    Deadline end = Deadline.in(SelectorTimer.LIMIT);
+    int roomAfterPage = Math.max(0, selection.room() - command.request().maxMessages());
+    while (true) {
+      int room = selection.room();
+      QueueCounterRow before = step(command, selection, isShared);
+      if (selection.isComplete()
+          || selection.room() >= room
+          || selection.room() <= roomAfterPage
+          || end.isOver()) {
+        return before;
       }
     }
   }
@@ -146,7 +169,8 @@ public class SelectorReceiveService {
             selection.candidates(),
             selection.selector(),
             (message, body) ->
-                QueueSelector.fields(message, MessageHead.of(body), command.hidden())));
+                QueueSelector.fields(
+                    MessageSummary.of(message), MessageHead.of(body), command.hidden())));
   }
 
   private static boolean isBlocked(ReceiveCommand.Received received) {
@@ -198,7 +222,7 @@ public class SelectorReceiveService {
 
     private CompletionStage<ReceivedPage> searchAndLease(
         ReceiveCommand command, ArrivalNotifier.Waiter waiter) {
-      QueueCounterRow before = step(command, selection, true);
+      QueueCounterRow before = searchPage(command, selection, true);
       if (hasRunCommand && !selection.hasMatches()) {
         // Only a new message can match, and each one that becomes ready is an arrival.
         return proceed(waiter, before, null, ReceivedPage.EMPTY);

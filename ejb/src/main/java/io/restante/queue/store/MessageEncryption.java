@@ -8,6 +8,7 @@ import io.restante.error.RestanteException;
 import io.restante.platform.keys.KeyRing;
 import io.restante.platform.keys.KeyedDigest;
 import io.restante.queue.OutgoingMessage;
+import io.restante.queue.message.MessageSummary;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -96,7 +97,7 @@ public class MessageEncryption {
   }
 
   /** Returns the head of a message, or nothing if it is damaged or this node lacks its key. */
-  public Optional<MessageHead> head(QueueMessage message, EncryptedBody encrypted) {
+  public Optional<MessageHead> head(MessageSummary message, EncryptedBody encrypted) {
     return keys.decrypt(encrypted.bytes(), purpose(message.key().queueId(), message.messageId()))
         .map(clear -> MessageHead.ofBytes(clear, 0));
   }

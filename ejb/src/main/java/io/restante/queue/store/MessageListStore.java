@@ -4,6 +4,9 @@ import io.restante.engine.resource.HolderStore;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
+import io.restante.queue.Subqueue;
+import io.restante.queue.message.MessageKey;
+import io.restante.queue.message.MessageSummary;
 import io.restante.queue.message.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -47,10 +50,17 @@ public class MessageListStore {
       MessageStore.messages(
           UNFINISHED + " WHERE b.queue_id = ? AND b.sequence > ? ORDER BY b.sequence LIMIT ?");
 
-  private static final SqlStatement UNFINISHED_UP_TO =
-      MessageStore.messages(
-          UNFINISHED
-              + " WHERE b.queue_id = ? AND b.sequence > ? AND b.sequence <= ? ORDER BY b.sequence LIMIT ?");
+  private static final String UNFINISHED_IN_RANGE =
+      UNFINISHED
+          + " WHERE b.queue_id = ? AND b.sequence > ? AND b.sequence <= ? ORDER BY b.sequence LIMIT ?";
+
+  private static final SqlStatement UNFINISHED_UP_TO = MessageStore.messages(UNFINISHED_IN_RANGE);
+
+  private static final SqlStatement SUMMARIES =
+      new SqlStatement(
+          "SELECT m.sequence, m.message_id, m.body_bytes, m.enqueued_at, m.expires_at,"
+              + " m.ordering_key, m.priority, m.fairness_key FROM "
+              + UNFINISHED_IN_RANGE);
 
   private static final SqlStatement PENDING =
       MessageStore.messages(
@@ -130,6 +140,25 @@ public class MessageListStore {
             ? List.of()
             : UNFINISHED_UP_TO.list(entities, MessageStore::message, queueId, after, last, limit);
     return SearchResult.of(found, limit, last);
+  }
+
+  /** Returns the summaries of the first unfinished messages of a range of sequences. */
+  public List<MessageSummary> summaries(MessageKey after, long last, int limit) {
+    return SUMMARIES.list(
+        entities,
+        row ->
+            new MessageSummary(
+                new MessageKey(after.queueId(), row.number()),
+                row.text(),
+                row.integer(),
+                row.instant(),
+                row.instant(),
+                row.text(),
+                Subqueue.of(row.integerOrNull(), row.text())),
+        after.queueId(),
+        after.sequence(),
+        last,
+        limit);
   }
 
   /** Returns messages that wait for room to be parked. May read all unfinished messages. */

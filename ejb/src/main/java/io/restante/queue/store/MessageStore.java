@@ -168,6 +168,11 @@ public class MessageStore {
               + " STRAIGHT_JOIN queue_body b FORCE INDEX (PRIMARY)"
               + " ON b.queue_id = k.queue_id AND b.sequence = k.sequence");
 
+  private static final SqlStatement BODY_RANGE =
+      new SqlStatement(
+          "SELECT b.sequence, b.encryption_key, b.body FROM queue_body b FORCE INDEX (PRIMARY)"
+              + " WHERE b.queue_id = ? AND b.sequence >= ? AND b.sequence <= ?");
+
   private static final BulkInsert<QueueMessage> INSERT_MESSAGES =
       BulkInsert.into(
           "queue_message",
@@ -312,6 +317,19 @@ public class MessageStore {
                 JsonList.of(keys, MessageKey::writeTo))
             .stream()
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /** Returns all encrypted bodies from one message of a queue up to a sequence. */
+  public Map<MessageKey, EncryptedBody> bodiesFrom(MessageKey first, long last) {
+    return BODY_RANGE
+        .list(
+            entities,
+            row -> Map.entry(new MessageKey(first.queueId(), row.number()), EncryptedBody.of(row)),
+            first.queueId(),
+            first.sequence(),
+            last)
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   public void insert(Collection<QueueMessage> messages, Map<MessageKey, EncryptedBody> bodies) {

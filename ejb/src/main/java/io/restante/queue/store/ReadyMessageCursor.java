@@ -12,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * Iterates in delivery order over the plain messages of a queue that can be leased. Plain messages
@@ -60,10 +61,15 @@ public final class ReadyMessageCursor {
 
   /** Returns the first message, and as many of the next ones as fit into an amount. */
   public static List<QueueMessage> firstOf(MessageVolume amount, Iterable<QueueMessage> all) {
-    List<QueueMessage> first = new ArrayList<>();
+    return firstOf(amount, all, QueueMessage::bytes);
+  }
+
+  /** Does the same for any form of messages. */
+  public static <T> List<T> firstOf(MessageVolume amount, Iterable<T> all, ToIntFunction<T> bytes) {
+    List<T> first = new ArrayList<>();
     long sum = 0;
-    for (QueueMessage message : all) {
-      sum += message.bytes();
+    for (T message : all) {
+      sum += bytes.applyAsInt(message);
       boolean enough = first.size() >= amount.messages() || sum > amount.bytes();
       if (enough && !first.isEmpty()) {
         break;
