@@ -28,6 +28,31 @@
       <groupId>io.restante</groupId>
       <artifactId>restante-client</artifactId>
     </dependency>
+    <!-- For the form wide. The peers share the class path, and keep their versions of the excluded libraries. -->
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-spring</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-jackson</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-logging</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.yaml</groupId>
+          <artifactId>snakeyaml</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The sessions client with a protocol, for the form wide. -->
+    <dependency>
+      <groupId>io.restante</groupId>
+      <artifactId>restante-testkit</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.restante</groupId>
       <artifactId>restante-launcher</artifactId>
@@ -48,7 +73,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- For the application of the form step, which runs on the servers. -->
+    <!-- For the applications of the forms step and wide, which run on the servers. -->
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
@@ -130,6 +155,8 @@
         <bench.window />
         <bench.galera />
         <bench.sustain />
+        <bench.scale />
+        <bench.seed />
         <!-- The cases of the forms topics, topic-growth and commands that run. By default, all of them run. -->
         <bench.cases />
         <!-- The systems of the forms amqp and step that run. By default, all of them run. -->
@@ -137,6 +164,20 @@
       </properties>
       <!-- Servers that run in their own processes. Only this profile downloads them. -->
       <dependencies>
+        <!-- Builds restantectl for the form wide. Its jar stays off the class path. -->
+        <dependency>
+          <groupId>io.restante</groupId>
+          <artifactId>restante-ctl</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <!-- Kafka is before ElasticMQ, so that both use its newer Scala library. -->
         <dependency>
           <groupId>org.apache.kafka</groupId>
@@ -191,6 +232,9 @@
                     <argument>-Dbench.window=${bench.window}</argument>
                     <argument>-Dbench.galera=${bench.galera}</argument>
                     <argument>-Dbench.sustain=${bench.sustain}</argument>
+                    <argument>-Dbench.scale=${bench.scale}</argument>
+                    <argument>-Dbench.seed=${bench.seed}</argument>
+                    <argument>-Dbench.checkout=${maven.multiModuleProjectDirectory}</argument>
                     <argument>-Dbench.cases=${bench.cases}</argument>
                     <argument>-Dbench.systems=${bench.systems}</argument>
                     <argument>-Dbench.jvm=${bench.jvm}</argument>

@@ -17,6 +17,7 @@ import io.restante.bench.topic.TopicBench;
 import io.restante.bench.topic.TopicGrowth;
 import io.restante.bench.transfer.PushBench;
 import io.restante.bench.transfer.TransferBench;
+import io.restante.bench.wide.WideBench;
 import io.restante.server.WildFlyServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,6 +50,9 @@ public final class Bench {
     Runtime.getRuntime().addShutdownHook(new Thread(Bench::killServers));
     BenchForm form = BenchForm.current();
     Path directory = Path.of(System.getProperty("bench.directory", "target"));
+    if (form.name().equals("wide")) {
+      System.exit(WideBench.run(form, directory) ? 0 : 1);
+    }
     Figures figures = new Figures();
     Path nodes = directory.resolve("servers");
     switch (form.name()) {

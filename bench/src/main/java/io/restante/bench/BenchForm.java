@@ -154,13 +154,14 @@ public record BenchForm(
       case "fleet" -> of(name, 5, 5, 60, 64, 0, 1_000_000);
       case "follow-up" -> of(name, 5, 5, 90, 64, 0, 120_000);
       case "backend" -> of(name, 4, 6, 80, 64, 0, 120_000);
+      case "wide" -> of(name, 1, 0, 20, 8, 0);
       case "builds" -> of(name, 10, 5, 90, 64, 64);
       case "growth" -> of(name, 3, 10, 120, 64, 0, 0, 1_000_000, 10_000_000);
       default ->
           throw new IllegalArgumentException(
               "bench.form is comparison, quick, full, builds, growth, webhooks, queues, one-client, start,"
                   + " fleet, follow-up, backend, amqp, step, subqueues, push, topics, topic-growth,"
-                  + " commands, schedules, transfers, client, console, metrics, profile,"
+                  + " commands, schedules, transfers, client, console, metrics, wide, profile,"
                   + " profile-batch, profile-queues-enqueue or profile-queues-receive");
     };
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The JIT compilers of the benchmark and of all processes that it has started. Only Linux reports
  * their time. On other systems, they seem idle.
  */
-final class Compilers {
+public final class Compilers {
   /**
    * The JVM option that gives the compiler of another system the same share of busy processors as
    * that of Restante. It does not change the compiled code.
@@ -45,11 +45,11 @@ final class Compilers {
   private static Map<Path, Long> ticks() {
     Map<Path, Long> ticks = new HashMap<>();
     Stream.concat(Stream.of(ProcessHandle.current()), ProcessHandle.current().descendants())
-        .flatMap(process -> threads(process).stream())
+        .flatMap(process -> threads(process.pid()).stream())
         .forEach(
             thread -> {
-              String stat = stat(thread);
-              if (stat.contains(" CompilerThre)")) {
+              String stat = read(thread, "stat");
+              if (isCompiler(stat)) {
                 // After the name, the 12th and 13th fields are the times of user and system.
                 String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
                 ticks.put(thread, Long.parseLong(fields[11]) + Long.parseLong(fields[12]));
@@ -58,17 +58,33 @@ final class Compilers {
     return ticks;
   }
 
-  private static List<Path> threads(ProcessHandle process) {
-    try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid(), "task"))) {
+  /** Returns the processor time of each thread of a process that is no compiler, in nanoseconds. */
+  public static Map<Path, Long> nanosOfOtherThreads(long pid) {
+    Map<Path, Long> nanos = new HashMap<>();
+    for (Path thread : threads(pid)) {
+      String times = read(thread, "schedstat");
+      if (!times.isEmpty() && !isCompiler(read(thread, "stat"))) {
+        nanos.put(thread, Long.parseLong(times.substring(0, times.indexOf(' '))));
+      }
+    }
+    return nanos;
+  }
+
+  private static boolean isCompiler(String stat) {
+    return stat.contains(" CompilerThre)");
+  }
+
+  private static List<Path> threads(long pid) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid, "task"))) {
       return threads.toList();
     } catch (IOException | UncheckedIOException endedOrNoLinux) {
       return List.of();
     }
   }
 
-  private static String stat(Path thread) {
+  private static String read(Path thread, String file) {
     try {
-      return Files.readString(thread.resolve("stat"));
+      return Files.readString(thread.resolve(file));
     } catch (IOException ended) {
       return "";
     }

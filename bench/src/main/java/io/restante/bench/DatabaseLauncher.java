@@ -100,6 +100,9 @@ final class DatabaseLauncher {
         .option("--max-connections=600")
         // The case old-table changes the size of the buffer pool.
         .statement("GRANT SUPER ON *.* TO restante@127.0.0.1")
+        // The form wide counts the commits.
+        .option("--innodb-monitor-enable=trx_rw_commits")
+        .statement("GRANT PROCESS ON *.* TO restante@127.0.0.1")
         .statement("GRANT ALL ON shop.* TO restante@127.0.0.1");
   }
 }

@@ -11,11 +11,13 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.SocketFactory;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /**
  * A persistent HTTP/1.1 connection that does as little as possible, so that the client is not the
@@ -31,6 +33,7 @@ public final class HttpConnection implements AutoCloseable {
   private final InputStream in;
   private final OutputStream out;
   private String token;
+  private String headers = "";
   private boolean sendsKeys;
   private int retries;
   private int retryAfterSeconds;
@@ -56,6 +59,14 @@ public final class HttpConnection implements AutoCloseable {
   /** Sends all further requests with another token. */
   public void useToken(String token) {
     this.token = token;
+  }
+
+  /** Sends all further requests with these headers, in place of those of an earlier call. */
+  public void useHeaders(Map<String, String> values) {
+    headers =
+        values.entrySet().stream()
+            .map(header -> header.getKey() + ": " + header.getValue() + "\r\n")
+            .collect(Collectors.joining());
   }
 
   /** Repeats each further request whose response has {@code Retry-After}, after that time. */
@@ -102,7 +113,7 @@ public final class HttpConnection implements AutoCloseable {
   }
 
   /** Sends a request and reads the whole response. Returns its status. */
-  private int request(String method, String path, String contentType, byte[] content) {
+  public int request(String method, String path, String contentType, byte[] content) {
     try {
       send(method, path, contentType, content);
       Head head = readHead();
@@ -126,6 +137,7 @@ public final class HttpConnection implements AutoCloseable {
                 ? "Idempotency-Key: " + UUID.randomUUID() + "\r\n"
                 : "")
             + (contentType == null ? "" : "Content-Type: " + contentType + "\r\n")
+            + headers
             + "Content-Length: "
             + content.length
             + "\r\n\r\n";

@@ -57,8 +57,13 @@ public final class PeerProcess implements AutoCloseable {
 
   /** Waits until the process has ended. Fails if it reports an error. */
   public void awaitEnd() {
+    awaitEnd(START_LIMIT);
+  }
+
+  /** Does the same with another time limit. */
+  public void awaitEnd(Duration limit) {
     try {
-      if (process.waitFor(START_LIMIT.toSeconds(), TimeUnit.SECONDS) && process.exitValue() == 0) {
+      if (process.waitFor(limit.toSeconds(), TimeUnit.SECONDS) && process.exitValue() == 0) {
         return;
       }
     } catch (InterruptedException e) {

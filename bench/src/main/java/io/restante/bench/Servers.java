@@ -135,9 +135,13 @@ public final class Servers implements AutoCloseable {
   }
 
   public RestanteClient client() {
+    return client(TOKEN);
+  }
+
+  public RestanteClient client(String token) {
     return RestanteClient.builder()
         .endpoint(server.rootUri().resolve("/restante/v1").toString())
-        .token(() -> TOKEN)
+        .token(() -> token)
         .build();
   }
 
@@ -146,15 +150,18 @@ public final class Servers implements AutoCloseable {
    * an audit record for each queue, once a minute.
    */
   public void grantConsume() {
+    grant("main", "queue:consume");
+  }
+
+  /** Gives the administrator a capability on all resources of a domain. */
+  public void grant(String domain, String capability) {
     try (RestanteClient client = client()) {
       PrincipalRequests principals = client.principals();
       String id = principals.whoami().text("principalId");
       JsonObject policy = principals.grants(id);
       List<JsonObject> grants = new ArrayList<>(policy.objects("grants"));
       grants.add(
-          JsonObject.of("domain", "main")
-              .with("capability", "queue:consume")
-              .with("resource", "*"));
+          JsonObject.of("domain", domain).with("capability", capability).with("resource", "*"));
       principals.putGrants(id, policy.number("policyEpoch"), grants);
     }
   }
