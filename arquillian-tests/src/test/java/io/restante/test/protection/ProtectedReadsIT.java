@@ -223,6 +223,23 @@ class ProtectedReadsIT {
   }
 
   @Test
+  void listedContentOfDeadLettersHasThePartsOnlyForATrustedCaller() {
+    Vault vault = new Vault();
+    vault.queue.result("nack", vault.queue.take(), Map.of("final", true));
+    vault.group.result("nack", vault.group.take(), Map.of("final", true));
+
+    for (String source : List.of(vault.queue.path(), vault.group.path())) {
+      String path = source + "/dead-letters?includeContent=true";
+      assertThat(vault.admin.get(path).expect(200).text())
+          .doesNotContain(MARKER)
+          .contains(Vault.REDACTED, "\"redacted\":{");
+      assertThat(vault.trusted.client().get(path).expect(200).text()).contains(MARKER);
+    }
+    assertThat(vault.domain.audit("message.read").findValuesAsText("detail"))
+        .containsExactlyInAnyOrder("message m1, redacted", "message m1");
+  }
+
+  @Test
   void receiveOfCompleteContentIsRefusedAndLeasesNothing() {
     Refusals.require(shared.queue.receive(Map.of("complete", true)), 403, "FORBIDDEN");
     TestPrincipal consumer =

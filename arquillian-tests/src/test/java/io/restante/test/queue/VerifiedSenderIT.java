@@ -158,6 +158,8 @@ class VerifiedSenderIT {
 
     settle(queue, "nack", retried, Map.of("final", true));
     assertVerified(queue.payload(id(retried)).expect(200).json(), reports);
+    String withContent = queue.path() + "/dead-letters?includeContent=true";
+    assertVerified(domain.admin().get(withContent).json().at("/deadLetters/0/content"), reports);
     redrive(queue, retried, Map.of());
     JsonNode redriven = next(queue);
     assertVerified(redriven, reports);

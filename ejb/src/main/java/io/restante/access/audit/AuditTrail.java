@@ -59,6 +59,12 @@ public class AuditTrail {
     store(entry);
   }
 
+  /** Stores entries as {@link #recordAlone} does, with one statement and one commit. */
+  @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+  public void recordAllAlone(List<AuditEntry> entries) {
+    recordAll(entries);
+  }
+
   /** Deletes up to {@code limit} entries that have reached an age. Returns how many. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public int prune(Duration age, int limit) {

@@ -2,6 +2,7 @@ package io.restante.engine.pipeline;
 
 import io.restante.engine.resource.ResourceId;
 import io.restante.error.RestanteException;
+import io.restante.platform.keys.MissingKeyException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -34,6 +35,20 @@ public record RequestDecision<R>(R result, RestanteException refusal, ResourceId
     } catch (RestanteException refusal) {
       return refused(refusal);
     }
+  }
+
+  /**
+   * Returns an item of a page, or its refusal.
+   *
+   * @throws MissingKeyException if this node lacks the key of the item. The whole request fails,
+   *     because its repetition may reach a node that has the key
+   */
+  public static <R> RequestDecision<R> ofRead(Supplier<R> reader) {
+    RequestDecision<R> read = from(reader);
+    if (read.refusal instanceof MissingKeyException missing) {
+      throw missing;
+    }
+    return read;
   }
 
   /** Returns this refusal, or else the decision of the next step on this result. */

@@ -30,6 +30,18 @@ public final class ListChunks {
     return parts;
   }
 
+  /** Returns the first items that have at most {@code maxBytes} together, or one larger item. */
+  public static <T> List<T> firstWithin(List<T> all, ToLongFunction<T> size, long maxBytes) {
+    long bytes = 0;
+    for (int i = 0; i < all.size(); i++) {
+      bytes += size.applyAsLong(all.get(i));
+      if (i > 0 && bytes > maxBytes) {
+        return all.subList(0, i);
+      }
+    }
+    return all;
+  }
+
   /**
    * Returns all rows of a table. Reads the first chunk at once, and each other when it is needed.
    */

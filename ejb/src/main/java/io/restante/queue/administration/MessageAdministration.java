@@ -6,20 +6,21 @@ import io.restante.access.Protection;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
-import io.restante.engine.body.ContentRedactor;
 import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.body.MessageBody;
+import io.restante.engine.body.PageMemory;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.AllOrNothingCommand;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.command.RebuildableCommand;
 import io.restante.engine.failure.FailureDetailStore;
 import io.restante.engine.failure.FailureKey;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.HolderStore;
-import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Ids;
+import io.restante.platform.list.ListChunks;
 import io.restante.platform.precondition.Precondition;
 import io.restante.platform.precondition.SettingsTag;
 import io.restante.platform.time.ExpiryClock;
@@ -37,7 +38,6 @@ import io.restante.queue.redrive.RedriveToSourceFactory;
 import io.restante.queue.service.MessageChange;
 import io.restante.queue.service.MessageChangeCommands;
 import io.restante.queue.service.QueueChangeCommand;
-import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageFilter;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessagePlaceStore;
@@ -78,7 +78,7 @@ public class MessageAdministration {
   @Inject private FailureDetailStore.OfQueues failures;
   @Inject private CommandTransaction transaction;
   @Inject private AccessControl access;
-  @Inject private MessageEncryption encryption;
+  @Inject private MessageContentReader contents;
   @Inject private MessageChangeCommands commands;
   @Inject private RedriveToSourceFactory returns;
   @Inject private ProtectedContent protectedContent;
@@ -199,26 +199,84 @@ public class MessageAdministration {
     QueueEntry entry = require(caller, Capability.QUEUE_READ, queue);
     FoundMessage found = find(entry, messageId);
     QueueMessage message = found.message();
-    EncryptedBody stored =
+    return contents.show(
+        caller,
+        entry,
         found.inIntake() != null
-            ? found.inIntake()
-            : messages.bodies(List.of(message.key())).get(message.key());
-    // The message may have finished between the two reads.
-    if (message.isMarked()
-        || (stored == null && find(entry, messageId).message().state().isTerminal())) {
-      throw new RestanteException(
-          ErrorCode.NOT_FOUND, "The message is finished, so its content is deleted.");
-    }
-    MessageBody body = encryption.require(message, stored);
-    Protection hidden = protectedContent.hiddenFrom(caller, queue, entry.protection());
-    audit.recordAlone(
-        AuditEntry.of(caller.principalId(), "message.read")
-            .on(queue)
-            .about(messageId)
-            .withDetail("message " + messageId + (hidden.isEmpty() ? "" : ", redacted")));
-    return hidden.isEmpty()
-        ? new Content(body, null)
-        : new Content(ContentRedactor.apply(hidden, body), hidden);
+            ? new MessageStore.Deliverable(message, found.inIntake())
+            : messages.currentWithBodies(List.of(message)).get(message.key()));
+  }
+
+  /**
+   * Requires that the caller may see dead letters with their content. Returns the id of the queue.
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public long requireContentReader(Caller caller, QueueAddress queue) {
+    return requireContent(caller, queue).id();
+  }
+
+  /** The list of messages shows the same fields, so its grant is enough. */
+  private QueueEntry requireContent(Caller caller, QueueAddress queue) {
+    access.requireAny(caller, List.of(Capability.DEADLETTER_READ, Capability.QUEUE_INSPECT), queue);
+    return require(caller, Capability.QUEUE_READ, queue);
+  }
+
+  /**
+   * The dead letters of a page with content.
+   *
+   * @param reason only dead letters with this reason; null for any
+   */
+  public record ContentOptions(String reason, boolean includePending, int limit) {}
+
+  /**
+   * A page of dead letters.
+   *
+   * @param contents the content or the refusal of each dead letter
+   */
+  public record ContentPage(MessagePage page, List<RequestDecision<Content>> contents) {}
+
+  /**
+   * Returns dead letters with the content that {@link #read} returns. They have the order of their
+   * sends, so that a caller can send them again in this order. The page has at most {@link
+   * PageMemory#UNMETERED_BYTES}, or one larger message.
+   *
+   * @param after the position of the page before, or 0. It is a sequence, and among the pending
+   *     dead letters its complement
+   */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public ContentPage deadLettersWithContent(
+      Caller caller, QueueAddress queue, ContentOptions listing, long after) {
+    QueueEntry entry = requireContent(caller, queue);
+    boolean isAtPending = after < 0;
+    MessageState state =
+        isAtPending ? MessageState.PENDING_DEAD_LETTER : MessageState.DEAD_LETTERED;
+    MessageListStore.SearchResult search =
+        lists.search(
+            entry.id(),
+            new MessageFilter(state, null, null, listing.reason()),
+            isAtPending ? ~after : after,
+            listing.limit() + 1);
+    List<QueueMessage> found = search.messages();
+    List<QueueMessage> taken =
+        ListChunks.firstWithin(
+            found.subList(0, Math.min(found.size(), listing.limit())),
+            QueueMessage::bytes,
+            PageMemory.UNMETERED_BYTES);
+    boolean isCut = taken.size() < found.size();
+    long end = isCut ? taken.getLast().sequence() : search.end();
+    boolean hasMore = isCut || !search.complete();
+    boolean pendingFollow =
+        !hasMore
+            && !isAtPending
+            && listing.includePending()
+            && store.counters(entry.id()).mayHavePendingDeadLetters();
+    long position = isAtPending ? ~end : end;
+    return new ContentPage(
+        new MessagePage(
+            details(caller, entry, taken, null),
+            pendingFollow ? ~0L : position,
+            hasMore || pendingFollow),
+        contents.read(caller, entry, taken));
   }
 
   /**

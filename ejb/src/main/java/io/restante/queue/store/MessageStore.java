@@ -306,6 +306,17 @@ public class MessageStore {
         entities, Deliverable::read, JsonList.of(keys, MessageKey::writeTo), largest);
   }
 
+  /**
+   * Reads messages again, with their bodies. One statement reads both, so an unfinished message
+   * without a body is damaged.
+   */
+  public Map<MessageKey, Deliverable> currentWithBodies(Collection<QueueMessage> earlier) {
+    return earlier.isEmpty()
+        ? Map.of()
+        : withBodies(earlier.stream().map(QueueMessage::key).toList(), Long.MAX_VALUE).stream()
+            .collect(Collectors.toMap(found -> found.message().key(), found -> found));
+  }
+
   /** Returns the encrypted bodies that exist. */
   public Map<MessageKey, EncryptedBody> bodies(Collection<MessageKey> keys) {
     return keys.isEmpty()

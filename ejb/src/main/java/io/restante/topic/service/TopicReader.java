@@ -7,6 +7,7 @@ import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
+import io.restante.platform.list.ListChunks;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.PublishedEvent;
@@ -15,6 +16,7 @@ import io.restante.topic.TopicSettings;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
+import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicDirectory;
 import io.restante.topic.store.TopicEntry;
@@ -181,6 +183,30 @@ public class TopicReader {
     return found.get(0);
   }
 
+  /**
+   * Returns the content of events, in their order. A removed or damaged event gets the refusal that
+   * {@link #event} throws.
+   */
+  public List<RequestDecision<PublishedEvent>> contents(TopicEntry entry, List<StoredEvent> found) {
+    return memory.read(
+        found.stream().mapToLong(StoredEvent::bytes).sum(),
+        () -> {
+          Map<Long, EncryptedBody> bodies =
+              events.bodies(entry.id(), found.stream().map(StoredEvent::position).toList());
+          // The counters come second, so that they explain a body that was deleted meanwhile.
+          TopicCounters topic = counters.read(entry.id());
+          return found.stream()
+              .map(
+                  event ->
+                      RequestDecision.ofRead(
+                          () -> {
+                            topic.requireRetained(event.position());
+                            return encryption.decrypt(event, bodies.get(event.position()));
+                          }))
+              .toList();
+        });
+  }
+
   /** Requires that the topic still exists, and that a position was not removed during the read. */
   private void requireRetained(long topicId, long position) {
     counters.read(topicId).requireRetained(position);
@@ -236,14 +262,7 @@ public class TopicReader {
 
   private static List<EventStore.EventWithBody> cut(
       List<EventStore.EventWithBody> found, int maxBytes) {
-    long bytes = 0;
-    for (int i = 0; i < found.size(); i++) {
-      bytes += found.get(i).event().bytes();
-      if (i > 0 && bytes > maxBytes) {
-        return found.subList(0, i);
-      }
-    }
-    return found;
+    return ListChunks.firstWithin(found, each -> each.event().bytes(), maxBytes);
   }
 
   /**

@@ -5,13 +5,16 @@ import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
+import io.restante.engine.body.PageMemory;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.failure.FailureDetailStore;
 import io.restante.engine.failure.FailureKey;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.CursorCodec;
 import io.restante.error.NotFoundException;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
 import io.restante.topic.group.GroupChangeCommand;
 import io.restante.topic.group.LockedGroup;
@@ -19,6 +22,7 @@ import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
+import io.restante.topic.service.TopicService;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicDirectory;
@@ -27,8 +31,11 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 
 /** The dead letters of groups: lists, redrives and discards. A change locks the group. */
@@ -37,6 +44,7 @@ public class DeadEvents {
   @Inject private GroupStore groups;
   @Inject private DeadEventStore store;
   @Inject private EventStore events;
+  @Inject private TopicService reader;
   @Inject private CommandTransaction transaction;
   @Inject private FailureDetailStore.OfGroups failures;
   @Inject private CursorCodec cursors;
@@ -49,8 +57,18 @@ public class DeadEvents {
    * A dead letter with its event.
    *
    * @param detail the free text of its nack, or null
+   * @param content null unless the list has content
    */
-  public record Item(DeadEvent dead, StoredEvent event, String detail) {}
+  public record Item(
+      DeadEvent dead, StoredEvent event, String detail, RequestDecision<PublishedEvent> content) {}
+
+  /**
+   * The dead letters of a page.
+   *
+   * @param reason only dead letters with this reason; null for any
+   * @param withContent whether each has its event, which needs the grant to read the topic
+   */
+  public record ListOptions(String reason, boolean withContent, int limit) {}
 
   /**
    * A page of dead letters.
@@ -77,26 +95,57 @@ public class DeadEvents {
   public record Changed(int events, boolean hasMore) {}
 
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public Page list(Caller caller, GroupAddress address, String cursor, int limit) {
+  public Page list(Caller caller, GroupAddress address, String cursor, ListOptions listing) {
     access.require(caller, Capability.DEADLETTER_READ, address);
     GroupEntry group = groups.find(address).orElseThrow(NotFoundException::new);
     String list = address.domain() + "/" + address.resource() + "/dead-letters#" + group.id();
     long after = cursor == null ? 0 : cursors.decrypt(list, cursor);
-    List<DeadEvent> found = store.page(group.id(), after, null, true, limit + 1);
-    List<DeadEvent> taken = found.subList(0, Math.min(limit, found.size()));
+    int limit = listing.limit();
+    List<DeadEvent> found = store.page(group.id(), after, listing.reason(), true, limit + 1);
+    List<DeadEvent> listed = found.subList(0, Math.min(limit, found.size()));
     Map<Long, StoredEvent> stored =
-        events.at(group.topicId(), taken.stream().map(DeadEvent::position).toList());
+        events.at(group.topicId(), listed.stream().map(DeadEvent::position).toList());
+    List<DeadEvent> taken =
+        listing.withContent()
+            ? DeadEvent.firstWithin(listed, stored, PageMemory.UNMETERED_BYTES)
+            : listed;
+    Map<Long, RequestDecision<PublishedEvent>> contents =
+        listing.withContent() ? contents(caller, group, taken, stored) : Map.of();
     Map<FailureKey, String> details =
         mayReadPayloads(caller, address)
             ? failures.find(taken.stream().map(DeadEvent::failure).toList())
             : Map.of();
     return new Page(
         taken.stream()
-            .map(dead -> new Item(dead, stored.get(dead.position()), details.get(dead.failure())))
+            .map(
+                dead ->
+                    new Item(
+                        dead,
+                        stored.get(dead.position()),
+                        details.get(dead.failure()),
+                        contents.get(dead.position())))
             .toList(),
         taken.size() == found.size()
             ? null
             : cursors.encrypt(list, taken.get(taken.size() - 1).position()));
+  }
+
+  /** Returns the content or a refusal for each position. */
+  private Map<Long, RequestDecision<PublishedEvent>> contents(
+      Caller caller, GroupEntry group, List<DeadEvent> letters, Map<Long, StoredEvent> stored) {
+    List<StoredEvent> existing =
+        letters.stream().map(dead -> stored.get(dead.position())).filter(Objects::nonNull).toList();
+    Iterator<RequestDecision<PublishedEvent>> read =
+        reader.contents(caller, group.address().topic(), group.topicId(), existing).iterator();
+    Map<Long, RequestDecision<PublishedEvent>> contents = new HashMap<>();
+    for (DeadEvent dead : letters) {
+      contents.put(
+          dead.position(),
+          stored.containsKey(dead.position())
+              ? read.next()
+              : RequestDecision.refused(DeadEvent.lost()));
+    }
+    return contents;
   }
 
   /** The detail of a failure may quote the payload. */

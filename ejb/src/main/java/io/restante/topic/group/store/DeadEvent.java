@@ -2,13 +2,18 @@ package io.restante.topic.group.store;
 
 import io.restante.engine.failure.FailureKey;
 import io.restante.engine.outbox.DeadLetterReference;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import io.restante.platform.database.BulkInsert;
 import io.restante.platform.database.ResultRow;
+import io.restante.platform.list.ListChunks;
 import io.restante.topic.GroupAddress;
+import io.restante.topic.store.StoredEvent;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A row of table {@code topic_dead_letter}: an event that failed for good in a group.
@@ -68,6 +73,25 @@ public record DeadEvent(
         now,
         false,
         event.redrives());
+  }
+
+  /**
+   * Returns the first dead letters whose events have at most {@code maxBytes} together, or one.
+   *
+   * @param events the events that exist, by their positions
+   */
+  public static List<DeadEvent> firstWithin(
+      List<DeadEvent> letters, Map<Long, StoredEvent> events, long maxBytes) {
+    return ListChunks.firstWithin(
+        letters,
+        dead -> events.containsKey(dead.position()) ? events.get(dead.position()).bytes() : 0,
+        maxBytes);
+  }
+
+  /** Returns the refusal for a dead letter whose event does not exist. */
+  public static RestanteException lost() {
+    return new RestanteException(
+        ErrorCode.STORAGE_DAMAGED, "The event of a dead letter is lost. You can only discard it.");
   }
 
   /** Returns this dead letter, which can be leased again. */

@@ -2,8 +2,11 @@ package io.restante.web.queue.administration;
 
 import io.restante.access.Caller;
 import io.restante.engine.resource.CursorCodec;
+import io.restante.error.ValidationFailedException;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
+import io.restante.queue.administration.MessageAdministration.ContentOptions;
+import io.restante.queue.administration.MessageAdministration.ContentPage;
 import io.restante.queue.administration.MessagePage;
 import io.restante.web.call.QueueCall;
 import io.restante.web.request.QueryNumbers;
@@ -41,23 +44,39 @@ public class DeadLetterResource {
       @Parameter(description = "Add the messages that wait for room among the dead letters")
           @QueryParam("includePending")
           @DefaultValue("false")
-          boolean includePending) {
+          boolean includePending,
+      @Parameter(
+              description =
+                  "Add the content, and list in the order of the sends. Needs the grant"
+                      + " `queue:read`, and is audited for each dead letter")
+          @QueryParam("includeContent")
+          @DefaultValue("false")
+          boolean includeContent,
+      @Parameter(description = "With `includeContent`: only dead letters with this reason")
+          @QueryParam("reason")
+          String reason) {
     Caller caller = call.caller();
     QueueAddress address = call.address();
+    // The two orders have different positions, so the cursor of one does not fit the other.
     String resource =
         call.domain()
             + "/"
             + address.resource()
-            + "/dead-letters#"
-            + messages.requireReader(caller, address);
+            + (includeContent
+                ? "/dead-letters/content#" + messages.requireContentReader(caller, address)
+                : "/dead-letters#" + messages.requireReader(caller, address));
     long after = cursor == null ? 0 : cursors.decrypt(resource, cursor, caller);
-    MessagePage page =
-        messages.deadLetters(
-            caller,
-            address,
-            after,
-            (int) QueryNumbers.parse("limit", limit, 50, 1, 100),
-            includePending);
+    int most = (int) QueryNumbers.parse("limit", limit, 50, 1, 100);
+    if (includeContent) {
+      ContentPage read =
+          messages.deadLettersWithContent(
+              caller, address, new ContentOptions(reason, includePending, most), after);
+      return DeadLetterView.Page.of(read, cursors.encrypt(resource, read.page().position()));
+    }
+    if (reason != null) {
+      throw new ValidationFailedException("reason", "needs includeContent=true");
+    }
+    MessagePage page = messages.deadLetters(caller, address, after, most, includePending);
     return DeadLetterView.Page.of(page, cursors.encrypt(resource, page.position()));
   }
 }

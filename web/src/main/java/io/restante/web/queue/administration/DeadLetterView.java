@@ -1,10 +1,15 @@
 package io.restante.web.queue.administration;
 
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.queue.MessageState;
+import io.restante.queue.administration.MessageAdministration.Content;
+import io.restante.queue.administration.MessageAdministration.ContentPage;
 import io.restante.queue.administration.MessagePage;
 import io.restante.queue.message.MessageDetails;
+import io.restante.web.error.ContentError;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -28,8 +33,10 @@ public record DeadLetterView(
     String fairnessKey,
     Instant firstSeen,
     Instant expiresAt,
-    Boolean pending) {
-  static DeadLetterView of(MessageDetails message) {
+    Boolean pending,
+    MessageView.Payload content,
+    ContentError contentError) {
+  private static DeadLetterView of(MessageDetails message, RequestDecision<Content> content) {
     return new DeadLetterView(
         message.messageId(),
         message.stateVersion(),
@@ -43,7 +50,11 @@ public record DeadLetterView(
         message.subqueue().fairnessKey(),
         message.enqueuedAt(),
         message.expiresAt(),
-        message.state() == MessageState.PENDING_DEAD_LETTER ? true : null);
+        message.state() == MessageState.PENDING_DEAD_LETTER ? true : null,
+        content == null || content.result() == null
+            ? null
+            : MessageView.Payload.of(content.result()),
+        ContentError.of(content));
   }
 
   /** A page of dead letters. {@code nextCursor} is present on the last page, too. */
@@ -51,7 +62,19 @@ public record DeadLetterView(
   public record Page(List<DeadLetterView> deadLetters, String nextCursor, boolean hasMore) {
     static Page of(MessagePage page, String nextCursor) {
       return new Page(
-          page.messages().stream().map(DeadLetterView::of).toList(), nextCursor, page.hasMore());
+          page.messages().stream().map(message -> DeadLetterView.of(message, null)).toList(),
+          nextCursor,
+          page.hasMore());
+    }
+
+    static Page of(ContentPage read, String nextCursor) {
+      List<MessageDetails> messages = read.page().messages();
+      return new Page(
+          IntStream.range(0, messages.size())
+              .mapToObj(i -> DeadLetterView.of(messages.get(i), read.contents().get(i)))
+              .toList(),
+          nextCursor,
+          read.page().hasMore());
     }
   }
 }

@@ -3,20 +3,25 @@ package io.restante.web.topic.group;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AuthorizationCheck;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
 import io.restante.identifier.Times;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.group.administration.DeadEvents;
 import io.restante.topic.group.store.DeadEvent;
+import io.restante.topic.store.StoredEvent;
 import io.restante.web.call.GroupCall;
+import io.restante.web.error.ContentError;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.QueryNumbers;
+import io.restante.web.topic.EventView;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -26,6 +31,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -56,20 +62,29 @@ public class DeadEventResource {
       int attempts,
       Instant firstSeen,
       Instant lastSeen,
-      boolean redriven) {
+      boolean redriven,
+      EventView content,
+      ContentError contentError) {
     private static Item of(DeadEvents.Item item) {
       DeadEvent dead = item.dead();
+      // A lost event must not fail the other dead letters of its page.
+      Optional<StoredEvent> event = Optional.ofNullable(item.event());
       return new Item(
           dead.position(),
-          item.event().eventId(),
-          item.event().type(),
-          item.event().key(),
+          event.map(StoredEvent::eventId).orElse(""),
+          event.map(StoredEvent::type).orElse(""),
+          event.map(StoredEvent::key).orElse(null),
           dead.reason(),
           item.detail(),
           dead.attempts(),
           dead.firstAt(),
           dead.lastAt(),
-          dead.redriven());
+          dead.redriven(),
+          Optional.ofNullable(item.content())
+              .map(RequestDecision::result)
+              .map(EventView::of)
+              .orElse(null),
+          ContentError.of(item.content()));
     }
   }
 
@@ -132,13 +147,22 @@ public class DeadEventResource {
       @BeanParam GroupCall call,
       @Parameter(description = "1 to 100. Default: 50") @QueryParam("limit") String limit,
       @Parameter(description = "`nextCursor` of the previous page") @QueryParam("cursor")
-          String cursor) {
+          String cursor,
+      @Parameter(description = "Add the events. Needs the grant `topic:read` on the topic")
+          @QueryParam("includeContent")
+          @DefaultValue("false")
+          boolean includeContent,
+      @Parameter(description = "Only dead letters with this reason") @QueryParam("reason")
+          String reason) {
     DeadEvents.Page page =
         events.list(
             call.caller(),
             call.address(),
             cursor,
-            (int) QueryNumbers.parse("limit", limit, 50, 1, 100));
+            new DeadEvents.ListOptions(
+                reason == null ? null : Identifiers.require("reason", reason),
+                includeContent,
+                (int) QueryNumbers.parse("limit", limit, 50, 1, 100)));
     return new Page(
         page.items().stream().map(Item::of).toList(), page.nextCursor() != null, page.nextCursor());
   }
