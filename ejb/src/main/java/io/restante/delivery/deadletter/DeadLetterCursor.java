@@ -26,13 +26,22 @@ interface DeadLetterCursor<T> {
   /** Returns the sequence or the position. */
   long number(T letter);
 
+  /** A dead letter whose rows were read. */
+  interface Stored {
+    /**
+     * Decrypts the dead letter. Returns nothing if it is gone.
+     *
+     * @throws io.restante.error.RestanteException STORAGE_DAMAGED, or UNAVAILABLE if this node
+     *     lacks its key
+     */
+    Optional<DecryptedDeadLetter> decrypt();
+  }
+
   /**
-   * Reads and decrypts a dead letter. Returns nothing if it is gone.
-   *
-   * @throws io.restante.error.RestanteException STORAGE_DAMAGED, or UNAVAILABLE if this node lacks
-   *     its key
+   * Reads the first dead letters, with one statement for each table. Returns them in their order.
+   * They have at most {@code maxBytes} together, unless the first one is larger.
    */
-  Optional<DecryptedDeadLetter> read(T letter);
+  List<Stored> read(List<T> letters, long maxBytes);
 
   /**
    * Returns the command that finishes those dead letters which have not changed since they were

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -271,12 +272,13 @@ class DeadLetterMover {
       Map<T, ItemsCommand<EnqueueReceipt>> copies = new LinkedHashMap<>();
       // While a route has a problem, one dead letter is enough to find that it lasts.
       long end = bytes + (route.problem() != null && tried == 0 ? 1 : BATCH_BYTES);
-      while (!left.isEmpty() && bytes < end) {
+      Iterator<DeadLetterCursor.Stored> stored =
+          read(() -> source.read(List.copyOf(left), end - bytes)).iterator();
+      while (stored.hasNext() && bytes < end) {
         T letter = left.remove();
         tried++;
         try {
-          read(() -> source.read(letter))
-              .ifPresent(original -> copies.put(letter, send(original, target)));
+          stored.next().decrypt().ifPresent(original -> copies.put(letter, send(original, target)));
         } catch (RestanteException refusal) {
           refuse(source.number(letter), refusal);
         }

@@ -7,8 +7,7 @@ import io.restante.engine.command.Command;
 import io.restante.engine.deadletter.DeadLetterRoute;
 import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.engine.failure.FailureDetailStore;
-import io.restante.error.ErrorCode;
-import io.restante.error.RestanteException;
+import io.restante.engine.failure.FailureKey;
 import io.restante.queue.Subqueue;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
@@ -24,11 +23,13 @@ import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Opens a {@link DeadLetterCursor} over the dead letters of a consumer group. The events stay in
@@ -53,6 +54,10 @@ class GroupDeadLetterReader {
     Map<String, String> headers = new HashMap<>(event.headers());
     headers.putIfAbsent(MessageHead.SUBJECT, event.type());
     return new MessageBody(event.payload(), headers, event.contentType(), event.amqp());
+  }
+
+  private static List<Long> positions(List<DeadEvent> letters) {
+    return letters.stream().map(DeadEvent::position).toList();
   }
 
   private final class GroupCursor implements DeadLetterCursor<DeadEvent> {
@@ -83,20 +88,37 @@ class GroupDeadLetterReader {
     }
 
     @Override
-    public Optional<DecryptedDeadLetter> read(DeadEvent letter) {
-      List<Long> position = List.of(letter.position());
-      StoredEvent stored = events.at(group.topicId(), position).get(letter.position());
-      EncryptedBody body = events.bodies(group.topicId(), position).get(letter.position());
-      if (stored == null || body == null) {
-        if (dead.at(group.id(), position).isEmpty()) {
-          return Optional.empty();
-        }
-        throw new RestanteException(
-            ErrorCode.STORAGE_DAMAGED,
-            "The event of a dead letter is lost. You can only discard it.");
+    public List<Stored> read(List<DeadEvent> letters, long maxBytes) {
+      Map<Long, StoredEvent> stored = events.at(group.topicId(), positions(letters));
+      List<DeadEvent> taken = DeadEvent.firstWithin(letters, stored, maxBytes);
+      Map<Long, EncryptedBody> bodies = events.bodies(group.topicId(), positions(taken));
+      Map<FailureKey, String> details =
+          failures.find(taken.stream().map(DeadEvent::failure).collect(Collectors.toSet()));
+      List<Stored> read = new ArrayList<>();
+      for (DeadEvent letter : taken) {
+        StoredEvent event = stored.get(letter.position());
+        EncryptedBody body = bodies.get(letter.position());
+        read.add(
+            event == null || body == null
+                ? withoutEvent(letter)
+                : () -> copyOf(letter, encryption.decrypt(event, body), details));
       }
-      PublishedEvent event = encryption.decrypt(stored, body);
-      String detail = failures.find(List.of(letter.failure())).get(letter.failure());
+      return read;
+    }
+
+    /** The event may be removed only after its dead letter has ended. Otherwise it is lost. */
+    private Stored withoutEvent(DeadEvent letter) {
+      if (dead.at(group.id(), List.of(letter.position())).isEmpty()) {
+        return Optional::empty;
+      }
+      return () -> {
+        throw DeadEvent.lost();
+      };
+    }
+
+    private Optional<DecryptedDeadLetter> copyOf(
+        DeadEvent letter, PublishedEvent event, Map<FailureKey, String> details) {
+      String detail = details.get(letter.failure());
       return Optional.of(
           new DecryptedDeadLetter(
               event.eventId(),
@@ -110,7 +132,7 @@ class GroupDeadLetterReader {
 
     @Override
     public Command<?> finish(List<DeadEvent> letters, Predicate<DeadEvent> sendsCopy) {
-      List<Long> positions = letters.stream().map(DeadEvent::position).toList();
+      List<Long> positions = positions(letters);
       return new GroupChangeCommand<>(
           group,
           positions,

@@ -4,6 +4,8 @@ import io.restante.engine.command.Command;
 import io.restante.engine.deadletter.DeadLetterRoute;
 import io.restante.engine.deadletter.DeadLetterRouting;
 import io.restante.engine.failure.FailureDetailStore;
+import io.restante.engine.failure.FailureKey;
+import io.restante.platform.list.ListChunks;
 import io.restante.queue.QueueState;
 import io.restante.queue.deadletter.DeadLetterCopies;
 import io.restante.queue.deadletter.QueueDeadLetterGuard;
@@ -15,6 +17,7 @@ import io.restante.queue.store.MessageEncryption;
 import io.restante.queue.store.MessageListStore;
 import io.restante.queue.store.MessagePlaceStore;
 import io.restante.queue.store.MessageStore;
+import io.restante.queue.store.MessageStore.Deliverable;
 import io.restante.queue.store.QueueEntry;
 import io.restante.queue.store.QueueStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -82,11 +85,24 @@ class QueueDeadLetterReader {
     }
 
     @Override
-    public Optional<DecryptedDeadLetter> read(QueueMessage letter) {
-      // One statement reads both, so a missing body is not that of a finished message.
-      return messages.withBodies(List.of(letter.key()), Long.MAX_VALUE).stream()
+    public List<Stored> read(List<QueueMessage> letters, long maxBytes) {
+      List<QueueMessage> taken = ListChunks.firstWithin(letters, QueueMessage::bytes, maxBytes);
+      Map<MessageKey, Deliverable> current = messages.currentWithBodies(taken);
+      Map<FailureKey, String> details =
+          failures.find(
+              taken.stream()
+                  .filter(letter -> !letter.isParkedByExpiry())
+                  .map(QueueMessage::failure)
+                  .collect(Collectors.toSet()));
+      return taken.stream()
+          .<Stored>map(letter -> () -> decrypt(letter, current.get(letter.key()), details))
+          .toList();
+    }
+
+    private Optional<DecryptedDeadLetter> decrypt(
+        QueueMessage letter, Deliverable current, Map<FailureKey, String> details) {
+      return Optional.ofNullable(current)
           .filter(found -> found.message().version().equals(letter.version()))
-          .findAny()
           .map(found -> encryption.require(letter, found.body()))
           .map(
               content ->
@@ -97,7 +113,7 @@ class QueueDeadLetterReader {
                       letter.subqueue(),
                       letter.hops(),
                       DeadLetterCopies.moves(letter),
-                      cause(letter)));
+                      cause(letter, details)));
     }
 
     @Override
@@ -116,13 +132,10 @@ class QueueDeadLetterReader {
           });
     }
 
-    private DecryptedDeadLetter.Cause cause(QueueMessage letter) {
+    private DecryptedDeadLetter.Cause cause(QueueMessage letter, Map<FailureKey, String> details) {
       return letter.isParkedByExpiry()
           ? new DecryptedDeadLetter.Cause(letter.reason(), null, letter.status().time())
-          : new DecryptedDeadLetter.Cause(
-              letter.reason(),
-              failures.find(List.of(letter.failure())).get(letter.failure()),
-              null);
+          : new DecryptedDeadLetter.Cause(letter.reason(), details.get(letter.failure()), null);
     }
 
     /** Without an {@code expiryQueue}, an expired message is a dead letter like any other. */
