@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -202,16 +201,8 @@ final class Installation {
   }
 
   private List<JsonObject> principals(String kind) {
-    Supplier<Request> list = () -> Request.get("/principals").query("kind", kind);
-    try {
-      return api.pages(() -> list.get().query("grants", true), "principals");
-    } catch (RequestRejectedException refused) {
-      if (refused.code() != ErrorCode.VALIDATION_FAILED) {
-        throw refused;
-      }
-      // Releases up to 7 cannot list the grants.
-      return api.pages(list, "principals");
-    }
+    return api.pages(
+        () -> Request.get("/principals").query("kind", kind).query("grants", true), "principals");
   }
 
   /** The list has no pages. If it is cut off, this asks each source. */
