@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.SocketFactory;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import javax.net.SocketFactory;
 
 /**
  * A persistent HTTP/1.1 connection that does as little as possible, so that the client is not the
@@ -101,7 +101,8 @@ public final class HttpConnection implements AutoCloseable {
         events.append(new String(chunk, StandardCharsets.UTF_8));
       }
       int found = events.indexOf(text);
-      return events.substring(events.lastIndexOf(DATA, found) + DATA.length(), events.indexOf("\n", found));
+      return events.substring(
+          events.lastIndexOf(DATA, found) + DATA.length(), events.indexOf("\n", found));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -124,7 +125,8 @@ public final class HttpConnection implements AutoCloseable {
     }
   }
 
-  private void send(String method, String path, String contentType, byte[] content) throws IOException {
+  private void send(String method, String path, String contentType, byte[] content)
+      throws IOException {
     String head =
         method
             + " "
@@ -206,7 +208,8 @@ public final class HttpConnection implements AutoCloseable {
   private byte[] readChunk() throws IOException {
     // The line break that ends a chunk of a stream may come only with the next chunk.
     String size = readLine();
-    byte[] chunk = in.readNBytes(Integer.parseInt((size.isEmpty() ? readLine() : size).strip(), 16));
+    byte[] chunk =
+        in.readNBytes(Integer.parseInt((size.isEmpty() ? readLine() : size).strip(), 16));
     if (chunk.length == 0) {
       readLine();
     }

@@ -42,7 +42,8 @@ class ListCostsIT {
     Rows.change(
         "INSERT INTO principal (principal_id, name, kind, policy_epoch, created_at)"
             + " SELECT UUID(), %s, 'DEVICE', 1, NOW() FROM seq_1_to_%d".formatted(NAME, DEVICES));
-    String grant = "INSERT INTO access_grant (principal, domain, capability, resource) SELECT id, ?, ";
+    String grant =
+        "INSERT INTO access_grant (principal, domain, capability, resource) SELECT id, ?, ";
     String fleet = " FROM principal WHERE" + OF_FLEET;
     Rows.change(grant + "'mailbox:receive', CONCAT('mailboxes/', name)" + fleet, domain.domain());
     Rows.change(grant + "'mailbox:submit', 'mailboxes/hub*'" + fleet, domain.domain());
@@ -117,7 +118,9 @@ class ListCostsIT {
       JsonNode page = admin.get("/principals?" + access(name) + filter).expect(200).json();
 
       requireRows("access" + filter, rowsOfAccess() - before, DEVICES / 5);
-      assertThat(page.findValuesAsText("name")).filteredOn(each -> each.startsWith(PREFIX)).containsExactly(name);
+      assertThat(page.findValuesAsText("name"))
+          .filteredOn(each -> each.startsWith(PREFIX))
+          .containsExactly(name);
     }
   }
 

@@ -28,7 +28,8 @@ class InboxCost {
 
   @Test
   void printsTheThroughputWithAndWithoutTheInbox() throws SQLException {
-    try (OwnServer own = OwnServer.builder().likeProduction().databaseOption("--skip-debug-no-sync").start();
+    try (OwnServer own =
+            OwnServer.builder().likeProduction().databaseOption("--skip-debug-no-sync").start();
         Management management = own.management(0)) {
       ShopArchive.prepare(management);
       own.administerDatabase(

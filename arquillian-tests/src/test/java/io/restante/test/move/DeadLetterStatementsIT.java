@@ -35,8 +35,7 @@ class DeadLetterStatementsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"queue", "topic"})
-  void savedPageNeedsFewReadsAndCommits(String kind, @TempDir Path directory)
-      throws SQLException {
+  void savedPageNeedsFewReadsAndCommits(String kind, @TempDir Path directory) throws SQLException {
     RestLeases<?, ?> source = withDeadLetters(kind);
     Ctl ctl =
         Ctl.in(directory)

@@ -46,7 +46,10 @@ class LeasedListIT {
     for (String id : urgent) {
       queue.enqueue(id, Map.of("priority", 9)).expect(201);
       queue.enqueue("after-" + id).expect(201);
-      queue.settle("renew", List.of(receive(queue, 1).getFirst().token()), Map.of("leaseSeconds", 200)).expect(200);
+      queue
+          .settle(
+              "renew", List.of(receive(queue, 1).getFirst().token()), Map.of("leaseSeconds", 200))
+          .expect(200);
     }
 
     for (int limit : List.of(1, 33, 100)) {
@@ -118,7 +121,9 @@ class LeasedListIT {
   }
 
   private static long rowsRead() {
-    return Stream.of("queue_message", "queue_body", "queue_timer").mapToLong(RowsRead::ofTable).sum();
+    return Stream.of("queue_message", "queue_body", "queue_timer")
+        .mapToLong(RowsRead::ofTable)
+        .sum();
   }
 
   private static List<String> ids(int count) {

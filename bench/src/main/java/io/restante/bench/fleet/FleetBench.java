@@ -61,7 +61,8 @@ public final class FleetBench {
 
   /** Raises the limits of a node for connections, streams and webhook calls, and adds TLS. */
   public static WildFlyServer.Builder configured(WildFlyServer.Builder node) {
-    return NodeCertificate.addTo(node).alsoConfiguredBy("fleet")
+    return NodeCertificate.addTo(node)
+        .alsoConfiguredBy("fleet")
         .property("restante.stream.maximum", "100000")
         .property("restante.webhook.calls-per-host", "32");
   }

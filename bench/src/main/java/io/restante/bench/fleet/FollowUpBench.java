@@ -174,7 +174,8 @@ public final class FollowUpBench {
   /** The other build has no streams meanwhile, whose heartbeats would take processor time. */
   private void restart(String name, boolean hasTls) {
     builds.values().forEach(fleet -> fleet.connectToOneNode(0, 0));
-    alternate((build, fleet) -> new RestartRound(fleet, hasTls).measure(figures, name + "." + build));
+    alternate(
+        (build, fleet) -> new RestartRound(fleet, hasTls).measure(figures, name + "." + build));
     figures.print(name + ".");
     List.of("allMillis", "cpuMicrosServer").forEach(figure -> ratioOfBuilds(name, figure));
   }

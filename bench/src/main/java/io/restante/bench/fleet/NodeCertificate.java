@@ -16,6 +16,7 @@ import javax.net.ssl.TrustManagerFactory;
 final class NodeCertificate {
   /** The script {@code fleet.cli} has it too. */
   private static final String PASSWORD = "bench-only";
+
   private static final Path FILE =
       Path.of(System.getProperty("bench.directory", "target"), "node.p12").toAbsolutePath();
 
@@ -60,7 +61,21 @@ final class NodeCertificate {
   private static void create() {
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     ProcessBuilder command =
-        new ProcessBuilder(keytool, "-genkeypair", "-keyalg", "RSA", "-keysize", "2048", "-validity", "3650", "-dname", "CN=localhost", "-keystore", FILE.toString(), "-storepass", PASSWORD);
+        new ProcessBuilder(
+            keytool,
+            "-genkeypair",
+            "-keyalg",
+            "RSA",
+            "-keysize",
+            "2048",
+            "-validity",
+            "3650",
+            "-dname",
+            "CN=localhost",
+            "-keystore",
+            FILE.toString(),
+            "-storepass",
+            PASSWORD);
     PeerProcess.start("keytool", FILE.resolveSibling("keytool.log"), command).awaitEnd();
   }
 }

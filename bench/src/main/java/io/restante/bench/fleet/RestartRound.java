@@ -56,13 +56,16 @@ final class RestartRound {
         IntStream.range(0, Fleet.DEVICES)
             .mapToObj(
                 device ->
-                    CompletableFuture.supplyAsync(() -> receive(device), Thread::startVirtualThread))
+                    CompletableFuture.supplyAsync(
+                        () -> receive(device), Thread::startVirtualThread))
             .toList();
-    CompletableFuture<Void> all = CompletableFuture.allOf(devices.toArray(CompletableFuture[]::new));
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(devices.toArray(CompletableFuture[]::new));
     Client probe = Client.whileTrue(() -> !all.isDone(), Client.of(this::failedProbes, () -> {}));
     Load probes = Load.paced(1, Duration.ofHours(1), PROBES_PER_SECOND, _ -> probe);
     Servers.Cpu cpu = servers.cpu().since(before);
-    LongSummaryStatistics ends = devices.stream().mapToLong(CompletableFuture::join).summaryStatistics();
+    LongSummaryStatistics ends =
+        devices.stream().mapToLong(CompletableFuture::join).summaryStatistics();
     streams.forEach(HttpConnection::close);
     fleet.deliveries().addUntracked(Fleet.DEVICES);
 
@@ -111,7 +114,8 @@ final class RestartRound {
         sockets,
         connection -> {
           try (connection) {
-            return RestSystem.acknowledge(connection, StoredDevices.mailbox(device), List.of(identity));
+            return RestSystem.acknowledge(
+                connection, StoredDevices.mailbox(device), List.of(identity));
           }
         });
     return System.nanoTime();
@@ -119,13 +123,15 @@ final class RestartRound {
 
   private String firstEnvelope(int device, HttpConnection connection) {
     String path = RestSystem.mailbox(StoredDevices.mailbox(device));
-    String envelope = connection.firstEvent(path + "/events?content=true&replace=true", "\"messageId\"");
+    String envelope =
+        connection.firstEvent(path + "/events?content=true&replace=true", "\"messageId\"");
     streams.add(connection);
     return envelope;
   }
 
   private <T> T retried(int device, SocketFactory sockets, Function<HttpConnection, T> request) {
-    URI node = trust == null ? servers.wildFly().rootUri() : NodeCertificate.address(servers.wildFly());
+    URI node =
+        trust == null ? servers.wildFly().rootUri() : NodeCertificate.address(servers.wildFly());
     for (int attempt = 1; ; attempt++) {
       HttpConnection connection = null;
       try {

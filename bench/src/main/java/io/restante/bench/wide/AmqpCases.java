@@ -54,7 +54,8 @@ final class AmqpCases {
     JMSContext jms = connect(trial, JMSContext.AUTO_ACKNOWLEDGE);
     Destination target = jms.createQueue(address(trial, QueueCases.QUEUE));
     JMSProducer producer = jms.createProducer();
-    trial.time(() -> IntStream.range(0, trial.size()).forEach(_ -> producer.send(target, trial.text())));
+    trial.time(
+        () -> IntStream.range(0, trial.size()).forEach(_ -> producer.send(target, trial.text())));
   }
 
   /** Returns the steps that receive in transactions of 100 messages. */

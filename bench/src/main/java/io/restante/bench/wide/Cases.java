@@ -43,9 +43,21 @@ final class Cases {
           of("rest.queue.nack-park", 2_000, RECEIVE, QueueCases::park),
           of("rest.queue.nack-move", 2_000, RECEIVE, QueueCases::move),
           of("rest.queue.redrive", 1_000, RECEIVE, QueueCases::redrive),
-          of("rest.queue.dead-letters", 1_000, RECEIVE, list(QueueCases::fillDeadLetters, "queues/q/dead-letters", "deadLetters")),
-          of("rest.queue.messages", 2_000, RECEIVE, list(QueueCases::fill, "queues/q/messages", "messages")),
-          of("rest.queue.leased", 5_000, READ, view(QueueCases::fillAndLease, "queues/q/messages?state=LEASED")),
+          of(
+              "rest.queue.dead-letters",
+              1_000,
+              RECEIVE,
+              list(QueueCases::fillDeadLetters, "queues/q/dead-letters", "deadLetters")),
+          of(
+              "rest.queue.messages",
+              2_000,
+              RECEIVE,
+              list(QueueCases::fill, "queues/q/messages", "messages")),
+          of(
+              "rest.queue.leased",
+              5_000,
+              READ,
+              view(QueueCases::fillAndLease, "queues/q/messages?state=LEASED")),
           of("rest.queue.payload", 200, READ, QueueCases::readPayloads),
           of("rest.queue.purge", 2_000, RECEIVE, QueueCases::purge),
           of("rest.queue.delete", 2_000, RECEIVE, QueueCases::delete),
@@ -55,12 +67,28 @@ final class Cases {
           // Topics and groups over REST
           of("rest.topic.publish", 2_000, SEND, TopicCases::publish),
           of("rest.topic.publish-cloud-event", 300, WRITE, TopicCases::publishCloudEvents),
-          of("rest.topic.read", 2_000, RECEIVE, list(TopicCases::fill, "topics/t/events", "events")),
-          of("rest.topic.read-key", 2_000, READ, view(TopicCases::fillLatest, "topics/t/events?key=k1")),
-          of("rest.topic.latest", 1_000, RECEIVE, list(TopicCases::fillLatest, "topics/t/latest?withRetained=true", "events")),
+          of(
+              "rest.topic.read",
+              2_000,
+              RECEIVE,
+              list(TopicCases::fill, "topics/t/events", "events")),
+          of(
+              "rest.topic.read-key",
+              2_000,
+              READ,
+              view(TopicCases::fillLatest, "topics/t/events?key=k1")),
+          of(
+              "rest.topic.latest",
+              1_000,
+              RECEIVE,
+              list(TopicCases::fillLatest, "topics/t/latest?withRetained=true", "events")),
           of("rest.topic.purge", 2_000, RECEIVE, TopicCases::purge),
           of("rest.group.create", 200, WRITE, timed(TopicCases::createGroups)),
-          of("rest.group.list", 200, RECEIVE, list(TopicCases::createGroups, "topics/t/groups", "groups")),
+          of(
+              "rest.group.list",
+              200,
+              RECEIVE,
+              list(TopicCases::createGroups, "topics/t/groups", "groups")),
           of("rest.group.receive", 2_000, RECEIVE, TopicCases::receive),
           of("rest.group.receive-in-order", 1_000, RECEIVE, TopicCases::receiveInOrder),
           of("rest.group.select", 10_000, RECEIVE, TopicCases::select),
@@ -89,21 +117,47 @@ final class Cases {
           of("rest.device.log-in", 300, READ, MailboxCases::logIn),
           of("rest.device.broadcast", 500, SEND, MailboxCases::broadcast),
           of("rest.device.wake", 200, WRITE, MailboxCases::wake),
-          of("rest.device.list", 1_000, RECEIVE, list(MailboxCases::enrol, "devices", "devices")).since(8),
-          of("rest.device.list-mailboxes", 2_000, RECEIVE, list(MailboxCases::enrol, "mailboxes", "mailboxes")),
-          of("rest.device.list-principals", 1_000, RECEIVE, list(MailboxCases::enrol, "/principals?prefix=device:DOMAIN:", "principals")),
-          of("rest.device.pending", 500, RECEIVE, list(MailboxCases::fillDevices, "pending-envelopes", "envelopes")).since(8),
-          of("rest.device.access", 1_000, READ, view(MailboxCases::enrol, "/principals?domain=DOMAIN&resource=mailboxes/d1")),
+          of("rest.device.list", 1_000, RECEIVE, list(MailboxCases::enrol, "devices", "devices"))
+              .since(8),
+          of(
+              "rest.device.list-mailboxes",
+              2_000,
+              RECEIVE,
+              list(MailboxCases::enrol, "mailboxes", "mailboxes")),
+          of(
+              "rest.device.list-principals",
+              1_000,
+              RECEIVE,
+              list(MailboxCases::enrol, "/principals?prefix=device:DOMAIN:", "principals")),
+          of(
+                  "rest.device.pending",
+                  500,
+                  RECEIVE,
+                  list(MailboxCases::fillDevices, "pending-envelopes", "envelopes"))
+              .since(8),
+          of(
+              "rest.device.access",
+              1_000,
+              READ,
+              view(MailboxCases::enrol, "/principals?domain=DOMAIN&resource=mailboxes/d1")),
           of("rest.device.erase", 500, WRITE, MailboxCases::erase),
 
           // Records, atomic commands, schedules and sagas over REST
           of("rest.record.put", 300, WRITE, RecordCases::put),
           of("rest.record.get", 300, READ, RecordCases::get),
           of("rest.record.delete", 300, WRITE, RecordCases::delete),
-          of("rest.record.list", 1_000, RECEIVE, list(RecordCases::fill, "collections/c/records", "records")),
+          of(
+              "rest.record.list",
+              1_000,
+              RECEIVE,
+              list(RecordCases::fill, "collections/c/records", "records")),
           of("rest.command.run", 300, WRITE, RecordCases::command),
           of("rest.schedule.create", 200, WRITE, timed(RecordCases::createSchedules)),
-          of("rest.schedule.list", 200, RECEIVE, list(RecordCases::createSchedules, "schedules", "schedules")),
+          of(
+              "rest.schedule.list",
+              200,
+              RECEIVE,
+              list(RecordCases::createSchedules, "schedules", "schedules")),
           of("rest.schedule.run", 100, WRITE, RecordCases::runSchedules),
           of("rest.schedule.backfill", 1_000, SEND, RecordCases::backfill),
           of("rest.saga.begin", 200, WRITE, timed(RecordCases::beginSagas)),
@@ -111,20 +165,52 @@ final class Cases {
           of("rest.saga.cancel", 200, WRITE, RecordCases::cancelSagas),
 
           // restantectl
-          of("ctl.queue.send", 2_000, SEND, ctl(CtlCases::writeMessages, "send q --lines --file FILE")),
-          of("ctl.queue.receive", 1_000, RECEIVE, ctlLines(QueueCases::fill, "receive q --max SIZE")),
-          of("ctl.group.receive", 1_000, RECEIVE, ctlLines(TopicCases::fill, "receive topics/t/groups/g --max SIZE")),
-          of("ctl.mailbox.receive", 1_000, RECEIVE, ctlLines(MailboxCases::fill, "receive mailboxes/m --max SIZE")),
+          of(
+              "ctl.queue.send",
+              2_000,
+              SEND,
+              ctl(CtlCases::writeMessages, "send q --lines --file FILE")),
+          of(
+              "ctl.queue.receive",
+              1_000,
+              RECEIVE,
+              ctlLines(QueueCases::fill, "receive q --max SIZE")),
+          of(
+              "ctl.group.receive",
+              1_000,
+              RECEIVE,
+              ctlLines(TopicCases::fill, "receive topics/t/groups/g --max SIZE")),
+          of(
+              "ctl.mailbox.receive",
+              1_000,
+              RECEIVE,
+              ctlLines(MailboxCases::fill, "receive mailboxes/m --max SIZE")),
           of("ctl.record.list", 1_000, RECEIVE, ctlLines(RecordCases::fill, "list records c")),
-          of("ctl.dead-letters.save", 500, RECEIVE, ctlFile(QueueCases::fillDeadLetters, "dead-letters save q")),
-          of("ctl.dead-letters.save-group", 300, RECEIVE, ctlFile(TopicCases::fillDeadLetters, "dead-letters save topics/t/groups/g")),
-          of("ctl.dead-letters.discard", 500, RECEIVE, ctl(QueueCases::fillDeadLetters, "dead-letters discard q --all --yes")),
+          of(
+              "ctl.dead-letters.save",
+              500,
+              RECEIVE,
+              ctlFile(QueueCases::fillDeadLetters, "dead-letters save q")),
+          of(
+              "ctl.dead-letters.save-group",
+              300,
+              RECEIVE,
+              ctlFile(TopicCases::fillDeadLetters, "dead-letters save topics/t/groups/g")),
+          of(
+              "ctl.dead-letters.discard",
+              500,
+              RECEIVE,
+              ctl(QueueCases::fillDeadLetters, "dead-letters discard q --all --yes")),
           of("ctl.device.list", 1_000, RECEIVE, ctlLines(MailboxCases::enrol, "list devices")),
           of("ctl.device.check", 300, RECEIVE, ctl(MailboxCases::fillDevices, "check")),
           of("ctl.export.devices", 2_000, RECEIVE, ctl(MailboxCases::enrol, "export")),
           of("ctl.export.queues", 200, RECEIVE, ctlFile(QueueCases::createMany, "export")),
           of("ctl.apply.new", 200, WRITE, ctl(CtlCases::writeDefinitions, "apply FILE")),
-          of("ctl.apply.unchanged", 200, READ, ctl(CtlCases::writeAppliedDefinitions, "apply FILE")),
+          of(
+              "ctl.apply.unchanged",
+              200,
+              READ,
+              ctl(CtlCases::writeAppliedDefinitions, "apply FILE")),
 
           // The Java client and the sessions client
           of("java.queue.send", 2_000, SEND, ClientCases::send),
@@ -149,18 +235,47 @@ final class Cases {
           of("amqp.queue.select", 3_000, RECEIVE, AmqpCases::select),
           of("amqp.queue.browse", 1_000, RECEIVE, AmqpCases::browse),
           of("amqp.topic.publish", 1_000, SEND, AmqpCases.send(TopicCases::create, "topics/t")),
-          of("amqp.group.receive", 1_000, RECEIVE, AmqpCases.receive(TopicCases::fill, "topics/t/groups/g")),
-          of("amqp.mailbox.submit", 1_000, SEND, AmqpCases.send(MailboxCases::create, "mailboxes/m")),
-          of("amqp.mailbox.receive", 1_000, RECEIVE, AmqpCases.receive(MailboxCases::fill, "mailboxes/m")),
+          of(
+              "amqp.group.receive",
+              1_000,
+              RECEIVE,
+              AmqpCases.receive(TopicCases::fill, "topics/t/groups/g")),
+          of(
+              "amqp.mailbox.submit",
+              1_000,
+              SEND,
+              AmqpCases.send(MailboxCases::create, "mailboxes/m")),
+          of(
+              "amqp.mailbox.receive",
+              1_000,
+              RECEIVE,
+              AmqpCases.receive(MailboxCases::fill, "mailboxes/m")),
 
           // MCP
           of("mcp.queue.send", 1_000, SEND, McpCases::send),
           of("mcp.queue.receive", 1_000, RECEIVE, McpCases::receive),
-          of("mcp.queue.messages", 1_000, RECEIVE, McpCases.list(QueueCases::fill, "list_messages", Map.of("kind", "message", "queue", "q"), "messages")),
+          of(
+              "mcp.queue.messages",
+              1_000,
+              RECEIVE,
+              McpCases.list(
+                  QueueCases::fill,
+                  "list_messages",
+                  Map.of("kind", "message", "queue", "q"),
+                  "messages")),
           of("mcp.queue.payload", 200, READ, McpCases::getMessages),
           of("mcp.queue.create", 100, WRITE, McpCases::configure),
-          of("mcp.topic.read", 1_000, RECEIVE, McpCases.list(TopicCases::fill, "read_events", Map.of("topic", "t"), "events")),
-          of("mcp.mailbox.list", 500, RECEIVE, McpCases.list(MailboxCases::enrol, "list_resources", Map.of("kind", "mailbox"), "mailboxes")),
+          of(
+              "mcp.topic.read",
+              1_000,
+              RECEIVE,
+              McpCases.list(TopicCases::fill, "read_events", Map.of("topic", "t"), "events")),
+          of(
+              "mcp.mailbox.list",
+              500,
+              RECEIVE,
+              McpCases.list(
+                  MailboxCases::enrol, "list_resources", Map.of("kind", "mailbox"), "mailboxes")),
           of("mcp.record.get", 200, READ, McpCases::getRecords),
 
           // The JavaScript client
@@ -170,7 +285,11 @@ final class Cases {
 
           // Session beans and JMS on the server
           of("bean.queue.send", 500, SEND, onServer(QueueCases::create, "enqueue")),
-          of("bean.queue.send-at-commit", 1_000, SEND, onServer(QueueCases::create, "enqueue-at-commit")),
+          of(
+              "bean.queue.send-at-commit",
+              1_000,
+              SEND,
+              onServer(QueueCases::create, "enqueue-at-commit")),
           of("bean.queue.receive", 500, RECEIVE, onServer(QueueCases::fill, "receive")),
           of("bean.topic.publish", 1_000, SEND, onServer(TopicCases::create, "publish")),
           of("bean.group.receive", 500, RECEIVE, onServer(TopicCases::fill, "receive-events")),
@@ -195,17 +314,79 @@ final class Cases {
 
           // The main requests of the console's pages
           of("console.overview", 200, READ, view(QueueCases::fillMany, "overview", "samples")),
-          of("console.queues", 200, READ, view(QueueCases::fillMany, "queues?sort=oldestSeconds&limit=10")),
-          of("console.queue", 2_000, READ, view(QueueCases::fillSubqueues, "queues/q", "queues/q/samples", "queues/q/subqueues", "queues/q/messages?state=READY&explain=true&limit=20")),
-          of("console.dead-letters", 1_000, READ, view(QueueCases::fillDeadLetters, "dead-letters?limit=50", "queues/q/dead-letters?limit=20")),
-          of("console.topic", 2_000, READ, view(TopicCases::fill, "topics/t", "topics/t/groups", "topics/t/events?limit=20")),
-          of("console.group", 1_000, READ, view(TopicCases::fillDeadLetters, "topics/t/groups/g", "topics/t/groups/g/dead-letters?limit=20")),
-          of("console.mailboxes", 500, READ, view(MailboxCases::fillDevices, "mailboxes?sort=fullPercent&limit=20")),
-          of("console.mailbox", 2_000, READ, view(MailboxCases::fill, "mailboxes/m", "mailboxes/m/senders", "mailboxes/m/envelopes?content=false&limit=20")),
-          of("console.devices", 500, READ, view(MailboxCases::fillDevices, "devices?limit=20")).since(8),
-          of("console.collection", 1_000, READ, view(RecordCases::fill, "collections/c", "collections/c/records?limit=20")),
-          of("console.audit", 500, READ, view(MailboxCases::enrol, "/admin/audit?domain=DOMAIN&limit=20")),
-          of("console.health", 100, READ, view(MailboxCases::enrol, "/admin/nodes", "/admin/dispatch", "/admin/outbox", "/admin/encryption", "/admin/commits")));
+          of(
+              "console.queues",
+              200,
+              READ,
+              view(QueueCases::fillMany, "queues?sort=oldestSeconds&limit=10")),
+          of(
+              "console.queue",
+              2_000,
+              READ,
+              view(
+                  QueueCases::fillSubqueues,
+                  "queues/q",
+                  "queues/q/samples",
+                  "queues/q/subqueues",
+                  "queues/q/messages?state=READY&explain=true&limit=20")),
+          of(
+              "console.dead-letters",
+              1_000,
+              READ,
+              view(
+                  QueueCases::fillDeadLetters,
+                  "dead-letters?limit=50",
+                  "queues/q/dead-letters?limit=20")),
+          of(
+              "console.topic",
+              2_000,
+              READ,
+              view(TopicCases::fill, "topics/t", "topics/t/groups", "topics/t/events?limit=20")),
+          of(
+              "console.group",
+              1_000,
+              READ,
+              view(
+                  TopicCases::fillDeadLetters,
+                  "topics/t/groups/g",
+                  "topics/t/groups/g/dead-letters?limit=20")),
+          of(
+              "console.mailboxes",
+              500,
+              READ,
+              view(MailboxCases::fillDevices, "mailboxes?sort=fullPercent&limit=20")),
+          of(
+              "console.mailbox",
+              2_000,
+              READ,
+              view(
+                  MailboxCases::fill,
+                  "mailboxes/m",
+                  "mailboxes/m/senders",
+                  "mailboxes/m/envelopes?content=false&limit=20")),
+          of("console.devices", 500, READ, view(MailboxCases::fillDevices, "devices?limit=20"))
+              .since(8),
+          of(
+              "console.collection",
+              1_000,
+              READ,
+              view(RecordCases::fill, "collections/c", "collections/c/records?limit=20")),
+          of(
+              "console.audit",
+              500,
+              READ,
+              view(MailboxCases::enrol, "/admin/audit?domain=DOMAIN&limit=20")),
+          of(
+              "console.health",
+              100,
+              READ,
+              view(
+                  MailboxCases::enrol,
+                  "/admin/nodes",
+                  "/admin/dispatch",
+                  "/admin/outbox",
+                  "/admin/encryption",
+                  "/admin/commits")));
 
   private Cases() {}
 
@@ -222,7 +403,8 @@ final class Cases {
   private static Consumer<Trial> list(Consumer<Trial> input, String path, String field) {
     return input.andThen(
         trial ->
-            trial.time(() -> Trial.expect(trial.size(), trial.count(withDomain(trial, path), field))));
+            trial.time(
+                () -> Trial.expect(trial.size(), trial.count(withDomain(trial, path), field))));
   }
 
   /** Returns the steps of a view that does not grow with the input. An item is the whole view. */

@@ -183,7 +183,8 @@ final class MailboxCases {
         () -> {
           JsonNode preview = trial.post("/admin/retention-changes", change);
           String path = "/admin/retention-changes/" + preview.required("id").asText();
-          trial.post(path + "/apply", Map.of("confirmationToken", preview.get("confirmationToken")));
+          trial.post(
+              path + "/apply", Map.of("confirmationToken", preview.get("confirmationToken")));
           trial.await(() -> trial.get(path).path("state").asText().equals("DONE"));
         });
   }

@@ -21,7 +21,8 @@ final class McpCases {
             "POST",
             "/mcp",
             Map.of("jsonrpc", "2.0", "id", 1, "method", "tools/call", "params", params),
-            Map.of("Accept", "application/json, text/event-stream", "MCP-Protocol-Version", REVISION));
+            Map.of(
+                "Accept", "application/json, text/event-stream", "MCP-Protocol-Version", REVISION));
     if (answer.path("result").path("isError").asBoolean() || answer.has("error")) {
       throw new IllegalStateException(tool + " has failed: " + answer);
     }
@@ -63,7 +64,10 @@ final class McpCases {
   private static void receive(Trial trial, int count) {
     Map<String, ?> lane = Map.of("queue", "q", "requestId", newId(), "maxMessages", count);
     List<?> items =
-        call(trial, "receive", Map.of("kind", "queue", "requestId", newId(), "lanes", List.of(lane)))
+        call(
+                trial,
+                "receive",
+                Map.of("kind", "queue", "requestId", newId(), "lanes", List.of(lane)))
             .findValuesAsText("token")
             .stream()
             .map(token -> Map.of("token", token))
@@ -84,7 +88,10 @@ final class McpCases {
   static void configure(Trial trial) {
     trial.timeEach(
         i ->
-            call(trial, "configure", Map.of("kind", "queue", "queue", "q" + i, "settings", Map.of())));
+            call(
+                trial,
+                "configure",
+                Map.of("kind", "queue", "queue", "q" + i, "settings", Map.of())));
   }
 
   private static String newId() {

@@ -16,9 +16,12 @@ final class QueueCases {
   private static final int LEASE_SECONDS = 43_200;
   private static final Map<String, ?> ROOMY =
       Map.of(
-          "maxStoredMessages", 100_000_000,
-          "maxStoredBytes", 1L << 40,
-          "maxLeaseSeconds", LEASE_SECONDS);
+          "maxStoredMessages",
+          100_000_000,
+          "maxStoredBytes",
+          1L << 40,
+          "maxLeaseSeconds",
+          LEASE_SECONDS);
 
   private QueueCases() {}
 
@@ -221,7 +224,8 @@ final class QueueCases {
 
   static void purge(Trial trial) {
     fill(trial);
-    trial.time(() -> trial.postUntilDone(QUEUE + "/purge", Map.of("before", "2100-01-01T00:00:00Z")));
+    trial.time(
+        () -> trial.postUntilDone(QUEUE + "/purge", Map.of("before", "2100-01-01T00:00:00Z")));
     trial.expect(QUEUE, "storedMessages", 0);
   }
 

@@ -66,7 +66,8 @@ final class RecordCases {
     trial.each(
         i ->
             trial.put(
-                "schedules/s" + i, Map.of("at", "2099-01-01T00:00:00Z", "send", itemToSend(trial))));
+                "schedules/s" + i,
+                Map.of("at", "2099-01-01T00:00:00Z", "send", itemToSend(trial))));
   }
 
   static void runSchedules(Trial trial) {

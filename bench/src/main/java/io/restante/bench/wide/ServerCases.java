@@ -73,9 +73,12 @@ final class ServerCases {
         "/domains/main/messages",
         i ->
             Map.of(
-                "queue", IdleListener.QUEUE,
-                "messageId", trial.domain() + "-" + i,
-                "payload", trial.text()));
+                "queue",
+                IdleListener.QUEUE,
+                "messageId",
+                trial.domain() + "-" + i,
+                "payload",
+                trial.text()));
     trial.time(
         () -> {
           trial.post(MDB_QUEUE + "/resume", Map.of());

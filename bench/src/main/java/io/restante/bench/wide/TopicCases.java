@@ -48,12 +48,18 @@ final class TopicCases {
         "events",
         i ->
             Map.of(
-                "topic", "t",
-                "eventId", "e" + i,
-                "type", "bench",
-                "key", "k" + i % keys,
-                "payload", trial.text(),
-                "headers", Source.headers(trial, i)));
+                "topic",
+                "t",
+                "eventId",
+                "e" + i,
+                "type",
+                "bench",
+                "key",
+                "k" + i % keys,
+                "payload",
+                trial.text(),
+                "headers",
+                Source.headers(trial, i)));
   }
 
   static void publish(Trial trial) {

@@ -1,6 +1,10 @@
 package io.restante.access.service;
 
 import io.restante.access.Caller;
+import io.restante.access.Capability;
+import io.restante.platform.database.JsonList;
+import io.restante.platform.database.ResultRow;
+import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -10,16 +14,12 @@ import jakarta.persistence.Tuple;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.HexFormat;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import io.restante.access.Capability;
-import io.restante.platform.database.JsonList;
-import io.restante.platform.database.ResultRow;
-import io.restante.platform.database.SqlStatement;
 
 /**
  * Reads tokens, subjects, grants and names for the {@link PolicyCache}, each with one statement for
@@ -62,11 +62,16 @@ public class PolicyReader {
 
   /** Returns the owners of tokens, without revoked tokens and disabled principals. */
   public Map<TokenHash, TokenOwner> owners(Collection<TokenHash> hashes) {
-    String keys = JsonList.of(hashes, (hash, json) -> json.write(HexFormat.of().formatHex(hash.bytes())));
+    String keys =
+        JsonList.of(hashes, (hash, json) -> json.write(HexFormat.of().formatHex(hash.bytes())));
     return TOKENS
         .list(
             entities,
-            row -> Map.entry(new TokenHash(row.bytes()), new TokenOwner(new Caller(row.text()), row.number(), row.instant(), row.instant())),
+            row ->
+                Map.entry(
+                    new TokenHash(row.bytes()),
+                    new TokenOwner(
+                        new Caller(row.text()), row.number(), row.instant(), row.instant())),
             keys)
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -106,7 +111,9 @@ public class PolicyReader {
       return new GrantRow(
           principalId,
           id,
-          id == null ? null : new Grant(row.text(), Capability.parse("capability", row.text()), row.text()));
+          id == null
+              ? null
+              : new Grant(row.text(), Capability.parse("capability", row.text()), row.text()));
     }
   }
 

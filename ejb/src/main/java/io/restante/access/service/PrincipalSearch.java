@@ -19,7 +19,8 @@ final class PrincipalSearch {
   /** Names have only visible ASCII characters. */
   private static final char PREFIX_RANGE_END = '\u007f';
 
-  private static final String ON_RESOURCE = "g.domain IN ('*', :domain) AND g.resource IN (:patterns)";
+  private static final String ON_RESOURCE =
+      "g.domain IN ('*', :domain) AND g.resource IN (:patterns)";
 
   private static final String GRANTS =
       " FROM access_grant g FORCE INDEX (access_grant_resource) WHERE " + ON_RESOURCE;

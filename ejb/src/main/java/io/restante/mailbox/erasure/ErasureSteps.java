@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
  * The steps of an erasure. Each call is one bounded transaction, and is safe to repeat on any node.
  *
  * <p>A step locks its principals first, and skips those that are gone. Their names may belong to
- * new devices, whose data must stay. Then it locks mailboxes, stored answers or outbox events.
- * The erasures of a call share each statement.
+ * new devices, whose data must stay. Then it locks mailboxes, stored answers or outbox events. The
+ * erasures of a call share each statement.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)

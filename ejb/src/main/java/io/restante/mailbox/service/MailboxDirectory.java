@@ -4,13 +4,13 @@ import io.restante.engine.resource.ResourceDirectory;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.store.MailboxEntry;
+import io.restante.platform.change.SharedLoads;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import io.restante.platform.change.SharedLoads;
 
 /** Caches the id and the encryption setting of each mailbox by its address. */
 @ApplicationScoped

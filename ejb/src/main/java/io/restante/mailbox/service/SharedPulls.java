@@ -1,13 +1,13 @@
 package io.restante.mailbox.service;
 
 import io.restante.engine.notification.LongPollRunner.Attempt;
-import io.restante.platform.database.ReadBatcher;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.store.StoredEnvelope;
+import io.restante.platform.database.ReadBatcher;
 import io.restante.platform.flush.FlushBarrier;
 import io.restante.platform.job.NamedThreads;
 import jakarta.annotation.PostConstruct;

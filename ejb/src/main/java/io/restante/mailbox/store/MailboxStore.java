@@ -157,7 +157,10 @@ public class MailboxStore {
         JsonList.of(
             addresses,
             (address, json) ->
-                json.writeStartArray().write(address.domain()).write(address.mailbox()).writeEnd()));
+                json.writeStartArray()
+                    .write(address.domain())
+                    .write(address.mailbox())
+                    .writeEnd()));
   }
 
   /** Returns the ids of those mailboxes that exist, read without a lock. */

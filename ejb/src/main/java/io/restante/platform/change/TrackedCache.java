@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * A cache of rows that learns of their changes on all nodes, from the {@link ChangeTracker}.
  *
- * <p>No caller gets the result of a read that began before its call. A slow load may overwrite a newer entry, which is
- * harmless: each entry has the time at which its read began.
+ * <p>No caller gets the result of a read that began before its call. A slow load may overwrite a
+ * newer entry, which is harmless: each entry has the time at which its read began.
  *
  * @param <K> the key
  * @param <V> the value

@@ -78,7 +78,8 @@ class MessageContentReader {
             () -> {
               Map<MessageKey, Deliverable> stored = messages.currentWithBodies(page);
               return page.stream()
-                  .map(each -> RequestDecision.ofRead(() -> content(stored.get(each.key()), hidden)))
+                  .map(
+                      each -> RequestDecision.ofRead(() -> content(stored.get(each.key()), hidden)))
                   .toList();
             });
     List<AuditEntry> reads = new ArrayList<>();

@@ -190,7 +190,11 @@ public class MessageListStore {
         return new SearchResult(found, position, true);
       }
       found.addAll(
-          select(FILTERED_RANGE, List.of(queueId, position, window.end()), filter, limit - found.size()));
+          select(
+              FILTERED_RANGE,
+              List.of(queueId, position, window.end()),
+              filter,
+              limit - found.size()));
       if (found.size() == limit) {
         return new SearchResult(found, found.get(limit - 1).sequence(), false);
       }

@@ -100,8 +100,7 @@ public class CaseServlet extends HttpServlet {
           each(i -> queues.enqueue(me, OutgoingMessage.of(in.queue(), "m" + i, in.payload())));
       case "enqueue-at-commit" -> each(_ -> queues.enqueueAtCommit(me, in.queue(), in.payload()));
       case "receive" -> batch -> receive(in, batch.size());
-      case "publish" ->
-          batch -> topics.publish(me, batch.stream().map(i -> event(in, i)).toList());
+      case "publish" -> batch -> topics.publish(me, batch.stream().map(i -> event(in, i)).toList());
       case "receive-events" -> batch -> receiveEvents(in, batch.size());
       case "submit" ->
           each(i -> mailboxes.submit(me, Submission.of(in.mailbox(), "m" + i, in.body())));
