@@ -52,6 +52,6 @@ public record AnswerOwner(long hash) {
         found.add(owner);
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 }
