@@ -58,7 +58,7 @@ final class AmqpCases {
         () -> IntStream.range(0, trial.size()).forEach(_ -> producer.send(target, trial.text())));
   }
 
-  /** Returns the steps that receive in transactions of 100 messages. */
+  /** Returns the steps that receive, and acknowledge 100 messages at a time. */
   static Consumer<Trial> receive(Consumer<Trial> input, String resource) {
     return input.andThen(trial -> timeReceive(trial, resource, null, trial.size()));
   }
@@ -69,7 +69,11 @@ final class AmqpCases {
   }
 
   private static void timeReceive(Trial trial, String resource, String selector, int count) {
-    JMSContext jms = connect(trial, JMSContext.SESSION_TRANSACTED);
+    // A transaction cannot acknowledge envelopes.
+    boolean isTransacted = !resource.equals(MailboxCases.MAILBOX);
+    JMSContext jms =
+        connect(trial, isTransacted ? JMSContext.SESSION_TRANSACTED : JMSContext.CLIENT_ACKNOWLEDGE);
+    Runnable settle = isTransacted ? jms::commit : jms::acknowledge;
     Destination source = jms.createQueue(address(trial, resource));
     trial.time(
         count,
@@ -80,8 +84,11 @@ final class AmqpCases {
                 Trial.expect(count, received - 1);
               }
               if (received % Trial.BATCH == 0 || received == count) {
-                jms.commit();
+                settle.run();
               }
+            }
+            if (!isTransacted) {
+              trial.await(resource, "pendingCount", 0);
             }
           }
         });

@@ -3,19 +3,22 @@ package io.restante.bench.wide;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.bench.WebArchive;
-import io.restante.bench.wide.application.CaseInput;
-import io.restante.bench.wide.application.CaseServlet;
 import io.restante.bench.wide.application.IdleListener;
 import io.restante.server.WildFlyServer;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-/** The cases of session beans and of JMS on the server, which {@link CaseServlet} runs. */
+/** The cases of session beans and of JMS on the server, which {@code CaseServlet} runs. */
 final class ServerCases {
+  private static final String PACKAGE = "io.restante.bench.wide.application.";
+
+  /** Only the server can load these classes. */
+  private static final List<String> CLASSES = List.of("CaseInput", "CaseServlet", "IdleListener");
+
   private static final String MODULES =
       """
       <jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
@@ -36,9 +39,7 @@ final class ServerCases {
     URI root =
         new WebArchive(
                 "wide",
-                Stream.of(CaseServlet.class, CaseInput.class, IdleListener.class)
-                    .map(Class::getName)
-                    .toList(),
+                CLASSES.stream().map(PACKAGE::concat).toList(),
                 Map.of("WEB-INF/jboss-deployment-structure.xml", MODULES))
             .deployOn(server);
     server.awaitReady(root.resolve("ready"));
