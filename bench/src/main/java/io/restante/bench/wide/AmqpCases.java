@@ -72,7 +72,8 @@ final class AmqpCases {
     // A transaction cannot acknowledge envelopes.
     boolean isTransacted = !resource.equals(MailboxCases.MAILBOX);
     JMSContext jms =
-        connect(trial, isTransacted ? JMSContext.SESSION_TRANSACTED : JMSContext.CLIENT_ACKNOWLEDGE);
+        connect(
+            trial, isTransacted ? JMSContext.SESSION_TRANSACTED : JMSContext.CLIENT_ACKNOWLEDGE);
     Runnable settle = isTransacted ? jms::commit : jms::acknowledge;
     Destination source = jms.createQueue(address(trial, resource));
     trial.time(
