@@ -31,11 +31,10 @@ final class MailboxCases {
     submitAll(trial, more);
   }
 
-  /** Enrols the devices {@code d0}, {@code d1} and so on. Each may submit to the next one. */
+  /** Enrols the devices {@code d0}, {@code d1} and so on. Each may submit to all others. */
   static void enrol(Trial trial) {
     trial.postAll(
-        "devices",
-        i -> Map.of("name", "d" + i, "issueToken", true, "submitTo", List.of("d" + (i + 1))));
+        "devices", i -> Map.of("name", "d" + i, "issueToken", true, "submitTo", List.of("d*")));
   }
 
   /** Enrols the devices, and gives each an envelope. */
