@@ -16,7 +16,6 @@ import io.restante.topic.TopicSettings;
 import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
 import io.restante.topic.store.EventTotals;
-import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicDirectory;
 import io.restante.topic.store.TopicEntry;
@@ -181,30 +180,6 @@ public class TopicReader {
       throw new NotFoundException();
     }
     return found.get(0);
-  }
-
-  /**
-   * Returns the content of events, in their order. A removed or damaged event gets the refusal that
-   * {@link #event} throws.
-   */
-  public List<RequestDecision<PublishedEvent>> contents(TopicEntry entry, List<StoredEvent> found) {
-    return memory.read(
-        found.stream().mapToLong(StoredEvent::bytes).sum(),
-        () -> {
-          Map<Long, EncryptedBody> bodies =
-              events.bodies(entry.id(), found.stream().map(StoredEvent::position).toList());
-          // The counters come second, so that they explain a body that was deleted meanwhile.
-          TopicCounters topic = counters.read(entry.id());
-          return found.stream()
-              .map(
-                  event ->
-                      RequestDecision.ofRead(
-                          () -> {
-                            topic.requireRetained(event.position());
-                            return encryption.decrypt(event, bodies.get(event.position()));
-                          }))
-              .toList();
-        });
   }
 
   /** Requires that the topic still exists, and that a position was not removed during the read. */

@@ -8,14 +8,12 @@ import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.engine.notification.LongPollRunner;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.ResourceId;
-import io.restante.error.NotFoundException;
 import io.restante.topic.EventPage;
 import io.restante.topic.EventQuery;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.PublishReceipt;
 import io.restante.topic.PublishedEvent;
 import io.restante.topic.TopicAddress;
-import io.restante.topic.store.StoredEvent;
 import io.restante.topic.store.TopicEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -69,26 +67,6 @@ public class TopicService {
         entry -> shownTo(caller, entry, List.of(reader.event(entry, position))).get(0));
   }
 
-  /**
-   * Returns for each event of a topic what {@link #event} returns or throws.
-   *
-   * @param topicId the topic from which the caller has read the events
-   */
-  public List<RequestDecision<PublishedEvent>> contents(
-      Caller caller, TopicAddress topic, long topicId, List<StoredEvent> events) {
-    return commands.read(
-        caller,
-        topic,
-        entry -> {
-          if (entry.id() != topicId) {
-            throw new NotFoundException();
-          }
-          return reader.contents(entry, events).stream()
-              .map(read -> read.then(event -> shownTo(caller, entry, List.of(event)).getFirst()))
-              .toList();
-        });
-  }
-
   /** Returns events without the protected parts that the caller must not get. */
   public List<PublishedEvent> shownTo(
       Caller caller, TopicEntry topic, List<PublishedEvent> events) {
@@ -98,7 +76,8 @@ public class TopicService {
   /**
    * Returns the entry of a topic. A new topic with the same name gets another id.
    *
-   * @throws NotFoundException if there is no such topic, or the caller may not read it
+   * @throws io.restante.error.NotFoundException if there is no such topic, or the caller may not
+   *     read it
    */
   public TopicEntry requireReader(Caller caller, TopicAddress topic) {
     return commands.requireReader(caller, topic);

@@ -2,9 +2,11 @@ package io.restante.topic.group.administration;
 
 import io.restante.access.Caller;
 import io.restante.access.Capability;
+import io.restante.access.Protection;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
 import io.restante.access.service.AccessControl;
+import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.body.PageMemory;
 import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.command.CommandTransaction;
@@ -22,17 +24,20 @@ import io.restante.topic.group.store.DeadEvent;
 import io.restante.topic.group.store.DeadEventStore;
 import io.restante.topic.group.store.GroupEntry;
 import io.restante.topic.group.store.GroupStore;
-import io.restante.topic.service.TopicService;
+import io.restante.topic.store.EventEncryption;
 import io.restante.topic.store.EventStore;
+import io.restante.topic.store.RedactedEvents;
 import io.restante.topic.store.StoredEvent;
+import io.restante.topic.store.TopicCounters;
 import io.restante.topic.store.TopicDirectory;
+import io.restante.topic.store.TopicEntry;
+import io.restante.topic.store.TopicStore;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +49,9 @@ public class DeadEvents {
   @Inject private GroupStore groups;
   @Inject private DeadEventStore store;
   @Inject private EventStore events;
-  @Inject private TopicService reader;
+  @Inject private TopicStore topicStore;
+  @Inject private EventEncryption encryption;
+  @Inject private PageMemory memory;
   @Inject private CommandTransaction transaction;
   @Inject private FailureDetailStore.OfGroups failures;
   @Inject private CursorCodec cursors;
@@ -130,22 +137,49 @@ public class DeadEvents {
             : cursors.encrypt(list, taken.get(taken.size() - 1).position()));
   }
 
-  /** Returns the content or a refusal for each position. */
+  /** Returns for each position the event as a read of the topic shows it, or its refusal. */
   private Map<Long, RequestDecision<PublishedEvent>> contents(
       Caller caller, GroupEntry group, List<DeadEvent> letters, Map<Long, StoredEvent> stored) {
-    List<StoredEvent> existing =
-        letters.stream().map(dead -> stored.get(dead.position())).filter(Objects::nonNull).toList();
-    Iterator<RequestDecision<PublishedEvent>> read =
-        reader.contents(caller, group.address().topic(), group.topicId(), existing).iterator();
-    Map<Long, RequestDecision<PublishedEvent>> contents = new HashMap<>();
-    for (DeadEvent dead : letters) {
-      contents.put(
-          dead.position(),
-          stored.containsKey(dead.position())
-              ? read.next()
-              : RequestDecision.refused(DeadEvent.lost()));
+    TopicAddress address = group.address().topic();
+    access.require(caller, Capability.TOPIC_READ, address);
+    TopicEntry topic =
+        topicStore
+            .find(address)
+            .filter(entry -> entry.id() == group.topicId())
+            .orElseThrow(NotFoundException::new);
+    Protection hidden = protectedContent.hiddenFrom(caller, address, topic.protection());
+    List<Long> positions = letters.stream().map(DeadEvent::position).toList();
+    return memory.read(
+        positions.stream()
+            .map(stored::get)
+            .filter(Objects::nonNull)
+            .mapToLong(StoredEvent::bytes)
+            .sum(),
+        () -> {
+          Map<Long, EncryptedBody> bodies = events.bodies(topic.id(), positions);
+          // The counters come second, so that they explain a body that was deleted meanwhile.
+          TopicCounters counters =
+              topicStore.counters(topic.id()).orElseThrow(NotFoundException::new);
+          Map<Long, RequestDecision<PublishedEvent>> contents = new HashMap<>();
+          for (long position : positions) {
+            contents.put(
+                position,
+                RequestDecision.ofRead(
+                    () -> {
+                      counters.requireRetained(position);
+                      return content(stored.get(position), bodies.get(position), hidden);
+                    }));
+          }
+          return contents;
+        });
+  }
+
+  private PublishedEvent content(StoredEvent stored, EncryptedBody body, Protection hidden) {
+    if (stored == null) {
+      throw DeadEvent.lost();
     }
-    return contents;
+    PublishedEvent event = encryption.decrypt(stored, body);
+    return hidden.isEmpty() ? event : RedactedEvents.without(hidden, event);
   }
 
   /** The detail of a failure may quote the payload. */
