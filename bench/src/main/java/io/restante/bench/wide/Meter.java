@@ -37,6 +37,7 @@ final class Meter implements AutoCloseable {
 
   private record Counters(long rows, long commits) {}
 
+  @SuppressWarnings("BanJNDI") // The address is that of the local agent of the benchmark's own node.
   Meter(Servers servers) {
     this.servers = servers;
     try {
