@@ -12,7 +12,6 @@ import io.undertow.util.AttachmentKey;
 import io.undertow.util.Methods;
 import io.undertow.util.SameThreadExecutor;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
 /**
@@ -31,14 +30,16 @@ public final class ConnectingReceivers implements HttpHandler {
   /** A refusal also needs a thread. So it waits for its turn, but not for longer than this. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private static final int MAX_RETRY_SECONDS = 20;
   private static final Pattern STREAM =
       Pattern.compile("/v1/domains/[^/]+/(mailboxes/[^/]+/events|topics/[^/]+/stream)");
   private static final AttachmentKey<ByteSemaphore.Share> TURN =
       AttachmentKey.create(ByteSemaphore.Share.class);
-  private static final AttachmentKey<Boolean> LATE = AttachmentKey.create(Boolean.class);
+
+  /** The delay for a request that has waited too long. */
+  private static final AttachmentKey<Duration> RETRY_AFTER = AttachmentKey.create(Duration.class);
 
   private final ByteSemaphore turns = new ByteSemaphore(TURNS, MAX_WAITING, TIMEOUT);
+  private final RetryDelays delays = new RetryDelays(System::nanoTime);
   private final HttpHandler next;
 
   ConnectingReceivers(HttpHandler next) {
@@ -51,11 +52,13 @@ public final class ConnectingReceivers implements HttpHandler {
    * @throws RestanteException OVERLOADED with a random delay, so that the retries spread out
    */
   public static void requireAdmitted() {
-    if (ServletRequestContext.requireCurrent().getExchange().getAttachment(LATE) != null) {
+    Duration delay =
+        ServletRequestContext.requireCurrent().getExchange().getAttachment(RETRY_AFTER);
+    if (delay != null) {
       throw new RestanteException(
           ErrorCode.OVERLOADED,
           "Too many receivers are connecting to this node. Repeat the request later.",
-          Duration.ofSeconds(1L + ThreadLocalRandom.current().nextInt(MAX_RETRY_SECONDS)));
+          delay);
     }
   }
 
@@ -95,7 +98,7 @@ public final class ConnectingReceivers implements HttpHandler {
     }
     exchange.putAttachment(TURN, turn);
     if (isLate) {
-      exchange.putAttachment(LATE, true);
+      exchange.putAttachment(RETRY_AFTER, delays.next());
     }
     // Undertow answers some requests without a thread.
     exchange.addExchangeCompleteListener(
