@@ -30,6 +30,8 @@ final class DiscardCommand implements Action {
   @Option(names = "--yes", description = "Confirm that they are never delivered.")
   boolean yes;
 
+  private long cancelled;
+
   @Override
   public ExitCode run(Session session) {
     Address address = choice.address(session);
@@ -37,7 +39,7 @@ final class DiscardCommand implements Action {
     long discarded =
         address.kind() == Kind.GROUP
             ? choice.change(address, session, Integer.MAX_VALUE, "discard", "discarded")
-            : cancel(address, session);
+            : cancelAll(address, session);
     session.result(
         JsonObject.of("discarded", discarded),
         "%s %s of %s."
@@ -49,7 +51,7 @@ final class DiscardCommand implements Action {
   }
 
   /** A message that has changed since the list was read is no longer the selected dead letter. */
-  private long cancel(Address queue, Session session) {
+  private long cancelAll(Address queue, Session session) {
     Api api = session.api();
     List<JsonObject> selected =
         choice.id == null
@@ -60,21 +62,28 @@ final class DiscardCommand implements Action {
     if (choice.dryRun) {
       return selected.size();
     }
-    long cancelled = 0;
-    for (JsonObject dead : selected) {
-      try {
-        api.call(
-            queue
-                .post("/messages/{}/cancel", dead.text("messageId"))
-                .body(MessageCommand.version(dead)));
-        cancelled++;
-      } catch (RequestRejectedException refused) {
-        if (refused.code() != ErrorCode.REVISION_CONFLICT || choice.id != null) {
-          throw refused;
-        }
-      }
-      session.terminal().progress("Discarded " + cancelled + " of " + selected.size() + ".");
-    }
+    api.concurrently(
+        selected,
+        dead -> cancel(queue, dead, api),
+        (_, isCancelled) -> {
+          cancelled += isCancelled ? 1 : 0;
+          session.terminal().progress("Discarded " + cancelled + " of " + selected.size() + ".");
+        });
     return cancelled;
+  }
+
+  private boolean cancel(Address queue, JsonObject dead, Api api) {
+    try {
+      api.call(
+          queue
+              .post("/messages/{}/cancel", dead.text("messageId"))
+              .body(MessageCommand.version(dead)));
+      return true;
+    } catch (RequestRejectedException refused) {
+      if (refused.code() != ErrorCode.REVISION_CONFLICT || choice.id != null) {
+        throw refused;
+      }
+      return false;
+    }
   }
 }
