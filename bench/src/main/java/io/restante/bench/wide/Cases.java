@@ -141,6 +141,7 @@ final class Cases {
               READ,
               view(MailboxCases::enrol, "/principals?domain=DOMAIN&resource=mailboxes/d1")),
           of("rest.device.erase", 500, WRITE, MailboxCases::erase),
+          of("rest.device.erase-batch", 500, WRITE, MailboxCases::eraseInBatches).since(8),
 
           // Records, atomic commands, schedules and sagas over REST
           of("rest.record.put", 300, WRITE, RecordCases::put),

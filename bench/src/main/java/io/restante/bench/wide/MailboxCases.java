@@ -190,11 +190,23 @@ final class MailboxCases {
 
   /** The list counts its items, so the case polls it only after the last device is gone. */
   static void erase(Trial trial) {
+    erase(trial, () -> trial.each(i -> trial.delete("devices/d" + i)));
+  }
+
+  static void eraseInBatches(Trial trial) {
+    erase(
+        trial,
+        () ->
+            trial.batches(
+                i -> "d" + i, names -> trial.post("device-erasures", Map.of("names", names))));
+  }
+
+  private static void erase(Trial trial, Runnable requests) {
     fillDevices(trial);
     String principals = "/principals?limit=1&prefix=device:" + trial.domain() + ":";
     trial.time(
         () -> {
-          trial.each(i -> trial.delete("devices/d" + i));
+          requests.run();
           trial.await(() -> !trial.exists("devices/d" + (trial.size() - 1)));
           trial.await(() -> trial.get(principals).required("principals").isEmpty());
         });
