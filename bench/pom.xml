@@ -138,6 +138,7 @@
         <!-- The EAR of an earlier build, for the forms builds and metrics. -->
         <bench.earlier />
         <bench.earlier-url />
+        <bench.earlier-jvm />
         <bench.earlier-modules />
         <!-- Other sizes than those of the form, for example for a short trial. -->
         <bench.rounds />
@@ -216,6 +217,7 @@
                     <argument>-Dbench.form=${bench.form}</argument>
                     <argument>-Dbench.earlier=${bench.earlier}</argument>
                     <argument>-Dbench.earlier-url=${bench.earlier-url}</argument>
+                    <argument>-Dbench.earlier-jvm=${bench.earlier-jvm}</argument>
                     <argument>-Dbench.earlier-modules=${bench.earlier-modules}</argument>
                     <argument>-Dbench.rounds=${bench.rounds}</argument>
                     <argument>-Dbench.round=${bench.round}</argument>

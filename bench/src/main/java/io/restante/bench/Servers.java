@@ -73,7 +73,11 @@ public final class Servers implements AutoCloseable {
         directory.resolve("earlier"),
         Path.of(System.getProperty("bench.earlier")),
         System.getProperty("bench.earlier-url", ""),
-        node -> options.apply(modules.isEmpty() ? node : node.modules(Path.of(modules))));
+        node ->
+            options
+                .apply(modules.isEmpty() ? node : node.modules(Path.of(modules)))
+                // The JVM reads this variable last, so it overrides the options of this build.
+                .environment("_JAVA_OPTIONS", System.getProperty("bench.earlier-jvm", "")));
   }
 
   private WildFlyServer start(String node, String base, int port) {

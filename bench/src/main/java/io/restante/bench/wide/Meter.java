@@ -37,7 +37,8 @@ final class Meter implements AutoCloseable {
 
   private record Counters(long rows, long commits) {}
 
-  @SuppressWarnings("BanJNDI") // The address is that of the local agent of the benchmark's own node.
+  @SuppressWarnings(
+      "BanJNDI") // The address is that of the local agent of the benchmark's own node.
   Meter(Servers servers) {
     this.servers = servers;
     try {

@@ -14,16 +14,23 @@ final class JavaOptions {
   /**
    * Returns the options with which a node under load reaches its speed in a minute (ADR 49). More
    * compiler threads get a larger share of busy processors, and less inlining makes their work
-   * shorter. The size of the metaspace saves the full collections that the classes would cause.
+   * shorter. With eight times the usual thresholds, the optimizing compiler leaves out the code of
+   * the start and of the first logins. The size of the metaspace saves the full collections that
+   * the classes would cause. Compact headers make each object smaller.
    */
   static List<String> longLived(int processors) {
     List<String> options =
         new ArrayList<>(
             List.of(
                 "-XX:MetaspaceSize=256m",
+                "-XX:+UseCompactObjectHeaders",
                 "-XX:MaxInlineLevel=6",
                 "-XX:InlineSmallCode=1000",
-                "-XX:FreqInlineSize=150"));
+                "-XX:FreqInlineSize=150",
+                "-XX:Tier4InvocationThreshold=40000",
+                "-XX:Tier4MinInvocationThreshold=4800",
+                "-XX:Tier4CompileThreshold=120000",
+                "-XX:Tier4BackEdgeThreshold=320000"));
     if (processors < MANY_PROCESSORS) {
       options.add("-XX:CICompilerCount=6");
     }
