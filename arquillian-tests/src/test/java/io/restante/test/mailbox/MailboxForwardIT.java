@@ -159,6 +159,21 @@ class MailboxForwardIT {
   }
 
   @Test
+  void scheduleIsRefusedIfItsEnvelopeIsTooLargeForTheQueue() {
+    forwardTo(Map.of("payloadLimitBytes", 1_000));
+    Map<String, ?> large = Map.of("mailbox", mailbox.name(), "body", "A".repeat(1_320));
+
+    Reply reply =
+        domain
+            .admin()
+            .put(
+                "/domains/" + domain.domain() + "/schedules/large",
+                Map.of("at", "2037-03-28T12:00:00Z", "send", large));
+
+    assertThat(reply.text("code")).isEqualTo("ENVELOPE_TOO_LARGE");
+  }
+
+  @Test
   @Tag("thorough")
   void envelopesWaitForAFullQueueAndTheOverviewSaysWhy() {
     RestQueue queue = forwardTo(Map.of("maxStoredMessages", 2));
