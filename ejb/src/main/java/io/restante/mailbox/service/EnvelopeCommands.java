@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -48,6 +49,7 @@ public class EnvelopeCommands {
   @Inject private MailboxStore store;
   @Inject private ReceiverActivity receivers;
   @Inject private MailboxConfig config;
+  @Inject private ForwardedMailboxes forwards;
 
   /** Returns a command that submits envelopes. */
   public ItemsCommand<SubmitReceipt> submit(
@@ -94,6 +96,7 @@ public class EnvelopeCommands {
     Mailbox mailbox = store.read(item.mailboxId()).orElseThrow(NotFoundException::new);
     mailbox.requireAcceptable(submission, config);
     mailbox.requireCanFit(item.body().length());
+    new ForwardLimits(forwards, Set.of(mailbox.id())).require(mailbox, submission);
     return item;
   }
 

@@ -10,12 +10,12 @@ import java.util.Set;
 /** The limits of the queues behind the mailboxes of one transaction. It reads them at most once. */
 final class ForwardLimits {
   private final ForwardedMailboxes forwards;
-  private final Set<Long> lockedIds;
+  private final Set<Long> mailboxIds;
   private Map<Long, Integer> limits;
 
-  ForwardLimits(ForwardedMailboxes forwards, Set<Long> lockedIds) {
+  ForwardLimits(ForwardedMailboxes forwards, Set<Long> mailboxIds) {
     this.forwards = forwards;
-    this.lockedIds = lockedIds;
+    this.mailboxIds = mailboxIds;
   }
 
   /**
@@ -28,7 +28,7 @@ final class ForwardLimits {
       return;
     }
     if (limits == null) {
-      limits = forwards.payloadLimits(lockedIds);
+      limits = forwards.payloadLimits(mailboxIds);
     }
     Integer limit = limits.get(mailbox.id());
     if (limit != null && !ForwardedContent.fits(submission, limit)) {
