@@ -76,11 +76,7 @@ public class ForwardReader {
    */
   public RequestDecision<Optional<PendingEnvelope>> open(
       MailboxAddress mailbox, Unopened envelope, boolean isRetry) {
-    if (isRetry && !decryption.canRead(mailbox, envelope.stored)) {
-      return RequestDecision.refused(
-          EnvelopeDecryption.storageDamaged(List.of(envelope.head.sequence())));
-    }
     return RequestDecision.from(
-        () -> decryption.open(mailbox, List.of(envelope.stored)).stream().findFirst());
+        () -> decryption.open(mailbox, List.of(envelope.stored), !isRetry).stream().findFirst());
   }
 }

@@ -36,6 +36,16 @@ public class EnvelopeDecryption {
    *     UNAVAILABLE if this node lacks the key of one
    */
   public List<PendingEnvelope> open(MailboxAddress mailbox, List<StoredEnvelope> envelopes) {
+    return open(mailbox, envelopes, true);
+  }
+
+  /**
+   * Does the same.
+   *
+   * @param logsDamage false for a repeated attempt, whose damage is in the log already
+   */
+  public List<PendingEnvelope> open(
+      MailboxAddress mailbox, List<StoredEnvelope> envelopes, boolean logsDamage) {
     List<EnvelopeHead> unread =
         envelopes.stream()
             .filter(envelope -> envelope.body() == null)
@@ -55,7 +65,9 @@ public class EnvelopeDecryption {
           .ifPresentOrElse(
               clear -> found.add(envelope.toPending(clear)),
               () -> {
-                report(envelope.head());
+                if (logsDamage) {
+                  report(envelope.head());
+                }
                 damaged.add(envelope.head().sequence());
               });
     }
