@@ -132,12 +132,12 @@ class ManyReceiversIT {
     }
     GeneralLog.startInTable(server);
 
-    Connection lock = lock(table);
     List<RawHttp> pulls = new ArrayList<>();
-    devices.forEach((own, device) -> pulls.add(get(own, "/envelopes", device.token())));
-    // This request takes the last of the eight threads, so the earlier ones have had theirs.
-    receiver.client().get("/whoami").expect(200);
-    lock.close();
+    try (Connection _ = lock(table)) {
+      devices.forEach((own, device) -> pulls.add(get(own, "/envelopes", device.token())));
+      // This request reads no table. It takes the last of the eight threads, behind the others.
+      receiver.client().get("/no-such-route").expect(404);
+    }
 
     assertThat(pulls).allSatisfy(pull -> assertThat(pull.readAll()).contains(" 200 "));
     // Usually two batches. A batch that waits for the lock lets the next one begin.
