@@ -30,11 +30,11 @@ import java.util.function.Function;
 @ApplicationScoped
 public class SharedLoads {
   /**
-   * Each waiting load holds its caller's thread, so few can wait. The timeout is longer than the 8
-   * seconds after which the driver ends a silent connection.
+   * Each waiting load holds its caller's thread, so few can wait. A load may wait for a table that
+   * a migration has locked, so it gets as much time as a page of a pull.
    */
   private static final ReadBatcher.Limits LIMITS =
-      new ReadBatcher.Limits(256, 10_000, Duration.ofMillis(250), Duration.ofSeconds(10));
+      new ReadBatcher.Limits(256, 10_000, Duration.ofMillis(250), Duration.ofSeconds(30));
 
   private static final int THREADS = 4;
 
