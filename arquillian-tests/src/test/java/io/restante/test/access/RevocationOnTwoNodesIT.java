@@ -38,8 +38,7 @@ class RevocationOnTwoNodesIT {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Pattern CACHE_LOAD =
-      Pattern.compile(
-          "from access_token|left join access_grant|encrypted from mailbox \\w+ join domain");
+      Pattern.compile("t.token_hash = UNHEX|LEFT JOIN access_grant g|m.name = k.name");
   private static final String EVICT_ALL = "UPDATE change_counter SET number = number + 1";
 
   private static OwnServer own;
