@@ -91,7 +91,7 @@ class ListCostsIT {
     JsonNode page = admin.get(path + "&grants=true").expect(200).json();
 
     assertThat(page.path("principals"))
-        .filteredOn(each -> each.has("device"))
+        .filteredOn(each -> each.at("/device/domain").asText().equals(other.domain()))
         .singleElement()
         .matches(device -> !device.has("grants"));
     assertThat(page.findValues("grants"))
