@@ -46,6 +46,8 @@ interface SweepContract {
 
   @Test
   default void bothNodesDeleteEachTombstoneOnce() throws SQLException {
+    // A test that has moved the clocks leaves tombstones of the future, which no request prunes.
+    cluster().execute("DELETE FROM tombstone");
     RestMailbox mailbox = cluster().newDomain().mailbox(Map.of("maxPendingCount", 2_000));
     for (int i = 0; i < 12; i++) {
       submitBatch(mailbox, "finalized-" + i, Map.of());
