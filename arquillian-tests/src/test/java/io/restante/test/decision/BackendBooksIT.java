@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,7 @@ class BackendBooksIT {
   private final List<Handheld> devices = new ArrayList<>();
   private final AtomicInteger attempts = new AtomicInteger();
   private final AtomicInteger failures = new AtomicInteger();
+  private final Map<Integer, String> answers = new ConcurrentHashMap<>();
   private volatile boolean isStopping;
   private volatile boolean hasEnded;
   private OwnServer own;
@@ -158,6 +160,7 @@ class BackendBooksIT {
         backend.run(
             "as backend;row Shop job:%1$d;send /mailboxes/%2$s x _AMQ_DUPL_ID=%1$d restanteReportTo=outcomes%3$s"
                 .formatted(job, deviceOf(job).name(), hasKey(job) ? " restanteReplaceKey=k" : ""));
+    answers.put(job, result);
     if (!result.equals(Ledger.COMMITTED)) {
       failures.incrementAndGet();
     }
@@ -214,8 +217,16 @@ class BackendBooksIT {
       JsonNode report = json.readTree(row.substring("outcome:".length()));
       assertThat(reports.put(report.required("messageId").asText(), report)).as(row).isNull();
     }
+    List<String> rows = postgres.rows("job:");
+    answers.forEach(
+        (job, answer) ->
+            assertThat(List.of(rows.contains("job:" + job), reports.containsKey(job.toString())))
+                .as("the row and the report of job %d, whose answer was %s", job, answer)
+                .isIn(
+                    List.of(true, true),
+                    List.of(answer.equals(Ledger.COMMITTED), answer.equals(Ledger.COMMITTED))));
     assertThat(reports.keySet().stream().map(job -> "job:" + job))
-        .containsExactlyInAnyOrderElementsOf(postgres.rows("job:"));
+        .containsExactlyInAnyOrderElementsOf(rows);
     assertThat(reports.values().stream().map(BackendBooksIT::outcome).distinct())
         .containsExactlyInAnyOrder("ACKNOWLEDGED", "DISCARDED", "REPLACED", "EXPIRED");
 

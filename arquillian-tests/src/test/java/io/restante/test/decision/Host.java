@@ -94,7 +94,8 @@ public final class Host implements AutoCloseable {
   /**
    * Adds the datasource {@code java:jboss/datasources/<name>}. It is XA if its name ends with Xa.
    * It validates its connections unless its name begins with Unchecked. It has the exception sorter
-   * of PostgreSQL if its name ends with Sorted.
+   * of PostgreSQL if its name ends with Sorted. If its name begins with Untracked, a handle may
+   * outlive its transaction, as with the datasources in the configuration of a server.
    */
   public Host datasource(String name, String url, String user, String password) {
     return datasource(name, new Login(url, user, password), name.endsWith("Xa"), 60);
@@ -130,7 +131,7 @@ public final class Host implements AutoCloseable {
     String descriptor =
         """
         <datasources xmlns="http://www.jboss.org/ironjacamar/schema">
-          <%1$sdatasource jndi-name="java:jboss/datasources/%2$s" pool-name="%2$s">
+          <%1$sdatasource jndi-name="java:jboss/datasources/%2$s" pool-name="%2$s"%10$s>
             %3$s<driver>%4$s</driver>
             <%1$spool><max-pool-size>%7$d</max-pool-size></%1$spool>
             <security><user-name>%5$s</user-name><password>%6$s</password></security>
@@ -150,7 +151,8 @@ public final class Host implements AutoCloseable {
                 login.password(),
                 connections,
                 !name.startsWith("Unchecked"),
-                name.endsWith("Sorted") ? SORTER : "");
+                name.endsWith("Sorted") ? SORTER : "",
+                name.startsWith("Untracked") ? " tracking=\"false\"" : "");
     deploy(
         ShrinkWrap.create(JavaArchive.class, name + ".jar")
             .addAsManifestResource(new StringAsset(descriptor), name + "-ds.xml"));

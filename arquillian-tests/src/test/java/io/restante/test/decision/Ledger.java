@@ -194,6 +194,11 @@ public final class Ledger {
     return start(steps).join();
   }
 
+  /** Does the same with one open connection for all lines, which the step {@code kept} uses. */
+  String runKeepingConnection(String datasource, String steps) {
+    return call("/keep", datasource + " " + steps).join();
+  }
+
   public void commit(String steps) {
     assertThat(run(steps).lines()).containsOnly(COMMITTED);
   }

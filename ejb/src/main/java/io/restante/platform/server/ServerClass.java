@@ -33,7 +33,7 @@ public enum ServerClass {
   DEPLOYMENT(Jca.CORE, Jca.PACKAGE + "deployers.common.CommonDeployment"),
   MANAGER(Jca.CORE, Jca.PACKAGE + "core.connectionmanager.AbstractConnectionManager"),
   POOL(Jca.CORE, Jca.PACKAGE + "core.connectionmanager.pool.AbstractPool"),
-  FLUSH_MODE(Jca.API, Jca.PACKAGE + "core.api.connectionmanager.pool.FlushMode"),
+  SUBPOOL(Jca.CORE, Jca.PACKAGE + "core.connectionmanager.pool.mcp.ManagedConnectionPool"),
   LISTENER(Jca.CORE, Jca.PACKAGE + "core.connectionmanager.listener.TxConnectionListener"),
   CONNECTION_STATE(Jca.CORE, Jca.PACKAGE + "core.connectionmanager.listener.ConnectionState"),
   LOCAL_RESOURCE(Jca.CORE, Jca.LOCAL_PREFIX + "XAResourceImpl"),
@@ -49,7 +49,6 @@ public enum ServerClass {
     /** Begins the class name of each resource that is not XA. */
     public static final String LOCAL_PREFIX = PACKAGE + "core.tx.jbossts.Local";
 
-    private static final String API = "org.jboss.ironjacamar.api";
     private static final String CORE = "org.jboss.ironjacamar.impl";
     private static final String JDBC = "org.jboss.ironjacamar.jdbcadapters";
 
@@ -89,10 +88,6 @@ public enum ServerClass {
     Object found = boot.getClass().getMethod("loadModule", String.class).invoke(boot, module);
     return Class.forName(
         className, false, (ClassLoader) modules.getMethod("getClassLoader").invoke(found));
-  }
-
-  boolean is(Class<?> type) {
-    return type.getName().equals(className);
   }
 
   String simpleName() {

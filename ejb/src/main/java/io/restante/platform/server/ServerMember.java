@@ -54,10 +54,11 @@ public enum ServerMember {
   MANAGER_POOL(DATASOURCES, ServerClass.MANAGER, "getPool", 0),
   MANAGER_SUBJECT(DATASOURCES, ServerClass.MANAGER, "getSubject", 0),
   SUBPOOLS(DATASOURCES, ServerClass.POOL, "getManagedConnectionPools", 0),
-  POOL_FLUSH(POOL_FLUSHES, ServerClass.POOL, "flush", ServerClass.FLUSH_MODE),
-  FLUSH_GRACEFULLY(POOL_FLUSHES, ServerClass.FLUSH_MODE, "GRACEFULLY"),
+  SUBPOOL_SIZE(POOL_FLUSHES, ServerClass.SUBPOOL, "getActive", 0),
+  REMOVE_IDLE(POOL_FLUSHES, ServerClass.SUBPOOL, "removeConnectionListener", 0),
   LISTENER_RESOURCE(DATASOURCES, ServerClass.LISTENER, "getXAResource", 0),
   LISTENER_CONNECTION(DATASOURCES, ServerClass.LISTENER, "getManagedConnection", 0),
+  LISTENER_HANDLES(DATASOURCES, ServerClass.LISTENER, "connectionHandles"),
   LISTENER_STATE(DATASOURCES, ServerClass.LISTENER, "getState", 0),
   SET_LISTENER_STATE(DATASOURCES, ServerClass.LISTENER, "setState", 1),
   STATE_NORMAL(DATASOURCES, ServerClass.CONNECTION_STATE, "NORMAL"),
@@ -77,28 +78,12 @@ public enum ServerMember {
   private final ServerClass owner;
   private final String identifier;
   private final int parameters;
-  private final ServerClass parameterType;
 
   ServerMember(ServerFeature feature, ServerClass owner, String field) {
     this(feature, owner, field, FIELD);
   }
 
   ServerMember(ServerFeature feature, ServerClass owner, String identifier, int parameters) {
-    this(feature, owner, identifier, parameters, null);
-  }
-
-  /** Declares one of several methods with one name and one parameter. */
-  ServerMember(ServerFeature feature, ServerClass owner, String method, ServerClass parameterType) {
-    this(feature, owner, method, 1, parameterType);
-  }
-
-  ServerMember(
-      ServerFeature feature,
-      ServerClass owner,
-      String identifier,
-      int parameters,
-      ServerClass parameterType) {
-    this.parameterType = parameterType;
     this.feature = feature;
     this.owner = owner;
     this.identifier = identifier;
@@ -161,7 +146,7 @@ public enum ServerMember {
       return Stream.of(type.getDeclaredFields()).filter(each -> each.getName().equals(identifier));
     }
     return Stream.of(type.getDeclaredMethods())
-        .filter(each -> each.getName().equals(identifier) && each.getParameterCount() == parameters)
-        .filter(each -> parameterType == null || parameterType.is(each.getParameterTypes()[0]));
+        .filter(
+            each -> each.getName().equals(identifier) && each.getParameterCount() == parameters);
   }
 }

@@ -17,6 +17,8 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Objects;
@@ -49,6 +51,7 @@ public class LedgerServlet extends HttpServlet {
       case "/abort" -> ABORTED.add(value);
       case "/send" -> send(value.split(" ", 2));
       case "/browse" -> browse(value, answer);
+      case "/keep" -> runKeepingConnection(value.split(" ", 2), answer);
       default -> runApart(request.startAsync(), value, answer);
     }
   }
@@ -69,6 +72,16 @@ public class LedgerServlet extends HttpServlet {
         answer.println(((Message) message).getBody(String.class));
       }
     } catch (NamingException | JMSException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** On the thread of the request, the server enlists an open connection in each transaction. */
+  private void runKeepingConnection(String[] datasourceAndScripts, PrintWriter answer) {
+    try (Connection kept = Script.datasource(datasourceAndScripts[0]).getConnection()) {
+      ScopedValue.where(Script.KEPT, kept)
+          .run(() -> datasourceAndScripts[1].lines().map(this::run).forEach(answer::println));
+    } catch (NamingException | SQLException e) {
       throw new IllegalStateException(e);
     }
   }

@@ -25,6 +25,9 @@ import javax.sql.DataSource;
 /** Runs steps such as {@code row Shop a;send out a} in the thread's transaction. */
 @SuppressWarnings("BanJNDI") // The tests choose the names.
 final class Script {
+  /** The connection that outlives the transaction. */
+  static final ScopedValue<Connection> KEPT = ScopedValue.newInstance();
+
   private final List<String> received = new ArrayList<>();
   private final TransactionSynchronizationRegistry registry;
   private final JMSContext jms;
@@ -59,6 +62,7 @@ final class Script {
         case "as" -> {}
         case "row" -> sql(words[1], "INSERT INTO entry (text) VALUES ('" + words[2] + "')");
         case "sql" -> sql(words[1], words[2]);
+        case "kept" -> sql(KEPT.get(), step.split(" ", 2)[1]);
         case "hidden" -> hidden(words[1], words[2]);
         case "caught" -> caught(words[1], words[2]);
         case "caughtLate" -> last(() -> caught(words[1], words[2]), () -> {});
@@ -102,7 +106,7 @@ final class Script {
     }
   }
 
-  private static DataSource datasource(String name) throws NamingException {
+  static DataSource datasource(String name) throws NamingException {
     return InitialContext.doLookup(
         name.startsWith("java:") ? name : "java:jboss/datasources/" + name);
   }
@@ -127,8 +131,13 @@ final class Script {
   }
 
   private static void sql(String datasource, String sql) throws NamingException, SQLException {
-    try (Connection connection = datasource(datasource).getConnection();
-        Statement statement = connection.createStatement()) {
+    try (Connection connection = datasource(datasource).getConnection()) {
+      sql(connection, sql);
+    }
+  }
+
+  private static void sql(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
   }

@@ -1,6 +1,7 @@
 package io.restante.platform.database.pool;
 
 import io.restante.platform.config.ConfigurationException;
+import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -120,9 +121,28 @@ public final class ConnectionPools {
     CallersConnection ofCaller = ofCaller();
     DataSource own = ownPoolWorks ? sources.own() : sources.shared();
     if (ofCaller != null) {
-      return ofCaller.share((isInForeignTransaction() ? sources.shared() : own).getConnection());
+      return ofCaller.share(enlisted(isInForeignTransaction() ? sources.shared() : own));
     }
-    return own.getConnection();
+    return enlisted(own);
+  }
+
+  /**
+   * An administrator's flush can hit a connection that a transaction has just taken. The pool then
+   * skips its enlistment, so that each statement would commit by itself. This closes such a
+   * connection, and its first statement fails as after any lost connection (ADR 62).
+   */
+  private static Connection enlisted(DataSource pool) throws SQLException {
+    Connection handle = pool.getConnection();
+    try {
+      if (sources.transactions().getTransactionStatus() == Status.STATUS_ACTIVE
+          && handle.getAutoCommit()) {
+        CallersConnection.underlying(handle).close();
+      }
+      return handle;
+    } catch (SQLException failure) {
+      handle.close();
+      throw failure;
+    }
   }
 
   /** Returns true if a caller of a session bean has a transaction, and is not Restante itself. */

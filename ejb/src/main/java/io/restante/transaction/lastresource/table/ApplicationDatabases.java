@@ -136,9 +136,7 @@ public class ApplicationDatabases {
         : Optional.empty();
   }
 
-  /**
-   * Lets the pools behind a JNDI name close the connections that they had at a {@code nanoTime}.
-   */
+  /** Flushes the pools behind a JNDI name, unless that has happened after a {@code nanoTime}. */
   public void flushPools(String name, long time) {
     visibleBehind(name).forEach(each -> each.flushPool(time));
   }

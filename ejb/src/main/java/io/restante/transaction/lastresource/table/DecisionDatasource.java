@@ -1,8 +1,10 @@
 package io.restante.transaction.lastresource.table;
 
 import io.restante.platform.database.pool.ConnectionPools;
+import jakarta.resource.spi.ManagedConnection;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 
 /**
  * Provides the connections to a database that acts as logging last resource, and so has a {@link
@@ -18,8 +20,8 @@ interface DecisionDatasource {
   /** Opens a connection for which no application can make Restante wait. */
   OpenedConnection open() throws SQLException;
 
-  /** Closes the idle connections of the pool, and each other one when it returns to the pool. */
-  void flushPool();
+  /** Takes the idle connections out of the pool. The caller must destroy them. */
+  List<ManagedConnection> removeIdleConnections();
 
   /** Returns false once the server has removed the datasource. */
   boolean isUp();
@@ -47,9 +49,11 @@ interface DecisionDatasource {
       return new OpenedConnection(connection, connection);
     }
 
-    /** Does nothing, because this pool validates each connection. */
+    /** Returns none, because this pool validates each connection. */
     @Override
-    public void flushPool() {}
+    public List<ManagedConnection> removeIdleConnections() {
+      return List.of();
+    }
 
     @Override
     public boolean isUp() {

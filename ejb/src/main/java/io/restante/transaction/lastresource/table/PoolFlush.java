@@ -1,6 +1,8 @@
 package io.restante.transaction.lastresource.table;
 
 import io.restante.platform.job.NamedThreads;
+import jakarta.resource.ResourceException;
+import jakarta.resource.spi.ManagedConnection;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -15,7 +17,8 @@ import org.jboss.logging.Logger;
 /**
  * Flushes the pool of an application after its database has dropped a connection. A pool without
  * validation keeps the dead connections of a restart, and each of them fails every delivery that
- * gets it (ADR 87). Times are those of {@code System.nanoTime}.
+ * gets it (ADR 87). A connection in use stays: if it is dead, the pool closes it when its
+ * transaction fails. Times are those of {@code System.nanoTime}.
  */
 final class PoolFlush {
   private static final Logger LOG = Logger.getLogger(PoolFlush.class);
@@ -41,14 +44,14 @@ final class PoolFlush {
             NamedThreads.of(threads, "pool-flush"));
   }
 
-  /** Retires the connections that the pool had at a time, unless a flush has done that. */
+  /** Closes the idle connections, unless a flush has begun after a time. */
   synchronized void retireAllFrom(long time) {
     if (lastBegin != null && lastBegin - time > 0) {
       return;
     }
     lastBegin = System.nanoTime();
     try {
-      CompletableFuture.runAsync(datasource::flushPool, executor)
+      CompletableFuture.runAsync(this::closeIdleConnections, executor)
           .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
           .join();
       LOG.debugf("The pool of %s is flushed.", datasource.name());
@@ -56,6 +59,16 @@ final class PoolFlush {
       LOG.debugf(failure, "The flush of the pool of %s has not ended.", datasource.name());
     }
     lastEnd = System.nanoTime();
+  }
+
+  private void closeIdleConnections() {
+    for (ManagedConnection connection : datasource.removeIdleConnections()) {
+      try {
+        connection.destroy();
+      } catch (ResourceException | RuntimeException failure) {
+        LOG.debugf(failure, "A dead connection of %s cannot be closed.", datasource.name());
+      }
+    }
   }
 
   /** Returns true if a delivery that began at a time may have got a connection that is retired. */

@@ -15,13 +15,16 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.sql.DataSource;
 import javax.transaction.xa.XAResource;
@@ -247,6 +250,8 @@ final class ServerInternals {
 
     /**
      * Returns what lets the pool close the connection of the thread's transaction when it returns.
+     * That has no effect while the application keeps a handle, because the pool would not enlist
+     * the connection in the application's next transaction.
      */
     Runnable retirement() {
       Optional<Object> member = listener();
@@ -254,7 +259,8 @@ final class ServerInternals {
           member.ifPresent(
               listener -> {
                 Object state = call(listener, ServerMember.LISTENER_STATE);
-                if (state.equals(read(state, ServerMember.STATE_NORMAL))) {
+                if (state.equals(read(state, ServerMember.STATE_NORMAL))
+                    && ((Set<?>) read(listener, ServerMember.LISTENER_HANDLES)).isEmpty()) {
                   call(
                       listener,
                       ServerMember.SET_LISTENER_STATE,
@@ -265,8 +271,13 @@ final class ServerInternals {
 
     /** Returns the pool's record of the connection that the thread's transaction has. */
     private Optional<Object> listener() {
+      return subpools().stream().map(registry::getResource).filter(Objects::nonNull).findAny();
+    }
+
+    /** Returns the parts of the pool, of which each login has its own. */
+    private Collection<?> subpools() {
       return ((Map<?, ?>) call(call(connections, ServerMember.MANAGER_POOL), ServerMember.SUBPOOLS))
-          .values().stream().map(registry::getResource).filter(Objects::nonNull).findAny();
+          .values();
     }
 
     @Override
@@ -295,15 +306,31 @@ final class ServerInternals {
       return factory.createManagedConnection(subject(), null);
     }
 
+    /**
+     * The pool's own flushes also hit a connection that a transaction has just taken. The pool then
+     * skips its enlistment, so that each statement commits by itself (ADR 87).
+     */
     @Override
-    public void flushPool() {
+    public List<ManagedConnection> removeIdleConnections() {
+      return subpools().stream()
+          .flatMap(
+              subpool ->
+                  Stream.generate(() -> removeIdle(subpool))
+                      .limit((int) call(subpool, ServerMember.SUBPOOL_SIZE))
+                      .takeWhile(Objects::nonNull))
+          .map(listener -> (ManagedConnection) call(listener, ServerMember.LISTENER_CONNECTION))
+          .toList();
+    }
+
+    /** Returns the record of the connection that was idle longest, or null if all are in use. */
+    private Object removeIdle(Object subpool) {
       try {
-        call(
-            call(connections, ServerMember.MANAGER_POOL),
-            ServerMember.POOL_FLUSH,
-            ServerMember.FLUSH_GRACEFULLY.readStatic());
-      } catch (ReflectiveOperationException failure) {
-        throw new Missing(ServerMember.FLUSH_GRACEFULLY.label(), failure);
+        return call(subpool, ServerMember.REMOVE_IDLE);
+      } catch (Missing failure) {
+        if (failure.getCause().getCause() instanceof NoSuchElementException) {
+          return null;
+        }
+        throw failure;
       }
     }
 
