@@ -231,6 +231,21 @@ class ArchitectureTest {
                       call.getName().equals("find")
                           && call.getTargetOwner().getSimpleName().equals("EntityManager")));
 
+  /** Each static method of {@code Json} searches all jars for the provider again. */
+  @ArchTest
+  static final ArchRule jsonProviderIsLookedUpOnce =
+      noClasses()
+          .should()
+          .callMethodWhere(
+              DescribedPredicate.describe(
+                  "it looks up the provider of JSON outside a static initializer",
+                  (JavaCall<?> call) ->
+                      !call.getOrigin().getName().equals("<clinit>")
+                          && (call.getTargetOwner().getName().equals("jakarta.json.Json")
+                              || call.getTarget()
+                                  .getFullName()
+                                  .endsWith("JsonProvider.provider()"))));
+
   @ArchTest
   static final ArchRule onlyTheServletUsesTheImplementationOfResteasy =
       noClasses()

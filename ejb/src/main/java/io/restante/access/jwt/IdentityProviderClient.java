@@ -9,10 +9,10 @@ import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -36,6 +36,7 @@ import org.apache.hc.core5.http.message.BasicNameValuePair;
  */
 @ApplicationScoped
 class IdentityProviderClient {
+  private static final JsonProvider JSON = JsonProvider.provider();
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
   private static final int MAX_BYTES = 256 << 10;
 
@@ -112,7 +113,7 @@ class IdentityProviderClient {
 
   private static JsonObject parse(byte[] body) {
     try (JsonReader json =
-        Json.createReader(new StringReader(new String(body, StandardCharsets.UTF_8)))) {
+        JSON.createReader(new StringReader(new String(body, StandardCharsets.UTF_8)))) {
       return json.readObject();
     } catch (RuntimeException notAnObject) {
       // Parsers refuse deep nesting and long numbers with exceptions of their own.

@@ -5,9 +5,9 @@ import io.restante.error.RestanteException;
 import io.restante.platform.database.JsonList;
 import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonReader;
+import jakarta.json.spi.JsonProvider;
 import jakarta.json.stream.JsonGenerator;
 import java.io.StringReader;
 import java.security.MessageDigest;
@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param deliveries a JSON list with the number and the fence of each lease
  */
 public record StoredReceive(Key key, byte[] fingerprint, String deliveries, Instant createdAt) {
+  private static final JsonProvider JSON = JsonProvider.provider();
 
   /** The primary key: a queue or a group, a principal and the request id. */
   public record Key(long resourceId, String principalId, String requestId) {
@@ -66,7 +67,7 @@ public record StoredReceive(Key key, byte[] fingerprint, String deliveries, Inst
     if (!MessageDigest.isEqual(fingerprint, fingerprintOfRequest)) {
       throw requestIdReused();
     }
-    try (JsonReader reader = Json.createReader(new StringReader(deliveries))) {
+    try (JsonReader reader = JSON.createReader(new StringReader(deliveries))) {
       return reader.readArray().getValuesAs(JsonArray.class).stream()
           .map(
               pair ->

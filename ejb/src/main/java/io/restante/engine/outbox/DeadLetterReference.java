@@ -1,12 +1,6 @@
 package io.restante.engine.outbox;
 
-import jakarta.json.Json;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
-import jakarta.json.JsonReaderFactory;
-import jakarta.json.JsonString;
-import java.io.StringReader;
+import io.restante.engine.body.MessageBody;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
@@ -40,8 +34,6 @@ public record DeadLetterReference(
     int attempts,
     Instant firstSeen) {
 
-  private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
-
   private static final String KIND = "kind";
   private static final String DOMAIN = "domain";
   private static final String RESOURCE = "resource";
@@ -57,9 +49,8 @@ public record DeadLetterReference(
    * letter must store it.
    */
   public OutboxIntent intent(Instant now) {
-    JsonObjectBuilder detail = Json.createObjectBuilder();
-    properties().forEach(detail::add);
-    return OutboxIntent.of(OutboxEventType.DEAD_LETTER, kind, id, detail.build().toString(), now);
+    String detail = MessageBody.headersAsJson(properties());
+    return OutboxIntent.of(OutboxEventType.DEAD_LETTER, kind, id, detail, now);
   }
 
   /** Returns the properties of the message by name. Leaves out null values. */
@@ -118,12 +109,7 @@ public record DeadLetterReference(
   }
 
   static DeadLetterReference ofJson(String json) {
-    Map<String, String> properties = new TreeMap<>();
-    try (JsonReader reader = READERS.createReader(new StringReader(json))) {
-      JsonObject detail = reader.readObject();
-      detail.forEach((name, value) -> properties.put(name, ((JsonString) value).getString()));
-    }
-    return of(properties);
+    return of(MessageBody.headersOf(json));
   }
 
   private static String required(Map<String, String> properties, String name) {

@@ -7,13 +7,12 @@ import io.restante.queue.RetryPolicy;
 import io.restante.topic.EventFilter;
 import io.restante.topic.GroupSettings;
 import io.restante.topic.ParkedEvent;
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
-import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
+import jakarta.json.spi.JsonProvider;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -55,7 +54,7 @@ public class Group {
           "dead_letter_queue");
 
   /** Each call of {@code Json} searches the class path for a provider, which takes too long. */
-  private static final JsonReaderFactory JSON = Json.createReaderFactory(Map.of());
+  private static final JsonProvider JSON = JsonProvider.provider();
 
   @Id
   @GeneratedValue(strategy = GenerationType.IDENTITY)
@@ -182,10 +181,10 @@ public class Group {
 
   static String json(EventFilter filter) {
     JsonObjectBuilder json =
-        Json.createObjectBuilder()
-            .add("types", Json.createArrayBuilder(filter.types()))
-            .add("keys", Json.createArrayBuilder(filter.keys()))
-            .add("headers", Json.createObjectBuilder(filter.headers()));
+        JSON.createObjectBuilder()
+            .add("types", JSON.createArrayBuilder(filter.types()))
+            .add("keys", JSON.createArrayBuilder(filter.keys()))
+            .add("headers", JSON.createObjectBuilder(filter.headers()));
     return (filter.selector() == null ? json : json.add("selector", filter.selector()))
         .build()
         .toString();
