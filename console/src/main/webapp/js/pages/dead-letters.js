@@ -40,7 +40,7 @@ export function deadLetterKinds() {
 
 export function DeadLettersPage() {
   const kinds = deadLetterKinds();
-  const outbox = useData(isAdministrator() && "/admin/outbox", { every: SLOWLY / 2 });
+  const outbox = useData(isAdministrator() && "/admin/outbox?includeDone=false", { every: SLOWLY / 2 });
   const shown = parameter("of") ?? kinds[0]?.[0] ?? "queues";
   const { reason, within } = filterValues(FILTERS);
   const known = useData(shown !== "outbox" && inDomain("dead-letters", { of: `${shown}/*` }), {

@@ -125,11 +125,11 @@ export function HealthPage() {
       <${Beans} />
       <${CommitsInDoubt} />
       <${Panel} title=${T.outbox} note=${T.outboxIs}>
-        <${Loaded} state=${useData("/admin/outbox", { every: SLOWLY / 2 })}>
+        <${Loaded} state=${useData("/admin/outbox?includeDone=false", { every: SLOWLY / 2 })}>
           ${(/** @type {Item} */ { counts, dead }) => html`
             <${Table}
               label=${T.outbox}
-              rows=${counts.filter((/** @type {Item} */ count) => count.state !== "DONE")}
+              rows=${counts}
               keyOf=${(/** @type {Item} */ count) => count.type + count.state}
               columns=${OUTBOX_COLUMNS}
               empty=${T.outboxIsEmpty}

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.harness.RestClient;
+import io.restante.test.harness.RowsRead;
 import io.restante.test.request.Refusals;
+import io.restante.test.request.Rows;
 import java.time.Duration;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,32 @@ class OutboxRouteIT {
                 .json()
                 .findValuesAsText("detail"))
         .contains("event " + id);
+  }
+
+  @Test
+  void viewWithoutDoneEventsReadsNoneOfThem() {
+    long id = DeadEvent.store();
+    Rows.change(
+        """
+        INSERT INTO outbox (event_type, version, subject_type, subject_id, detail, state, created_at,
+            available_at, attempts, finished_at)
+          SELECT 'ACKNOWLEDGEMENT', 1, 'filler', 0, '{}', 'DONE', UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), 1,
+            UTC_TIMESTAMP(3) FROM seq_1_to_10000
+        """);
+    try {
+      long before = RowsRead.ofTable("outbox");
+
+      JsonNode view = admin.get("/admin/outbox?includeDone=false").expect(200).json();
+
+      assertThat(RowsRead.ofTable("outbox") - before).isLessThan(5_000);
+      assertThat(view.path("counts").findValuesAsText("state"))
+          .contains("DEAD")
+          .doesNotContain("DONE");
+      assertThat(view.path("dead").findValuesAsText("id")).contains(Long.toString(id));
+      assertThat(admin.get("/admin/outbox").json().findValuesAsText("state")).contains("DONE");
+    } finally {
+      Rows.change("DELETE FROM outbox WHERE subject_type = 'filler' OR id = ?", id);
+    }
   }
 
   @Test

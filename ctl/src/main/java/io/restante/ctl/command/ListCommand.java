@@ -291,7 +291,8 @@ final class ListCommand implements Action {
       case "connections" -> unfiltered(list, api, Request.get("/admin/amqp/connections"));
       case "beans" -> unfiltered(list, api, Request.get("/admin/beans"));
       case "commits" -> unfiltered(list, api, Request.get("/admin/commits"));
-      case "outbox" -> unfiltered("dead", api, Request.get("/admin/outbox"));
+      case "outbox" ->
+          unfiltered("dead", api, Request.get("/admin/outbox").query("includeDone", false));
       case "messages", "occurrences" -> pages(list, api, () -> owner(list, domain).get('/' + list));
       case "subqueues" -> unfiltered(list, api, owner(list, domain).get("/subqueues"));
       case "redrives" -> unfiltered("jobs", api, owner(list, domain).get("/dead-letters/redrive"));

@@ -23,12 +23,16 @@ public class OutboxAdministration {
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
-  /** Returns the number of events in each state, and the newest dead ones. Takes no locks. */
+  /**
+   * Returns the number of events in each state, and the newest dead ones. Takes no locks.
+   *
+   * @param includeDone true reads each processed event that is still kept
+   */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-  public OutboxState state(Caller caller) {
+  public OutboxState state(Caller caller, boolean includeDone) {
     access.requireAdministrator(caller, "outbox.read");
     return new OutboxState(
-        store.countAll(),
+        includeDone ? store.countAll() : store.countNotDone(clock.instant()),
         store.newestDead(MAX_LISTED_DEAD).stream().map(OutboxEvent::dead).toList());
   }
 

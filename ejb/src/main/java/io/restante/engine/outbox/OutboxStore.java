@@ -87,8 +87,18 @@ class OutboxStore {
             ORDER BY o.due_at LIMIT ? FOR UPDATE SKIP LOCKED
           """;
 
+  /** The index has the type before the time, so a search in it names all types. */
+  private static final String OF_ANY_TYPE =
+      Stream.of(OutboxEventType.values())
+          .map(type -> "'" + type + "'")
+          .collect(
+              Collectors.joining(
+                  ", ", "outbox o FORCE INDEX (outbox_due) WHERE o.event_type IN (", ")"));
+
+  private static final String IS_DEAD = "o.due_at IS NULL AND o.state = 'DEAD'";
+
   private static final String NEWEST_DEAD =
-      SELECT + "outbox o WHERE o.state = 'DEAD' ORDER BY o.finished_at DESC, o.id DESC LIMIT ?";
+      SELECT + OF_ANY_TYPE + " AND " + IS_DEAD + " ORDER BY o.finished_at DESC, o.id DESC LIMIT ?";
 
   private static final String PUBLISHED =
       """
@@ -119,27 +129,16 @@ class OutboxStore {
           "SELECT o.event_type, o.state, COUNT(*), MIN(o.created_at) FROM outbox o"
               + " GROUP BY o.event_type, o.state ORDER BY o.event_type, o.state");
 
-  /**
-   * The condition has all types, because the index has the type before the time. An event that
-   * waits for room may be days old without being late, so its age counts from its due time.
-   */
+  private static final SqlStatement NOT_DONE = notDone("o.created_at");
+
+  /** An event that waits for room may be days old without being late, so its age is its delay. */
   private static final SqlStatement UNFINISHED =
-      new SqlStatement(
+      notDone(
           """
-          SELECT o.event_type, o.state, COUNT(*),
-              MIN(IF(o.state <> 'DEAD'
-                  AND (o.last_error = '%s' OR o.event_type = 'REPORT' AND o.last_error IS NOT NULL),
-                o.available_at, o.created_at))
-            FROM outbox o FORCE INDEX (outbox_due)
-            WHERE o.event_type IN (%s)
-              AND (o.due_at >= ? OR (o.due_at IS NULL AND o.state = 'DEAD'))
-            GROUP BY o.event_type, o.state
-          """
-              .formatted(
-                  OutboxEvent.NO_ROOM,
-                  Stream.of(OutboxEventType.values())
-                      .map(type -> "'" + type + "'")
-                      .collect(Collectors.joining(", "))));
+          IF(o.state <> 'DEAD'
+              AND (o.last_error = '%s' OR o.event_type = 'REPORT' AND o.last_error IS NOT NULL),
+            o.available_at, o.created_at)"""
+              .formatted(OutboxEvent.NO_ROOM));
 
   static final TimeIndex DONE = finished(OutboxEvent.State.DONE);
   private static final TimeIndex DEAD = finished(OutboxEvent.State.DEAD);
@@ -288,14 +287,32 @@ class OutboxStore {
     return ALL.list(entities, OutboxStore::count);
   }
 
-  /** Counts the events that are not done, by type and state. */
+  /** Counts the events that are not done, by type and state. Reads none that is done. */
+  List<OutboxState.Count> countNotDone(Instant now) {
+    return count(NOT_DONE, now);
+  }
+
+  /** Does the same, with the times from which the events count as late. */
   List<OutboxState.Count> countUnfinished(Instant now) {
+    return count(UNFINISHED, now);
+  }
+
+  private static SqlStatement notDone(String since) {
+    return new SqlStatement(
+        """
+        SELECT o.event_type, o.state, COUNT(*), MIN(%s) FROM %s AND (o.due_at >= ? OR (%s))
+          GROUP BY o.event_type, o.state ORDER BY o.event_type, o.state
+        """
+            .formatted(since, OF_ANY_TYPE, IS_DEAD));
+  }
+
+  private List<OutboxState.Count> count(SqlStatement notDone, Instant now) {
     Instant first =
         DUE_BY_TYPE.values().stream()
             .flatMap(index -> oldestEntries.find(index, now).stream())
             .min(Comparator.naturalOrder())
             .orElse(now);
-    return UNFINISHED.list(entities, OutboxStore::count, first);
+    return notDone.list(entities, OutboxStore::count, first);
   }
 
   List<OutboxEvent> newestDead(int limit) {

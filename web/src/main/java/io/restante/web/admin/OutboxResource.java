@@ -11,16 +11,19 @@ import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -39,8 +42,13 @@ public class OutboxResource {
       operationId = "getOutbox",
       summary = "Count the outbox events by type and state",
       description = "Also shows the 100 newest events that failed too often (`DEAD`).")
-  public OutboxView show(@Context HttpServletRequest http) {
-    return OutboxView.of(outbox.state(RequestFacts.of(http).caller()));
+  public OutboxView show(
+      @Context HttpServletRequest http,
+      @Parameter(description = "Also count the processed events, which reads each of them")
+          @QueryParam("includeDone")
+          @DefaultValue("true")
+          boolean includeDone) {
+    return OutboxView.of(outbox.state(RequestFacts.of(http).caller(), includeDone));
   }
 
   @POST
