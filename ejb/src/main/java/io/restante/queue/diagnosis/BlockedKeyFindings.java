@@ -47,7 +47,7 @@ class BlockedKeyFindings implements OverviewPart {
   @Override
   public void addTo(OverviewBuilder overview) {
     for (OverviewBuilder.ResourceAttention queue :
-        overview.rows(queues).find(MAY_HAVE_BLOCKED_KEYS)) {
+        overview.rows(queues).where("r.ordering <> 'COMPETING'").find(MAY_HAVE_BLOCKED_KEYS)) {
       String resource = queue.entry().resource();
       COUNT
           .list(

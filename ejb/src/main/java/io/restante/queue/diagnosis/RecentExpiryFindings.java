@@ -27,6 +27,8 @@ class RecentExpiryFindings implements OverviewPart {
     List<ExpiringQueue> found =
         overview
             .rows(queues)
+            // Spares most queues the look-up of their sample.
+            .where("c.expired_messages > 0")
             .where(
                 "(%s > 0 OR s.expired_at > clock.now - INTERVAL %d SECOND)"
                     .formatted(UNSAMPLED, SampleReader.ATTENTION_WINDOW.toSeconds()))
