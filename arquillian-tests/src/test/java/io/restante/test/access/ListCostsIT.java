@@ -135,6 +135,30 @@ class ListCostsIT {
   }
 
   @Test
+  void firstPageOfASmallFleetDoesNotPassTheNamesOfALargeOne() {
+    String other = TestDomain.newDomain().domain();
+    Rows.change(
+        "INSERT INTO access_grant (principal, domain, capability, resource)"
+            + " SELECT id, ?, 'mailbox:submit', 'mailboxes/hub' FROM principal WHERE"
+            + OF_FLEET
+            + " ORDER BY name DESC LIMIT 600",
+        other);
+    try {
+      long before = rowsOfAccess();
+
+      JsonNode page =
+          admin.get("/principals?kind=DEVICE&resource=mailboxes/hub&domain=" + other).json();
+
+      requireRows("small fleet", rowsOfAccess() - before, 7 * 600);
+      assertThat(page.findValuesAsText("name"))
+          .filteredOn(each -> each.startsWith(PREFIX))
+          .startsWith(fleet().get(DEVICES - 600));
+    } finally {
+      Rows.change("DELETE FROM access_grant WHERE domain = ?", other);
+    }
+  }
+
+  @Test
   void applicationsWithAccessAreFoundWithoutReadingTheFleet() {
     long before = rowsOfAccess();
 

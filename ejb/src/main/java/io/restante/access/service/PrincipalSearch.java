@@ -11,6 +11,9 @@ import java.util.List;
  * begins with their grants, and sorts them. Otherwise it reads the principals by name, and checks
  * the grants of each until the page is full. The statements fix this order, because the estimates
  * of the database do not tell the two cases apart.
+ *
+ * <p>The names of a fleet are adjacent, but those of other fleets can precede them. So the first
+ * page also begins with the grants, unless most principals have one.
  */
 final class PrincipalSearch {
   /** The most grants that each page reads and sorts. */
@@ -47,10 +50,16 @@ final class PrincipalSearch {
     this.hasFewGrants = isByGrant() && countGrantsUpTo(FEW_GRANTS + 1) <= FEW_GRANTS;
   }
 
-  /** Returns principals in the order of their names. */
+  /**
+   * Returns principals in the order of their names.
+   *
+   * @param total the result of {@link #count}
+   */
   @SuppressWarnings("unchecked")
-  List<Principal> page(String after, int limit) {
-    String sql = "SELECT p.*" + rows(hasFewGrants) + " AND p.name > :after ORDER BY p.name";
+  List<Principal> page(String after, int limit, long total) {
+    boolean beginsWithGrants =
+        hasFewGrants || (after.isEmpty() && isWideByGrant() && 2 * total < lastId());
+    String sql = "SELECT p.*" + rows(beginsWithGrants) + " AND p.name > :after ORDER BY p.name";
     return bind(entities.createNativeQuery(sql, Principal.class))
         .setParameter("after", after)
         .setMaxResults(limit)
@@ -58,13 +67,21 @@ final class PrincipalSearch {
   }
 
   long count() {
-    // Unless the filter leaves out the fleet, the grants are fewer than the principals to check.
-    boolean isWide =
-        filter.prefix().isEmpty()
-            && filter.subject() == null
-            && (filter.kind() == null || filter.kind() == PrincipalKind.DEVICE);
-    String sql = "SELECT COUNT(*)" + rows(hasFewGrants || (isByGrant() && isWide));
+    String sql = "SELECT COUNT(*)" + rows(hasFewGrants || isWideByGrant());
     return number(bind(entities.createNativeQuery(sql)));
+  }
+
+  /** Unless the filter leaves out the fleet, the grants are fewer than the principals to check. */
+  private boolean isWideByGrant() {
+    return isByGrant()
+        && filter.prefix().isEmpty()
+        && filter.subject() == null
+        && (filter.kind() == null || filter.kind() == PrincipalKind.DEVICE);
+  }
+
+  /** Estimates the number of all principals. */
+  private long lastId() {
+    return number(entities.createNativeQuery("SELECT COALESCE(MAX(p.id), 0) FROM principal p"));
   }
 
   private long countGrantsUpTo(int limit) {

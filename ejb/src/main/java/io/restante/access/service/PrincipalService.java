@@ -208,10 +208,11 @@ public class PrincipalService {
   public Page page(Caller caller, PageQuery query) {
     access.requireAdministrator(caller, "principal.list");
     PrincipalSearch search = store.search(query.filter());
-    List<Principal> found = search.page(query.after(), query.limit() + 1);
+    long total = query.total() == null ? search.count() : query.total();
+    List<Principal> found = search.page(query.after(), query.limit() + 1, total);
     return new Page(
         listed(found.stream().limit(query.limit()).toList(), query.withGrants()),
-        query.total() == null ? search.count() : query.total(),
+        total,
         found.size() > query.limit());
   }
 
