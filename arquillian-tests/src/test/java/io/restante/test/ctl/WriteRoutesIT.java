@@ -38,7 +38,6 @@ class WriteRoutesIT {
           "POST .*domain}/(messages|events|envelopes|receive)",
               "Batches over many resources. The commands send and receive take one resource.",
           "POST .*/devices", "The batch of a sign-up service. device enrol takes one device.",
-          "POST .*/commands", "An atomic command joins the writes of an application.",
           "POST .*/deliveries/(nack|renew)", "Only the consumer that has a lease needs them.",
           "POST .*/(discards|drain|silent-acknowledgements)",
               "Only a receiver needs them. receive acknowledges.",
@@ -102,6 +101,13 @@ class WriteRoutesIT {
     ctl.ok("dead-letters redrive orders --all");
     String job = ctl.json("list redrives orders").findValue("jobId").asText();
     prints("dead-letters stop orders " + job, "Stopped");
+    ctl.ok("create queue invoices");
+    ctl.ok("set queue invoices maxAttempts=1 maxDeadLetterMessages=2");
+    Stream.of("i1", "i2", "i3").forEach(id -> ctl.ok("send invoices 1 --id " + id));
+    RestQueue.named(domain, "invoices").parkAll();
+    prints("dead-letters discard invoices --all --yes", "Discarded 3 dead letters");
+    assertThat(RestQueue.named(domain, "invoices").counter("storedMessages")).isZero();
+    ctl.ok("delete queue invoices --yes");
     ctl.ok("pause queue orders");
     prints("show message orders m3", "The queue is paused");
     ctl.ok("resume queue orders");

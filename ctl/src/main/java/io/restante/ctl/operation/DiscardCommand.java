@@ -1,6 +1,7 @@
 package io.restante.ctl.operation;
 
 import io.restante.client.error.RequestRejectedException;
+import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
@@ -11,6 +12,10 @@ import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Texts;
 import io.restante.error.ErrorCode;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,12 +30,13 @@ import picocli.CommandLine.Option;
       "  restantectl dead-letters discard topics/prices/groups/billing --reason BAD_PRICE --dry-run"
     })
 final class DiscardCommand implements Action {
+  /** The most members of an atomic command. */
+  private static final int BATCH_SIZE = 100;
+
   @Mixin DeadLetterChoice choice;
 
   @Option(names = "--yes", description = "Confirm that they are never delivered.")
   boolean yes;
-
-  private long cancelled;
 
   @Override
   public ExitCode run(Session session) {
@@ -50,40 +56,65 @@ final class DiscardCommand implements Action {
     return ExitCode.OK;
   }
 
-  /** A message that has changed since the list was read is no longer the selected dead letter. */
   private long cancelAll(Address queue, Session session) {
     Api api = session.api();
-    List<JsonObject> selected =
-        choice.id == null
-            ? api.pages(() -> DeadLetterChoice.listOf(queue), "deadLetters").stream()
-                .filter(choice::hasReason)
-                .toList()
-            : List.of(choice.one(queue, api));
-    if (choice.dryRun) {
-      return selected.size();
+    if (choice.id != null) {
+      JsonObject dead = choice.one(queue, api);
+      if (!choice.dryRun) {
+        api.call(queue.post("/messages/{}/cancel", choice.id).body(MessageCommand.version(dead)));
+      }
+      return 1;
     }
-    api.concurrently(
-        selected,
-        dead -> cancel(queue, dead, api),
-        (_, isCancelled) -> {
-          cancelled += isCancelled ? 1 : 0;
-          session.terminal().progress("Discarded " + cancelled + " of " + selected.size() + ".");
-        });
+    List<JsonObject> changes =
+        api.pages(() -> DeadLetterChoice.listOf(queue), "deadLetters").stream()
+            .filter(choice::hasReason)
+            .map(
+                dead ->
+                    MessageCommand.version(dead)
+                        .with("queue", queue.name())
+                        .with("messageId", dead.text("messageId"))
+                        .with("action", "CANCEL"))
+            .toList();
+    if (choice.dryRun) {
+      return changes.size();
+    }
+    long cancelled = 0;
+    for (List<JsonObject> batch :
+        changes.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList()) {
+      cancelled += cancel(queue, batch, api);
+      session.terminal().progress("Discarded " + cancelled + " of " + changes.size() + ".");
+    }
     return cancelled;
   }
 
-  private boolean cancel(Address queue, JsonObject dead, Api api) {
+  /**
+   * Cancels messages in one transaction, and returns their number. A message that has changed since
+   * the list was read is no longer the selected dead letter, so the command is repeated without it.
+   */
+  private static int cancel(Address queue, List<JsonObject> changes, Api api) {
     try {
       api.call(
-          queue
-              .post("/messages/{}/cancel", dead.text("messageId"))
-              .body(MessageCommand.version(dead)));
-      return true;
+          Request.post("/domains/{}/commands", queue.domain())
+              .body(JsonObject.of("messageChanges", changes)));
+      return changes.size();
     } catch (RequestRejectedException refused) {
-      if (refused.code() != ErrorCode.REVISION_CONFLICT || choice.id != null) {
+      if (refused.code() != ErrorCode.REVISION_CONFLICT) {
         throw refused;
       }
-      return false;
+      Set<String> changed =
+          refused.problem().objects("members").stream()
+              .filter(member -> member.text("code").equals(ErrorCode.REVISION_CONFLICT.name()))
+              .map(member -> member.text("member"))
+              .collect(Collectors.toSet());
+      List<JsonObject> unchanged =
+          IntStream.range(0, changes.size())
+              .filter(i -> !changed.contains("messageChanges[" + i + "]"))
+              .mapToObj(changes::get)
+              .toList();
+      if (unchanged.size() == changes.size()) {
+        throw refused;
+      }
+      return unchanged.isEmpty() ? 0 : cancel(queue, unchanged, api);
     }
   }
 }
