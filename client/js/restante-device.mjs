@@ -8,6 +8,7 @@ const ACKNOWLEDGEMENT_BATCH_MILLIS = 1_000;
 const MAX_RETRY_AFTER_MILLIS = 3_600_000;
 /** The largest envelope has 4 MiB, and base64 adds a third. */
 const MAX_EVENT_CHARACTERS = 8 * 1024 * 1024;
+const MAX_READ_AHEAD_BYTES = 256 * 1024;
 
 const TOO_LARGE = new Map([
   [413, "The request is too large for a proxy. Send a smaller body, or raise the proxy's limit."],
@@ -334,16 +335,15 @@ export class Device {
       }
       answered = true;
       this.#lateRequestUntil = Math.min(this.#lateRequestUntil, performance.now() + this.#times.requestMillis);
-      const reader = body.getReader();
+      const reader = new ReadAheadBuffer(body);
       const parser = new EventParser();
       for (;;) {
         // Only the wait for the server counts as silence, and not the time in the handler.
-        const { value } = await this.#wait(reader.read(), this.#times.silenceMillis);
-        if (!value) throw retryable("NETWORK", "The stream has ended.");
-        const events = parser.parse(value);
+        const chunks = await this.#wait(reader.take(), this.#times.silenceMillis);
+        const events = chunks.flatMap((chunk) => parser.parse(chunk));
         const last = events.find(({ name }) => name === "end");
         const end = last && JSON.parse(last.data);
-        // The newer stream gets the envelopes of this chunk too.
+        // The newer stream gets the envelopes of these chunks too.
         if (end?.reason === "REPLACED") return;
         // The start is no progress, because a stream can fail right after it each time.
         if (started && events.some(({ name }) => name === "heartbeat")) onProgress();
@@ -522,6 +522,54 @@ export class Device {
 
   #requireOpen() {
     if (this.#closed) throw closedError();
+  }
+}
+
+/**
+ * Reads a response while the handler runs or an acknowledgement is in flight. Each event can be a chunk of its own, so
+ * only this lets the envelopes of a backlog share an acknowledgement.
+ */
+class ReadAheadBuffer {
+  /** @type {Uint8Array[]} */
+  #chunks = [];
+  #bytes = 0;
+  /** @type {{cause: unknown} | undefined} */
+  #end;
+  /** Wakes the side that waits: the reader for room, or the taker for a chunk. */
+  #wake = () => {};
+
+  /** @param {ReadableStream<Uint8Array>} body */
+  constructor(body) {
+    this.#fill(body.getReader()).catch((cause) => {
+      this.#end = { cause };
+      this.#wake();
+    });
+  }
+
+  /** Returns all chunks that have arrived, and at least one. Throws behind the last one. */
+  async take() {
+    if (this.#chunks.length === 0 && !this.#end) await this.#change();
+    if (this.#chunks.length === 0) throw this.#end?.cause;
+    this.#bytes = 0;
+    this.#wake();
+    return this.#chunks.splice(0);
+  }
+
+  /** @param {ReadableStreamDefaultReader<Uint8Array>} reader */
+  async #fill(reader) {
+    for (;;) {
+      const { value } = await reader.read();
+      if (!value) throw retryable("NETWORK", "The stream has ended.");
+      this.#chunks.push(value);
+      this.#bytes += value.length;
+      this.#wake();
+      if (this.#bytes >= MAX_READ_AHEAD_BYTES) await this.#change();
+    }
+  }
+
+  /** @returns {Promise<void>} */
+  #change() {
+    return new Promise((resolve) => (this.#wake = resolve));
   }
 }
 

@@ -289,6 +289,21 @@ describe("receive", { timeout: 120_000 }, () => {
     assert.deepEqual([await acknowledged(), await acknowledged()], [ids.slice(0, 100), ids.slice(100)]);
   });
 
+  test("acknowledges a backlog in batches also if each envelope is a chunk of its own", async (t) => {
+    const { device, next, acknowledged } = await setUp(t);
+    // They are more than the client reads ahead.
+    const ids = Array.from({ length: 500 }, (_, i) => `${i}`.padEnd(1_000, "x"));
+    const handled = [];
+    device.receive(({ messageId }) => handled.push(messageId));
+    const { response } = (await next()).stream();
+    // Node.js joins the writes of one turn.
+    for (const id of ids) await new Promise((written) => response.write(mail(id), () => setImmediate(written)));
+    const batches = [];
+    while (batches.flat().length < ids.length) batches.push(await acknowledged());
+    assert.deepEqual([handled, batches.flat()], [ids, ids]);
+    assert.ok(batches.length <= 25, `${batches.length} requests`);
+  });
+
   test("closes a silent stream, and connects again", async (t) => {
     const { device, next, retries, expire } = await setUp(t);
     const connected = deferred();
