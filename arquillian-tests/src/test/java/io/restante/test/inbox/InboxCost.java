@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class InboxCost {
 
   private static final int ORDERS = 10_000;
-  private static final int ROUNDS = 6;
+  private static final int ROUNDS = 7;
 
   @Test
   void printsTheThroughputWithAndWithoutTheInbox() throws SQLException {
@@ -45,14 +45,16 @@ class InboxCost {
       RestClient shop = RestClient.at(own.rootUri(0).resolve("/shop"));
       Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> answers(shop));
       for (int round = 1; round <= ROUNDS; round++) {
-        print(round, "unguarded bean", consume(own, management, shop, false, round));
-        print(round, "guarded bean", consume(own, management, shop, true, round));
         for (String kind : new String[] {"jdbc", "inbox", "row", "own-row"}) {
           String rate =
               new String(
                   shop.get("/cost?kind=" + kind + "&round=" + round).expect(200).bytes(), UTF_8);
           print(round, "claim and complete, " + kind, Double.parseDouble(rate));
         }
+      }
+      for (int round = 1; round <= ROUNDS; round++) {
+        print(round, "unguarded bean", consume(own, management, shop, false, round));
+        print(round, "guarded bean", consume(own, management, shop, true, round));
       }
     }
   }

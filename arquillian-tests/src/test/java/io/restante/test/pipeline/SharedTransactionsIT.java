@@ -3,12 +3,15 @@ package io.restante.test.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.restante.test.decision.Ledger;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnFaultServer;
 import io.restante.test.harness.OwnServer;
+import io.restante.test.harness.RestClient;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
@@ -173,6 +176,23 @@ class SharedTransactionsIT {
     long deletions = deletions();
     requireFew("device r", () -> activate(task));
     assertThat(deletions() - deletions).as("deletions of the task").isLessThan(RESOURCES);
+  }
+
+  @Test
+  void claimOfTheInboxKeepsThePreparedStatementsOfItsConnection() throws SQLException {
+    management.deploy(
+        Ledger.archive("claims", Map.of(), "")
+            .addAsWebInfResource(InsideServer.dependencies(), "jboss-deployment-structure.xml"));
+    try {
+      Ledger application = new Ledger(RestClient.at(own.rootUri(0).resolve("/claims")));
+      long before = status("COM_STMT_PREPARE");
+
+      IntStream.range(0, FEW).forEach(i -> application.commit("inbox " + domain.domain() + i));
+
+      assertThat(status("COM_STMT_PREPARE") - before).isLessThan(FEW);
+    } finally {
+      management.remove("claims.war");
+    }
   }
 
   @Test

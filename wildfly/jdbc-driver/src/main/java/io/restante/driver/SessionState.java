@@ -171,7 +171,8 @@ final class SessionState {
   }
 
   private static boolean hasOnlyLimits(String sql) {
-    return sql.startsWith(SqlText.WITH_LIMITS)
+    return (sql.startsWith(SqlText.WITH_LIMITS)
+            || sql.startsWith(SqlText.RESTANTE_PREFIX + SqlText.WITH_LIMITS))
         && DML_VERBS.contains(SqlText.verb(sql))
         && sql.indexOf('@') < 0;
   }

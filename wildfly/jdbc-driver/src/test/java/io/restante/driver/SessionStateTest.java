@@ -21,6 +21,15 @@ class SessionStateTest {
   }
 
   @Test
+  void limitOfOneStatementOfRestanteNeedsNoReset() {
+    state.begin();
+
+    state.flagged(SqlText.RESTANTE_PREFIX + "SET STATEMENT a = 0 FOR INSERT INTO t VALUES (?)");
+
+    assertThat(state.isChanged()).isFalse();
+  }
+
+  @Test
   void otherIdleLimitNeedsAReset() {
     state.begin();
 
