@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -207,8 +208,8 @@ public final class DeviceCommand {
           yes, "The erasure of " + devices.size() + " devices and their mail cannot be undone.");
       List<Address> begun = new ArrayList<>();
       List<String> notFound = new ArrayList<>();
-      for (int first = 0; first < devices.size(); first += BATCH_SIZE) {
-        List<Address> batch = devices.subList(first, Math.min(first + BATCH_SIZE, devices.size()));
+      for (List<Address> batch :
+          devices.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList()) {
         List<JsonObject> results = begin(session, batch, begun.size());
         for (int i = 0; i < batch.size(); i++) {
           if (results.get(i).integer("status") == 202) {

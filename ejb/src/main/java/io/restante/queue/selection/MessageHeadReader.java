@@ -4,6 +4,7 @@ import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.body.MessageHead;
 import io.restante.engine.body.PageMemory;
 import io.restante.engine.resource.MessageVolume;
+import io.restante.platform.list.ListChunks;
 import io.restante.queue.message.MessageKey;
 import io.restante.queue.message.MessageSummary;
 import io.restante.queue.message.QueueMessage;
@@ -60,7 +61,8 @@ class MessageHeadReader {
     if (found.isEmpty()) {
       return new Step(List.of(), last);
     }
-    List<MessageSummary> first = ReadyMessageCursor.firstOf(limit, found, MessageSummary::bytes);
+    List<MessageSummary> first =
+        ListChunks.firstWithin(found, MessageSummary::bytes, limit.bytes());
     long end = first.getLast().sequence();
     boolean isComplete = first.size() == found.size() && found.size() < limit.messages();
     // Only unfinished messages have a body, so the range has no other bodies.

@@ -2,17 +2,17 @@ package io.restante.queue.store;
 
 import io.restante.engine.body.EncryptedBody;
 import io.restante.engine.resource.MessageVolume;
+import io.restante.platform.list.ListChunks;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.message.QueueMessage;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 
 /**
  * Iterates in delivery order over the plain messages of a queue that can be leased. Plain messages
@@ -60,23 +60,11 @@ public final class ReadyMessageCursor {
   }
 
   /** Returns the first message, and as many of the next ones as fit into an amount. */
-  public static List<QueueMessage> firstOf(MessageVolume amount, Iterable<QueueMessage> all) {
-    return firstOf(amount, all, QueueMessage::bytes);
-  }
-
-  /** Does the same for any form of messages. */
-  public static <T> List<T> firstOf(MessageVolume amount, Iterable<T> all, ToIntFunction<T> bytes) {
-    List<T> first = new ArrayList<>();
-    long sum = 0;
-    for (T message : all) {
-      sum += bytes.applyAsInt(message);
-      boolean enough = first.size() >= amount.messages() || sum > amount.bytes();
-      if (enough && !first.isEmpty()) {
-        break;
-      }
-      first.add(message);
-    }
-    return first;
+  public static List<QueueMessage> firstOf(MessageVolume amount, Collection<QueueMessage> all) {
+    return ListChunks.firstWithin(
+        all.stream().limit(Math.max(1, amount.messages())).toList(),
+        QueueMessage::bytes,
+        amount.bytes());
   }
 
   /** The messages of one source. */
