@@ -29,6 +29,11 @@ record ManagementPort(WildFlyServer server) {
     return send("/prometheus", null);
   }
 
+  static {
+    // WildFly's digest authentication has MD5, which the JDK refuses by default.
+    System.setProperty("http.auth.digest.reEnabledAlgorithms", "MD5");
+  }
+
   /**
    * Returns a way to control the timer of a task. It takes {@code suspend}, {@code activate} or
    * {@code trigger}.

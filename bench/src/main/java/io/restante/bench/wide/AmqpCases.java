@@ -21,18 +21,18 @@ final class AmqpCases {
 
   private AmqpCases() {}
 
-  private static JMSContext connect(Trial trial, int mode) {
+  private static JMSContext connect(CaseTrial trial, int mode) {
     Servers servers = trial.servers();
     String url = "amqp://127.0.0.1:" + servers.amqpPort();
     return trial.open(new JmsConnectionFactory("bench", servers.token(), url).createContext(mode));
   }
 
-  private static String address(Trial trial, String resource) {
+  private static String address(CaseTrial trial, String resource) {
     return "/domains/" + trial.domain() + "/" + resource;
   }
 
   /** Returns the steps that send in transactions of 100 messages. */
-  static Consumer<Trial> send(Consumer<Trial> input, String resource) {
+  static Consumer<CaseTrial> send(Consumer<CaseTrial> input, String resource) {
     return input.andThen(
         trial -> {
           JMSContext jms = connect(trial, JMSContext.SESSION_TRANSACTED);
@@ -49,7 +49,7 @@ final class AmqpCases {
         });
   }
 
-  static void sendOne(Trial trial) {
+  static void sendOne(CaseTrial trial) {
     QueueCases.create(trial);
     JMSContext jms = connect(trial, JMSContext.AUTO_ACKNOWLEDGE);
     Destination target = jms.createQueue(address(trial, QueueCases.QUEUE));
@@ -59,16 +59,16 @@ final class AmqpCases {
   }
 
   /** Returns the steps that receive, and acknowledge 100 messages at a time. */
-  static Consumer<Trial> receive(Consumer<Trial> input, String resource) {
+  static Consumer<CaseTrial> receive(Consumer<CaseTrial> input, String resource) {
     return input.andThen(trial -> timeReceive(trial, resource, null, trial.size()));
   }
 
-  static void select(Trial trial) {
+  static void select(CaseTrial trial) {
     QueueCases.fill(trial);
-    timeReceive(trial, QueueCases.QUEUE, Source.SELECTOR, Source.matches(trial));
+    timeReceive(trial, QueueCases.QUEUE, MessageSource.SELECTOR, MessageSource.matches(trial));
   }
 
-  private static void timeReceive(Trial trial, String resource, String selector, int count) {
+  private static void timeReceive(CaseTrial trial, String resource, String selector, int count) {
     // A transaction cannot acknowledge envelopes.
     boolean isTransacted = !resource.equals(MailboxCases.MAILBOX);
     JMSContext jms =
@@ -82,9 +82,9 @@ final class AmqpCases {
           try (JMSConsumer consumer = jms.createConsumer(source, selector)) {
             for (int received = 1; received <= count; received++) {
               if (consumer.receive(RECEIVE_MILLIS) == null) {
-                Trial.expect(count, received - 1);
+                CaseTrial.expect(count, received - 1);
               }
-              if (received % Trial.BATCH == 0 || received == count) {
+              if (received % CaseTrial.BATCH == 0 || received == count) {
                 settle.run();
               }
             }
@@ -95,7 +95,7 @@ final class AmqpCases {
         });
   }
 
-  static void browse(Trial trial) {
+  static void browse(CaseTrial trial) {
     QueueCases.fill(trial);
     JMSContext jms = connect(trial, JMSContext.AUTO_ACKNOWLEDGE);
     String queue = address(trial, QueueCases.QUEUE);
@@ -103,7 +103,7 @@ final class AmqpCases {
         () -> {
           try (QueueBrowser browser = jms.createBrowser(jms.createQueue(queue))) {
             Enumeration<?> messages = browser.getEnumeration();
-            Trial.expect(trial.size(), Collections.list(messages).size());
+            CaseTrial.expect(trial.size(), Collections.list(messages).size());
           } catch (JMSException e) {
             throw new IllegalStateException(e);
           }

@@ -1,13 +1,13 @@
 package io.restante.bench.wide;
 
-import static io.restante.bench.wide.Case.Plain.READ;
-import static io.restante.bench.wide.Case.Plain.RECEIVE;
-import static io.restante.bench.wide.Case.Plain.SEND;
-import static io.restante.bench.wide.Case.Plain.WRITE;
 import static io.restante.bench.wide.CtlCases.ctl;
 import static io.restante.bench.wide.CtlCases.ctlFile;
 import static io.restante.bench.wide.CtlCases.ctlLines;
 import static io.restante.bench.wide.ServerCases.onServer;
+import static io.restante.bench.wide.WideCase.Plain.READ;
+import static io.restante.bench.wide.WideCase.Plain.RECEIVE;
+import static io.restante.bench.wide.WideCase.Plain.SEND;
+import static io.restante.bench.wide.WideCase.Plain.WRITE;
 
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class Cases {
   /** How often a case repeats a request whose result does not grow with the input. */
   private static final int REPEATS = 10;
 
-  static final List<Case> ALL =
+  static final List<WideCase> ALL =
       List.of(
           of("plain.send", 3_000, SEND, QueueCases::send),
           of("plain.receive", 3_000, RECEIVE, QueueCases::receive),
@@ -140,8 +140,8 @@ final class Cases {
               1_000,
               READ,
               view(MailboxCases::enrol, "/principals?domain=DOMAIN&resource=mailboxes/d1")),
-          of("rest.device.erase", 500, WRITE, MailboxCases::erase),
-          of("rest.device.erase-batch", 500, WRITE, MailboxCases::eraseInBatches).since(8),
+          of("rest.device.erase", 1_000, WRITE, MailboxCases::erase),
+          of("rest.device.erase-batch", 1_000, WRITE, MailboxCases::eraseInBatches).since(8),
 
           // Records, atomic commands, schedules and sagas over REST
           of("rest.record.put", 300, WRITE, RecordCases::put),
@@ -378,38 +378,40 @@ final class Cases {
               READ,
               view(MailboxCases::enrol, "/admin/audit?domain=DOMAIN&limit=20")),
           of(
-              "console.health",
-              100,
-              READ,
-              view(
-                  MailboxCases::enrol,
-                  "/admin/nodes",
-                  "/admin/dispatch",
-                  "/admin/outbox",
-                  "/admin/encryption",
-                  "/admin/commits")));
+                  "console.health",
+                  100,
+                  READ,
+                  view(
+                      MailboxCases::enrol,
+                      "/admin/nodes",
+                      "/admin/dispatch",
+                      "/admin/outbox?includeDone=false",
+                      "/admin/encryption",
+                      "/admin/commits"))
+              .since(8));
 
   private Cases() {}
 
-  private static Case of(String name, int size, Case.Plain plain, Consumer<Trial> steps) {
-    return new Case(name, size, plain, 0, steps);
+  private static WideCase of(
+      String name, int size, WideCase.Plain plain, Consumer<CaseTrial> steps) {
+    return new WideCase(name, size, plain, 0, steps);
   }
 
   /** Returns the steps that measure how an input is stored. */
-  private static Consumer<Trial> timed(Consumer<Trial> input) {
+  private static Consumer<CaseTrial> timed(Consumer<CaseTrial> input) {
     return trial -> trial.time(() -> input.accept(trial));
   }
 
   /** Returns the steps that read all pages of a list, which has each item of the input. */
-  private static Consumer<Trial> list(Consumer<Trial> input, String path, String field) {
+  private static Consumer<CaseTrial> list(Consumer<CaseTrial> input, String path, String field) {
     return input.andThen(
         trial ->
             trial.time(
-                () -> Trial.expect(trial.size(), trial.count(withDomain(trial, path), field))));
+                () -> CaseTrial.expect(trial.size(), trial.count(withDomain(trial, path), field))));
   }
 
   /** Returns the steps of a view that does not grow with the input. An item is the whole view. */
-  private static Consumer<Trial> view(Consumer<Trial> input, String... paths) {
+  private static Consumer<CaseTrial> view(Consumer<CaseTrial> input, String... paths) {
     return input.andThen(
         trial ->
             trial.time(
@@ -422,13 +424,13 @@ final class Cases {
   }
 
   /** Returns the steps of an operation of the JavaScript client. */
-  private static Consumer<Trial> script(Consumer<Trial> input, String operation) {
+  private static Consumer<CaseTrial> script(Consumer<CaseTrial> input, String operation) {
     return input.andThen(
         trial -> {
           List<String> command =
               List.of(
                   "node",
-                  Build.inCheckout("bench/src/main/js/wide.mjs").toString(),
+                  MeasuredBuild.inCheckout("bench/src/main/js/wide.mjs").toString(),
                   operation,
                   trial.domain(),
                   Integer.toString(trial.size()),
@@ -438,7 +440,7 @@ final class Cases {
         });
   }
 
-  private static String withDomain(Trial trial, String path) {
+  private static String withDomain(CaseTrial trial, String path) {
     return path.replace("DOMAIN", trial.domain());
   }
 }

@@ -43,42 +43,42 @@ import java.util.stream.Stream;
 final class ClientCases {
   private ClientCases() {}
 
-  private static RestanteClient client(Trial trial) {
+  private static RestanteClient client(CaseTrial trial) {
     return trial.open(trial.servers().client());
   }
 
-  private static QueueAddress queue(Trial trial) {
+  private static QueueAddress queue(CaseTrial trial) {
     return new QueueAddress(trial.domain(), "q");
   }
 
-  private static TopicAddress topic(Trial trial) {
+  private static TopicAddress topic(CaseTrial trial) {
     return new TopicAddress(trial.domain(), "t");
   }
 
-  private static MailboxAddress mailbox(Trial trial) {
+  private static MailboxAddress mailbox(CaseTrial trial) {
     return new MailboxAddress(trial.domain(), "m");
   }
 
-  private static String payload(Trial trial) {
+  private static String payload(CaseTrial trial) {
     return '"' + trial.text() + '"';
   }
 
-  private static OutgoingMessage message(Trial trial, int index) {
+  private static OutgoingMessage message(CaseTrial trial, int index) {
     return OutgoingMessage.of(queue(trial), "n" + index, payload(trial));
   }
 
-  private static RecordAddress record(Trial trial, String key) {
+  private static RecordAddress record(CaseTrial trial, String key) {
     return new CollectionAddress(trial.domain(), "c").record(key);
   }
 
   private static <T, R> void timeBatches(
-      Trial trial, IntFunction<T> item, Function<List<T>, List<ItemResult<R>>> request) {
+      CaseTrial trial, IntFunction<T> item, Function<List<T>, List<ItemResult<R>>> request) {
     trial.time(
         () -> trial.batches(item, items -> request.apply(items).forEach(ItemResult::orThrow)));
   }
 
   /** Measures a worker from its start until it has handled all items, and has stopped. */
-  private static void timeWorker(Trial trial, int items, Function<Runnable, Worker> start) {
+  private static void timeWorker(CaseTrial trial, int items, Function<Runnable, Worker> start) {
     AtomicInteger handled = new AtomicInteger();
     trial.time(
         items,
@@ -89,32 +89,33 @@ final class ClientCases {
         });
   }
 
-  static void send(Trial trial) {
+  static void send(CaseTrial trial) {
     QueueCases.create(trial);
     QueueRequests queues = client(trial).queues();
     timeBatches(trial, i -> message(trial, i), batch -> queues.enqueue(batch));
   }
 
-  static void sendOne(Trial trial) {
+  static void sendOne(CaseTrial trial) {
     QueueCases.create(trial);
     QueueRequests queues = client(trial).queues();
     trial.timeEach(i -> queues.enqueue(message(trial, i)));
   }
 
-  static void work(Trial trial) {
+  static void work(CaseTrial trial) {
     QueueCases.fill(trial);
     WorkerBuilder<ReceivedMessage> worker = client(trial).worker(queue(trial));
     timeWorker(trial, trial.size(), done -> worker.handler(_ -> done.run()).start());
   }
 
-  static void select(Trial trial) {
+  static void select(CaseTrial trial) {
     QueueCases.fill(trial);
     WorkerBuilder<ReceivedMessage> worker =
-        client(trial).worker(queue(trial)).selector(Source.SELECTOR);
-    timeWorker(trial, Source.matches(trial), done -> worker.handler(_ -> done.run()).start());
+        client(trial).worker(queue(trial)).selector(MessageSource.SELECTOR);
+    timeWorker(
+        trial, MessageSource.matches(trial), done -> worker.handler(_ -> done.run()).start());
   }
 
-  static void workWithCommands(Trial trial) {
+  static void workWithCommands(CaseTrial trial) {
     QueueCases.fill(trial);
     RecordCases.create(trial);
     WorkerBuilder<ReceivedMessage> worker = client(trial).worker(queue(trial));
@@ -132,7 +133,7 @@ final class ClientCases {
                 .start());
   }
 
-  static void outbox(Trial trial) {
+  static void outbox(CaseTrial trial) {
     QueueCases.create(trial);
     Outbox outbox = trial.open(client(trial).outbox(trial.file("outbox.db")).start());
     trial.time(
@@ -142,7 +143,7 @@ final class ClientCases {
         });
   }
 
-  static void publish(Trial trial) {
+  static void publish(CaseTrial trial) {
     TopicCases.create(trial);
     TopicRequests topics = client(trial).topics();
     timeBatches(
@@ -151,19 +152,19 @@ final class ClientCases {
         batch -> topics.publish(batch));
   }
 
-  static void read(Trial trial) {
+  static void read(CaseTrial trial) {
     TopicCases.fill(trial);
     ReaderBuilder reader = client(trial).reader(topic(trial));
     timeWorker(trial, trial.size(), done -> reader.handler(_ -> done.run()).start());
   }
 
-  static void workInGroup(Trial trial) {
+  static void workInGroup(CaseTrial trial) {
     TopicCases.fill(trial);
     WorkerBuilder<ReceivedEvent> worker = client(trial).worker(new GroupAddress(topic(trial), "g"));
     timeWorker(trial, trial.size(), done -> worker.handler(_ -> done.run()).start());
   }
 
-  static void submit(Trial trial) {
+  static void submit(CaseTrial trial) {
     MailboxCases.create(trial);
     MailboxRequests mailboxes = client(trial).mailboxes();
     timeBatches(
@@ -172,13 +173,13 @@ final class ClientCases {
         batch -> mailboxes.submit(batch));
   }
 
-  static void workInMailbox(Trial trial) {
+  static void workInMailbox(CaseTrial trial) {
     MailboxCases.fill(trial);
     MailboxWorkerBuilder worker = client(trial).worker(mailbox(trial));
     timeWorker(trial, trial.size(), done -> worker.handler(_ -> done.run()).start());
   }
 
-  static void enrol(Trial trial) {
+  static void enrol(CaseTrial trial) {
     DeviceRequests devices = client(trial).devices();
     timeBatches(
         trial,
@@ -186,14 +187,14 @@ final class ClientCases {
         batch -> devices.enrol(batch));
   }
 
-  static void putRecords(Trial trial) {
+  static void putRecords(CaseTrial trial) {
     RecordCases.create(trial);
     RecordRequests records = client(trial).records();
     trial.timeEach(i -> records.put(record(trial, "r" + i), payload(trial), WriteOptions.NONE));
   }
 
   /** Measures an encrypted message, from its send until its sender has the acknowledgement. */
-  static void chat(Trial trial) {
+  static void chat(CaseTrial trial) {
     Peer ann = peer(trial, "ann");
     Peer ben = peer(trial, "ben");
     trial.time(
@@ -207,7 +208,7 @@ final class ClientCases {
 
   private record Peer(String id, SecureMessageClient client) {}
 
-  private static Peer peer(Trial trial, String name) {
+  private static Peer peer(CaseTrial trial, String name) {
     Map<String, ?> device = Map.of("name", trial.domain() + name, "kind", "DEVICE");
     String id = trial.post("/principals", device).required("principalId").asText();
     trial.put("mailboxes/" + id, Map.of("acknowledgements", "FINALIZED"));

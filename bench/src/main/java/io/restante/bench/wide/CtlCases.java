@@ -17,22 +17,22 @@ final class CtlCases {
   private CtlCases() {}
 
   /** Returns the steps of a command that handles each item of the input. */
-  static Consumer<Trial> ctl(Consumer<Trial> input, String command) {
+  static Consumer<CaseTrial> ctl(Consumer<CaseTrial> input, String command) {
     return input.andThen(trial -> trial.time(() -> run(trial, command)));
   }
 
   /** Does the same, and checks that the output has at least a line for each item. */
-  static Consumer<Trial> ctlLines(Consumer<Trial> input, String command) {
+  static Consumer<CaseTrial> ctlLines(Consumer<CaseTrial> input, String command) {
     return ctl(input, command).andThen(trial -> expectLines(trial, trial.file("output.log")));
   }
 
   /** Returns the steps of a command that writes at least a line for each item into its file. */
-  static Consumer<Trial> ctlFile(Consumer<Trial> input, String command) {
+  static Consumer<CaseTrial> ctlFile(Consumer<CaseTrial> input, String command) {
     return ctl(input, command + " --output FILE").andThen(trial -> expectLines(trial, file(trial)));
   }
 
   /** Runs a command in the domain of the trial. The word {@code FILE} stands for its file. */
-  private static void run(Trial trial, String command) {
+  private static void run(CaseTrial trial, String command) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> words = new ArrayList<>(List.of(java, "-jar", trial.build().ctl().toString()));
     for (String word : command.split(" ", -1)) {
@@ -47,7 +47,7 @@ final class CtlCases {
     trial.execute(words);
   }
 
-  static void writeDefinitions(Trial trial) {
+  static void writeDefinitions(CaseTrial trial) {
     Map<String, ?> queues =
         IntStream.range(0, trial.size())
             .boxed()
@@ -56,31 +56,31 @@ final class CtlCases {
     write(trial, Stream.of(file));
   }
 
-  static void writeAppliedDefinitions(Trial trial) {
+  static void writeAppliedDefinitions(CaseTrial trial) {
     QueueCases.createMany(trial);
     writeDefinitions(trial);
   }
 
-  static void writeMessages(Trial trial) {
+  static void writeMessages(CaseTrial trial) {
     QueueCases.create(trial);
     write(trial, IntStream.range(0, trial.size()).mapToObj(i -> QueueCases.message(trial, i)));
   }
 
-  private static Path file(Trial trial) {
+  private static Path file(CaseTrial trial) {
     return trial.file("file");
   }
 
-  private static void write(Trial trial, Stream<?> lines) {
+  private static void write(CaseTrial trial, Stream<?> lines) {
     try {
-      Files.write(file(trial), lines.map(Trial::json).toList());
+      Files.write(file(trial), lines.map(CaseTrial::json).toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static void expectLines(Trial trial, Path file) {
+  private static void expectLines(CaseTrial trial, Path file) {
     try (Stream<String> lines = Files.lines(file)) {
-      Trial.expect(trial.size(), lines.limit(trial.size()).count());
+      CaseTrial.expect(trial.size(), lines.limit(trial.size()).count());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

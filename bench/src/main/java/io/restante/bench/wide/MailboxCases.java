@@ -18,80 +18,81 @@ final class MailboxCases {
 
   private MailboxCases() {}
 
-  static void create(Trial trial) {
+  static void create(CaseTrial trial) {
     trial.put(MAILBOX, ROOMY);
   }
 
-  static void fill(Trial trial) {
+  static void fill(CaseTrial trial) {
     fill(trial, Map.of(), _ -> Map.of());
   }
 
-  private static void fill(Trial trial, Map<String, ?> settings, IntFunction<Map<String, ?>> more) {
-    trial.put(MAILBOX, Trial.merge(ROOMY, settings));
+  private static void fill(
+      CaseTrial trial, Map<String, ?> settings, IntFunction<Map<String, ?>> more) {
+    trial.put(MAILBOX, CaseTrial.merge(ROOMY, settings));
     submitAll(trial, more);
   }
 
   /** Enrols the devices {@code d0}, {@code d1} and so on. Each may submit to all others. */
-  static void enrol(Trial trial) {
+  static void enrol(CaseTrial trial) {
     trial.postAll(
         "devices", i -> Map.of("name", "d" + i, "issueToken", true, "submitTo", List.of("d*")));
   }
 
   /** Enrols the devices, and gives each an envelope. */
-  static void fillDevices(Trial trial) {
+  static void fillDevices(CaseTrial trial) {
     enrol(trial);
     submitAll(trial, i -> Map.of("mailbox", "d" + i));
   }
 
-  private static void submitAll(Trial trial, IntFunction<Map<String, ?>> more) {
+  private static void submitAll(CaseTrial trial, IntFunction<Map<String, ?>> more) {
     trial.postAll(
         "envelopes",
         i ->
-            Trial.merge(
+            CaseTrial.merge(
                 Map.of("mailbox", "m", "messageId", "m" + i, "body", trial.text()), more.apply(i)));
   }
 
-  private static void acknowledgeAll(Trial trial) {
-    for (int first = 0; first < trial.size(); first += Trial.BATCH) {
+  private static void acknowledgeAll(CaseTrial trial) {
+    for (int first = 0; first < trial.size(); first += CaseTrial.BATCH) {
       List<?> items =
           trial
-              .get(MAILBOX + "/envelopes?limit=" + Trial.BATCH)
+              .get(MAILBOX + "/envelopes?limit=" + CaseTrial.BATCH)
               .required("envelopes")
               .valueStream()
               .map(each -> Map.of("sender", each.get("sender"), "messageId", each.get("messageId")))
               .toList();
-      Trial.expect(Math.min(Trial.BATCH, trial.size() - first), items.size());
+      CaseTrial.expect(Math.min(CaseTrial.BATCH, trial.size() - first), items.size());
       trial.post(MAILBOX + "/acknowledgements", Map.of("items", items));
     }
   }
 
-  static void submit(Trial trial) {
+  static void submit(CaseTrial trial) {
     create(trial);
     trial.time(() -> submitAll(trial, _ -> Map.of()));
   }
 
-  static void submitWithShares(Trial trial) {
-    trial.put(MAILBOX, Trial.merge(ROOMY, Map.of("maxPendingCountPerSender", 10_000_000)));
+  static void submitWithShares(CaseTrial trial) {
+    trial.put(MAILBOX, CaseTrial.merge(ROOMY, Map.of("maxPendingCountPerSender", 10_000_000)));
     trial.time(() -> submitAll(trial, _ -> Map.of()));
   }
 
-  static void broadcast(Trial trial) {
+  static void broadcast(CaseTrial trial) {
     enrol(trial);
     trial.time(() -> submitAll(trial, i -> Map.of("mailbox", "d" + i)));
   }
 
-  static void replace(Trial trial) {
+  static void replace(CaseTrial trial) {
     fill(trial, OUTCOME, i -> Map.of("replaceKey", "k" + i));
     trial.time(() -> submitAll(trial, i -> Map.of("replaceKey", "k" + i, "messageId", "n" + i)));
     trial.expect(MAILBOX, "pendingCount", trial.size());
   }
 
-  static void receive(Trial trial) {
+  static void receive(CaseTrial trial) {
     fill(trial);
     trial.time(() -> acknowledgeAll(trial));
   }
 
-  static void drain(Trial trial) {
+  static void drain(CaseTrial trial) {
     fill(trial);
     trial.time(
         () ->
@@ -106,7 +107,7 @@ final class MailboxCases {
     trial.expect(MAILBOX, "pendingCount", 0);
   }
 
-  static void discard(Trial trial) {
+  static void discard(CaseTrial trial) {
     fill(trial);
     String sender = trial.build().administrator("principalId");
     trial.timeEach(
@@ -116,7 +117,7 @@ final class MailboxCases {
                 Map.of("sender", sender, "messageId", "m" + i, "reason", "OTHER")));
   }
 
-  static void discardSender(Trial trial) {
+  static void discardSender(CaseTrial trial) {
     fill(trial);
     Map<String, ?> all =
         Map.of(
@@ -126,7 +127,7 @@ final class MailboxCases {
     trial.expect(MAILBOX, "pendingCount", 0);
   }
 
-  static void receipts(Trial trial) {
+  static void receipts(CaseTrial trial) {
     trial.put("mailboxes/own", ROOMY);
     fill(trial, Map.of("acknowledgements", "FINALIZED"), _ -> Map.of("acknowledgeTo", "own"));
     trial.time(
@@ -136,7 +137,7 @@ final class MailboxCases {
         });
   }
 
-  static void reports(Trial trial) {
+  static void reports(CaseTrial trial) {
     QueueCases.create(trial);
     fill(trial, OUTCOME, _ -> Map.of("reportTo", "q"));
     trial.time(
@@ -146,12 +147,12 @@ final class MailboxCases {
         });
   }
 
-  static void status(Trial trial) {
+  static void status(CaseTrial trial) {
     fill(trial, OUTCOME, _ -> Map.of());
     trial.timeEach(i -> trial.get(MAILBOX + "/envelopes/status?messageId=m" + i));
   }
 
-  static void forward(Trial trial) {
+  static void forward(CaseTrial trial) {
     QueueCases.create(trial);
     fill(trial, Map.of("retention", "UNTIL_FINALIZED"), _ -> Map.of());
     trial.time(
@@ -162,7 +163,7 @@ final class MailboxCases {
     trial.delete(MAILBOX + "/forward");
   }
 
-  static void wake(Trial trial) {
+  static void wake(CaseTrial trial) {
     WebhookReceiver endpoint = trial.open(new WebhookReceiver());
     enrol(trial);
     trial.put("webhook", Map.of("url", endpoint.url(), "delaySeconds", 0));
@@ -174,7 +175,7 @@ final class MailboxCases {
     trial.delete("webhook");
   }
 
-  static void shortenRetention(Trial trial) {
+  static void shortenRetention(CaseTrial trial) {
     fill(trial);
     Map<String, ?> change =
         Map.of("domain", trial.domain(), "mailboxPattern", "*", "ttlSeconds", 86_400);
@@ -189,11 +190,11 @@ final class MailboxCases {
   }
 
   /** The list counts its items, so the case polls it only after the last device is gone. */
-  static void erase(Trial trial) {
+  static void erase(CaseTrial trial) {
     erase(trial, () -> trial.each(i -> trial.delete("devices/d" + i)));
   }
 
-  static void eraseInBatches(Trial trial) {
+  static void eraseInBatches(CaseTrial trial) {
     erase(
         trial,
         () ->
@@ -201,7 +202,7 @@ final class MailboxCases {
                 i -> "d" + i, names -> trial.post("device-erasures", Map.of("names", names))));
   }
 
-  private static void erase(Trial trial, Runnable requests) {
+  private static void erase(CaseTrial trial, Runnable requests) {
     fillDevices(trial);
     String principals = "/principals?limit=1&prefix=device:" + trial.domain() + ":";
     trial.time(
@@ -213,7 +214,7 @@ final class MailboxCases {
   }
 
   /** Measures the first request of each device, whose token the node has not seen. */
-  static void logIn(Trial trial) {
+  static void logIn(CaseTrial trial) {
     List<String> tokens = new ArrayList<>();
     trial.batches(
         i -> Map.of("name", "d" + i, "issueToken", true),

@@ -13,9 +13,13 @@ final class McpCases {
   private McpCases() {}
 
   /** Calls a tool in the domain of the trial, and returns its structured result. */
-  private static JsonNode call(Trial trial, String tool, Map<String, ?> arguments) {
+  private static JsonNode call(CaseTrial trial, String tool, Map<String, ?> arguments) {
     Map<String, ?> params =
-        Map.of("name", tool, "arguments", Trial.merge(arguments, Map.of("domain", trial.domain())));
+        Map.of(
+            "name",
+            tool,
+            "arguments",
+            CaseTrial.merge(arguments, Map.of("domain", trial.domain())));
     JsonNode answer =
         trial.call(
             "POST",
@@ -30,38 +34,39 @@ final class McpCases {
   }
 
   /** Returns the steps that read all pages of a tool. */
-  static Consumer<Trial> list(
-      Consumer<Trial> input, String tool, Map<String, ?> arguments, String field) {
+  static Consumer<CaseTrial> list(
+      Consumer<CaseTrial> input, String tool, Map<String, ?> arguments, String field) {
     return input.andThen(
         trial ->
             trial.time(
                 () -> {
-                  Map<String, ?> first = Trial.merge(arguments, Map.of("limit", Trial.BATCH));
+                  Map<String, ?> first =
+                      CaseTrial.merge(arguments, Map.of("limit", CaseTrial.BATCH));
                   JsonNode page = call(trial, tool, first);
                   int items = page.required(field).size();
                   while (page.path("hasMore").asBoolean()) {
                     Map<String, ?> cursor = Map.of("cursor", page.required("nextCursor"));
-                    page = call(trial, tool, Trial.merge(first, cursor));
+                    page = call(trial, tool, CaseTrial.merge(first, cursor));
                     items += page.required(field).size();
                   }
-                  Trial.expect(trial.size(), items);
+                  CaseTrial.expect(trial.size(), items);
                 }));
   }
 
-  static void send(Trial trial) {
+  static void send(CaseTrial trial) {
     QueueCases.create(trial);
     Consumer<List<Map<String, ?>>> commit =
         items -> call(trial, "commit", Map.of("idempotencyKey", newId(), "messages", items));
     trial.time(() -> trial.batches(i -> QueueCases.item(trial, i), commit));
   }
 
-  static void receive(Trial trial) {
+  static void receive(CaseTrial trial) {
     QueueCases.fill(trial);
     trial.time(() -> trial.batches(i -> i, batch -> receive(trial, batch.size())));
     trial.expect(QueueCases.QUEUE, "storedMessages", 0);
   }
 
-  private static void receive(Trial trial, int count) {
+  private static void receive(CaseTrial trial, int count) {
     Map<String, ?> lane = Map.of("queue", "q", "requestId", newId(), "maxMessages", count);
     List<?> items =
         call(
@@ -75,17 +80,17 @@ final class McpCases {
     call(trial, "settle", Map.of("kind", "queue", "action", "ack", "queue", "q", "items", items));
   }
 
-  static void getMessages(Trial trial) {
+  static void getMessages(CaseTrial trial) {
     QueueCases.fill(trial);
     trial.timeEach(i -> call(trial, "get_message", Map.of("queue", "q", "messageId", "m" + i)));
   }
 
-  static void getRecords(Trial trial) {
+  static void getRecords(CaseTrial trial) {
     RecordCases.fill(trial);
     trial.timeEach(i -> call(trial, "get_record", Map.of("collection", "c", "key", "r" + i)));
   }
 
-  static void configure(Trial trial) {
+  static void configure(CaseTrial trial) {
     trial.timeEach(
         i ->
             call(

@@ -10,7 +10,7 @@ import java.util.function.IntFunction;
 
 /** The cases of queues over REST. Their queue is {@code q}. */
 final class QueueCases {
-  static final String QUEUE = Source.QUEUE.path();
+  static final String QUEUE = MessageSource.QUEUE.path();
   private static final String OTHER = "queues/other";
   private static final int DAY = 86_400;
   private static final int LEASE_SECONDS = 43_200;
@@ -25,31 +25,32 @@ final class QueueCases {
 
   private QueueCases() {}
 
-  static void create(Trial trial) {
+  static void create(CaseTrial trial) {
     trial.put(QUEUE, ROOMY);
   }
 
-  static void fill(Trial trial) {
+  static void fill(CaseTrial trial) {
     fill(trial, Map.of(), _ -> Map.of());
   }
 
-  private static void fill(Trial trial, Map<String, ?> settings, IntFunction<Map<String, ?>> more) {
-    trial.put(QUEUE, Trial.merge(ROOMY, settings));
+  private static void fill(
+      CaseTrial trial, Map<String, ?> settings, IntFunction<Map<String, ?>> more) {
+    trial.put(QUEUE, CaseTrial.merge(ROOMY, settings));
     sendAll(trial, more);
   }
 
-  static void fillDeadLetters(Trial trial) {
+  static void fillDeadLetters(CaseTrial trial) {
     fill(trial);
-    Source.QUEUE.parkAll(trial);
+    MessageSource.QUEUE.parkAll(trial);
   }
 
   /** Fills the queue, and leases ten messages until after the run. */
-  static void fillAndLease(Trial trial) {
+  static void fillAndLease(CaseTrial trial) {
     fill(trial);
     trial.post(QUEUE + "/receive", Map.of("maxMessages", 10, "leaseSeconds", LEASE_SECONDS));
   }
 
-  static void fillSubqueues(Trial trial) {
+  static void fillSubqueues(CaseTrial trial) {
     fill(
         trial,
         Map.of(),
@@ -57,59 +58,64 @@ final class QueueCases {
   }
 
   /** Creates the queues {@code q0}, {@code q1} and so on. */
-  static void createMany(Trial trial) {
+  static void createMany(CaseTrial trial) {
     trial.each(i -> trial.put(QUEUE + i, Map.of()));
   }
 
   /** Creates many queues, each with a message. */
-  static void fillMany(Trial trial) {
+  static void fillMany(CaseTrial trial) {
     createMany(trial);
     sendAll(trial, i -> Map.of("queue", "q" + i));
   }
 
-  static Map<String, ?> message(Trial trial, int index) {
+  static Map<String, ?> message(CaseTrial trial, int index) {
     return Map.of(
-        "messageId", "m" + index, "payload", trial.text(), "headers", Source.headers(trial, index));
+        "messageId",
+        "m" + index,
+        "payload",
+        trial.text(),
+        "headers",
+        MessageSource.headers(trial, index));
   }
 
-  static Map<String, ?> item(Trial trial, int index) {
-    return Trial.merge(message(trial, index), Map.of("queue", "q"));
+  static Map<String, ?> item(CaseTrial trial, int index) {
+    return CaseTrial.merge(message(trial, index), Map.of("queue", "q"));
   }
 
-  private static void sendAll(Trial trial, IntFunction<Map<String, ?>> more) {
-    trial.postAll("messages", i -> Trial.merge(item(trial, i), more.apply(i)));
+  private static void sendAll(CaseTrial trial, IntFunction<Map<String, ?>> more) {
+    trial.postAll("messages", i -> CaseTrial.merge(item(trial, i), more.apply(i)));
   }
 
-  private static void timeSend(Trial trial, IntFunction<Map<String, ?>> more) {
+  private static void timeSend(CaseTrial trial, IntFunction<Map<String, ?>> more) {
     create(trial);
     trial.time(() -> sendAll(trial, more));
   }
 
-  private static void timeReceive(Trial trial) {
-    trial.time(() -> Source.QUEUE.acknowledgeAll(trial));
+  private static void timeReceive(CaseTrial trial) {
+    trial.time(() -> MessageSource.QUEUE.acknowledgeAll(trial));
     trial.expect(QUEUE, "storedMessages", 0);
   }
 
-  static void send(Trial trial) {
+  static void send(CaseTrial trial) {
     timeSend(trial, _ -> Map.of());
   }
 
-  static void receive(Trial trial) {
+  static void receive(CaseTrial trial) {
     fill(trial);
     timeReceive(trial);
   }
 
-  static void sendOne(Trial trial) {
+  static void sendOne(CaseTrial trial) {
     create(trial);
     trial.timeEach(i -> trial.post(QUEUE + "/messages", message(trial, i)));
   }
 
-  static void show(Trial trial) {
+  static void show(CaseTrial trial) {
     create(trial);
     trial.timeEach(_ -> trial.get(QUEUE));
   }
 
-  static void sendWithKey(Trial trial) {
+  static void sendWithKey(CaseTrial trial) {
     create(trial);
     trial.timeEach(
         i ->
@@ -120,24 +126,24 @@ final class QueueCases {
                 Map.of("Idempotency-Key", trial.domain() + "-" + i)));
   }
 
-  static void sendDuplicates(Trial trial) {
+  static void sendDuplicates(CaseTrial trial) {
     Map<String, ?> same = Map.of("payload", trial.text());
     fill(trial, Map.of(), _ -> same);
     trial.time(() -> sendAll(trial, _ -> same));
   }
 
-  static void sendDelayed(Trial trial) {
+  static void sendDelayed(CaseTrial trial) {
     Instant later = Clock.systemUTC().instant().truncatedTo(ChronoUnit.DAYS).plusSeconds(2L * DAY);
     timeSend(trial, _ -> Map.of("notBefore", later.plusSeconds(trial.random(DAY)).toString()));
   }
 
-  static void replace(Trial trial) {
+  static void replace(CaseTrial trial) {
     fill(trial, Map.of(), i -> Map.of("replaceKey", "k" + i));
     trial.time(() -> sendAll(trial, i -> Map.of("replaceKey", "k" + i, "messageId", "n" + i)));
     trial.expect(QUEUE, "storedMessages", trial.size());
   }
 
-  static void expire(Trial trial) {
+  static void expire(CaseTrial trial) {
     trial.time(
         () -> {
           fill(trial, Map.of("defaultTtlSeconds", 1), _ -> Map.of());
@@ -145,20 +151,20 @@ final class QueueCases {
         });
   }
 
-  static void receiveInOrder(Trial trial) {
+  static void receiveInOrder(CaseTrial trial) {
     fill(
         trial,
         Map.of("ordering", "STRICT_PER_KEY"),
-        i -> Map.of("orderingKey", "k" + i % Trial.BATCH));
+        i -> Map.of("orderingKey", "k" + i % CaseTrial.BATCH));
     timeReceive(trial);
   }
 
-  static void receiveSubqueues(Trial trial) {
+  static void receiveSubqueues(CaseTrial trial) {
     fillSubqueues(trial);
     timeReceive(trial);
   }
 
-  static void receiveProtected(Trial trial) {
+  static void receiveProtected(CaseTrial trial) {
     fill(
         trial,
         Map.of("protected", Map.of("fields", List.of("/card"))),
@@ -166,49 +172,51 @@ final class QueueCases {
     timeReceive(trial);
   }
 
-  static void select(Trial trial) {
+  static void select(CaseTrial trial) {
     fill(trial);
-    int matches = Source.matches(trial);
+    int matches = MessageSource.matches(trial);
     trial.time(
         matches,
-        () -> Source.QUEUE.acknowledge(trial, matches, Map.of("selector", Source.SELECTOR)));
+        () ->
+            MessageSource.QUEUE.acknowledge(
+                trial, matches, Map.of("selector", MessageSource.SELECTOR)));
   }
 
-  static void renew(Trial trial) {
+  static void renew(CaseTrial trial) {
     fill(trial);
     Consumer<List<String>> renewFirst =
         tokens -> {
-          Source.QUEUE.settle(trial, "renew", tokens, Map.of("leaseSeconds", 60));
-          Source.QUEUE.settle(trial, "ack", tokens, Map.of());
+          MessageSource.QUEUE.settle(trial, "renew", tokens, Map.of("leaseSeconds", 60));
+          MessageSource.QUEUE.settle(trial, "ack", tokens, Map.of());
         };
-    trial.time(() -> Source.QUEUE.receive(trial, trial.size(), Map.of(), renewFirst));
+    trial.time(() -> MessageSource.QUEUE.receive(trial, trial.size(), Map.of(), renewFirst));
   }
 
-  static void retry(Trial trial) {
+  static void retry(CaseTrial trial) {
     fill(trial);
     Consumer<List<String>> nack =
-        tokens -> Source.QUEUE.settle(trial, "nack", tokens, Map.of("delaySeconds", DAY));
-    trial.time(() -> Source.QUEUE.receive(trial, trial.size(), Map.of(), nack));
+        tokens -> MessageSource.QUEUE.settle(trial, "nack", tokens, Map.of("delaySeconds", DAY));
+    trial.time(() -> MessageSource.QUEUE.receive(trial, trial.size(), Map.of(), nack));
     trial.expect(QUEUE, "scheduledMessages", trial.size());
   }
 
-  static void park(Trial trial) {
+  static void park(CaseTrial trial) {
     fill(trial);
-    trial.time(() -> Source.QUEUE.parkAll(trial));
+    trial.time(() -> MessageSource.QUEUE.parkAll(trial));
     trial.expect(QUEUE, "deadLetterMessages", trial.size());
   }
 
-  static void move(Trial trial) {
+  static void move(CaseTrial trial) {
     trial.put(OTHER, ROOMY);
     fill(trial, Map.of("deadLetterQueue", "other"), _ -> Map.of());
     trial.time(
         () -> {
-          Source.QUEUE.parkAll(trial);
+          MessageSource.QUEUE.parkAll(trial);
           trial.await(OTHER, "storedMessages", trial.size());
         });
   }
 
-  static void redrive(Trial trial) {
+  static void redrive(CaseTrial trial) {
     fillDeadLetters(trial);
     trial.time(
         () -> {
@@ -217,24 +225,24 @@ final class QueueCases {
         });
   }
 
-  static void readPayloads(Trial trial) {
+  static void readPayloads(CaseTrial trial) {
     fill(trial);
     trial.timeEach(i -> trial.get(QUEUE + "/messages/m" + i + "/payload"));
   }
 
-  static void purge(Trial trial) {
+  static void purge(CaseTrial trial) {
     fill(trial);
     trial.time(
         () -> trial.postUntilDone(QUEUE + "/purge", Map.of("before", "2100-01-01T00:00:00Z")));
     trial.expect(QUEUE, "storedMessages", 0);
   }
 
-  static void delete(Trial trial) {
+  static void delete(CaseTrial trial) {
     fill(trial);
     trial.time(() -> trial.delete(QUEUE + "?force=true"));
   }
 
-  static void forward(Trial trial) {
+  static void forward(CaseTrial trial) {
     trial.put(OTHER, ROOMY);
     fill(trial);
     trial.time(
@@ -246,8 +254,8 @@ final class QueueCases {
     trial.expect(OTHER, "storedMessages", trial.size());
   }
 
-  static void push(Trial trial) {
+  static void push(CaseTrial trial) {
     fill(trial);
-    Source.QUEUE.timePush(trial);
+    MessageSource.QUEUE.timePush(trial);
   }
 }

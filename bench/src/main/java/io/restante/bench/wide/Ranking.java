@@ -13,23 +13,25 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** The results of all cases, ranked by their cost and by their growth. */
 final class Ranking {
   private static final int WORST_GROWTH = 20;
 
-  private final Map<Build, Map<Case, List<Round>>> rounds = new LinkedHashMap<>();
+  private final Map<MeasuredBuild, Map<WideCase, List<Round>>> rounds = new LinkedHashMap<>();
   private final List<String> failures = new ArrayList<>();
 
-  private record Round(Cost small, Cost large) {}
+  private record Round(ItemCost small, ItemCost large) {}
 
   /**
    * The medians of a case on one build.
    *
    * @param plain the cost of the plain operation with its large input
    */
-  private record Result(String name, Cost small, Cost large, String plainName, Cost plain) {
+  private record Result(
+      String name, ItemCost small, ItemCost large, String plainName, ItemCost plain) {
     @JsonProperty
     double vsPlain() {
       return large.cpuMicros() / plain.cpuMicros();
@@ -40,6 +42,17 @@ final class Ranking {
       return large.cpuMicros() / small.cpuMicros();
     }
 
+    @JsonProperty
+    double timeGrowth() {
+      return large.micros() / small.micros();
+    }
+
+    /** The added KiB keeps a case that allocates almost nothing from looking like growth. */
+    @JsonProperty
+    double memoryGrowth() {
+      return (large.kibibytes() + 1) / (small.kibibytes() + 1);
+    }
+
     /** The added row keeps the few rows of background tasks from looking like growth. */
     @JsonProperty
     double rowGrowth() {
@@ -47,18 +60,20 @@ final class Ranking {
     }
 
     double growth() {
-      return Math.max(cpuGrowth(), rowGrowth());
+      return DoubleStream.of(timeGrowth(), cpuGrowth(), memoryGrowth(), rowGrowth())
+          .max()
+          .orElseThrow();
     }
   }
 
-  void add(Build build, Case measured, Cost small, Cost large) {
+  void add(MeasuredBuild build, WideCase measured, ItemCost small, ItemCost large) {
     rounds
         .computeIfAbsent(build, _ -> new LinkedHashMap<>())
         .computeIfAbsent(measured, _ -> new ArrayList<>())
         .add(new Round(small, large));
   }
 
-  void fail(Build build, Case measured, Throwable failure) {
+  void fail(MeasuredBuild build, WideCase measured, Throwable failure) {
     Throwable cause = failure;
     while (cause.getCause() != null) {
       cause = cause.getCause();
@@ -73,7 +88,8 @@ final class Ranking {
     StringBuilder text =
         new StringBuilder(
             "The form `wide` on %d cores, with `bench.scale=%d` and `bench.seed=%d`.%n"
-                .formatted(Runtime.getRuntime().availableProcessors(), Trial.SCALE, Trial.SEED));
+                .formatted(
+                    Runtime.getRuntime().availableProcessors(), CaseTrial.SCALE, CaseTrial.SEED));
     text.append("Each figure is for one item. A pair is for the small and the large input.\n");
     results.forEach((build, ranked) -> text.append(costs(build, ranked) + growth(build, ranked)));
     if (results.size() == 2) {
@@ -88,14 +104,14 @@ final class Ranking {
     Files.writeString(directory.resolve("results.md"), text);
     Files.writeString(
         directory.resolve("results.json"),
-        Trial.json(Map.of("form", "wide", "builds", results, "failures", failures)));
+        CaseTrial.json(Map.of("form", "wide", "builds", results, "failures", failures)));
     return failures.isEmpty();
   }
 
-  private static List<Result> ranked(Map<Case, List<Round>> cases) {
-    Map<Case.Plain, Cost> plain = new HashMap<>();
+  private static List<Result> ranked(Map<WideCase, List<Round>> cases) {
+    Map<WideCase.Plain, ItemCost> plain = new HashMap<>();
     cases.keySet().stream()
-        .filter(Case::isPlain)
+        .filter(WideCase::isPlain)
         .forEach(each -> plain.put(each.plain(), median(cases.get(each), Round::large)));
     return cases.keySet().stream()
         .filter(each -> plain.containsKey(each.plain()))
@@ -112,10 +128,10 @@ final class Ranking {
   }
 
   /** Returns the trial with the median processor time, so that its figures belong together. */
-  private static Cost median(List<Round> all, Function<Round, Cost> input) {
+  private static ItemCost median(List<Round> all, Function<Round, ItemCost> input) {
     return all.stream()
         .map(input)
-        .sorted(Comparator.comparingDouble(Cost::cpuMicros))
+        .sorted(Comparator.comparingDouble(ItemCost::cpuMicros))
         .toList()
         .get((all.size() - 1) / 2);
   }
@@ -131,32 +147,34 @@ final class Ranking {
                 ratio(result.vsPlain()),
                 ratio(result.large().micros() / result.plain().micros()),
                 result.plainName(),
-                pair(result, "%,.0f", Cost::items),
-                pair(result, "%,.0f", Cost::micros),
-                pair(result, "%,.0f", Cost::nodeMicros),
-                pair(result, "%,.0f", Cost::databaseMicros),
-                pair(result, "%,.1f", Cost::rows),
-                pair(result, "%.2f", Cost::commits),
-                pair(result, "%,.0f", Cost::kibibytes)));
+                pair(result, "%,.0f", ItemCost::items),
+                pair(result, "%,.0f", ItemCost::micros),
+                pair(result, "%,.0f", ItemCost::nodeMicros),
+                pair(result, "%,.0f", ItemCost::databaseMicros),
+                pair(result, "%,.1f", ItemCost::rows),
+                pair(result, "%.2f", ItemCost::commits),
+                pair(result, "%,.0f", ItemCost::kibibytes)));
   }
 
   private static String growth(String build, List<Result> results) {
     return table(
         "Growth on " + build,
-        "growth of cpu | growth of rows | cpu, µs | rows",
+        "growth of time | of cpu | of memory | of rows | cpu, µs | rows",
         results.stream()
             .sorted(Comparator.comparingDouble(Result::growth).reversed())
             .limit(WORST_GROWTH),
         result ->
             List.of(
+                ratio(result.timeGrowth()),
                 ratio(result.cpuGrowth()),
+                ratio(result.memoryGrowth()),
                 ratio(result.rowGrowth()),
-                pair(result, "%,.0f", Cost::cpuMicros),
-                pair(result, "%,.1f", Cost::rows)));
+                pair(result, "%,.0f", ItemCost::cpuMicros),
+                pair(result, "%,.1f", ItemCost::rows)));
   }
 
   private static String comparison(List<Result> current, List<Result> earlier) {
-    Map<String, Cost> before =
+    Map<String, ItemCost> before =
         earlier.stream().collect(Collectors.toMap(Result::name, Result::large));
     return table(
         "This build, divided by the earlier build, for the large input",
@@ -165,7 +183,7 @@ final class Ranking {
             .filter(result -> before.containsKey(result.name()))
             .sorted(Comparator.comparing(Result::name)),
         result -> {
-          Cost then = before.get(result.name());
+          ItemCost then = before.get(result.name());
           return List.of(
               ratio(then.micros() / result.large().micros()),
               ratio(result.large().cpuMicros() / then.cpuMicros()),
@@ -185,7 +203,7 @@ final class Ranking {
     return "%.2f".formatted(value);
   }
 
-  private static String pair(Result result, String format, ToDoubleFunction<Cost> figure) {
+  private static String pair(Result result, String format, ToDoubleFunction<ItemCost> figure) {
     return (format + " → " + format)
         .formatted(figure.applyAsDouble(result.small()), figure.applyAsDouble(result.large()));
   }

@@ -13,37 +13,37 @@ final class RecordCases {
 
   private RecordCases() {}
 
-  static void create(Trial trial) {
+  static void create(CaseTrial trial) {
     trial.put(COLLECTION, Map.of("maxRecords", 100_000_000, "maxBytes", 1L << 40));
   }
 
-  static void fill(Trial trial) {
+  static void fill(CaseTrial trial) {
     create(trial);
     trial.batches(
         i -> record(trial, i), records -> trial.post("commands", Map.of("records", records)));
   }
 
-  private static Map<String, ?> record(Trial trial, int index) {
+  private static Map<String, ?> record(CaseTrial trial, int index) {
     return Map.of("collection", "c", "key", "r" + index, "value", trial.text());
   }
 
-  static void put(Trial trial) {
+  static void put(CaseTrial trial) {
     create(trial);
     trial.timeEach(i -> trial.put(RECORD + i, Map.of("value", trial.text())));
   }
 
-  static void get(Trial trial) {
+  static void get(CaseTrial trial) {
     fill(trial);
     trial.timeEach(i -> trial.get(RECORD + i));
   }
 
-  static void delete(Trial trial) {
+  static void delete(CaseTrial trial) {
     fill(trial);
     trial.timeEach(i -> trial.delete(RECORD + i));
   }
 
   /** Each command deduplicates its input, writes a record and sends a message. */
-  static void command(Trial trial) {
+  static void command(CaseTrial trial) {
     create(trial);
     QueueCases.create(trial);
     trial.timeEach(
@@ -56,12 +56,12 @@ final class RecordCases {
                     "messages", List.of(QueueCases.item(trial, i)))));
   }
 
-  private static Map<String, ?> itemToSend(Trial trial) {
+  private static Map<String, ?> itemToSend(CaseTrial trial) {
     return Map.of("queue", "q", "payload", trial.text());
   }
 
   /** Creates schedules that are not due during the run. */
-  static void createSchedules(Trial trial) {
+  static void createSchedules(CaseTrial trial) {
     QueueCases.create(trial);
     trial.each(
         i ->
@@ -70,7 +70,7 @@ final class RecordCases {
                 Map.of("at", "2099-01-01T00:00:00Z", "send", itemToSend(trial))));
   }
 
-  static void runSchedules(Trial trial) {
+  static void runSchedules(CaseTrial trial) {
     createSchedules(trial);
     trial.timeEach(
         i ->
@@ -81,7 +81,7 @@ final class RecordCases {
                 Map.of("Idempotency-Key", trial.domain() + "-" + i)));
   }
 
-  static void backfill(Trial trial) {
+  static void backfill(CaseTrial trial) {
     QueueCases.create(trial);
     trial.put("schedules/s", Map.of("cron", "* * * * *", "send", itemToSend(trial)));
     trial.post("schedules/s/pause", Map.of());
@@ -97,14 +97,14 @@ final class RecordCases {
         });
   }
 
-  static void beginSagas(Trial trial) {
+  static void beginSagas(CaseTrial trial) {
     QueueCases.create(trial);
     Map<String, ?> saga =
         Map.of("data", 1, "steps", List.of(Map.of("step", "reserve", "undo", itemToSend(trial))));
     trial.each(i -> trial.call("PUT", "sagas/s" + i, saga, Map.of("If-None-Match", "*")));
   }
 
-  static void cancelSagas(Trial trial) {
+  static void cancelSagas(CaseTrial trial) {
     beginSagas(trial);
     trial.timeEach(
         i -> trial.call("POST", "sagas/s" + i + "/cancel", Map.of(), Map.of("If-Match", "\"1\"")));

@@ -47,10 +47,10 @@ final class ServerCases {
   }
 
   /** Returns the steps of an operation of the servlet. */
-  static Consumer<Trial> onServer(Consumer<Trial> input, String operation) {
+  static Consumer<CaseTrial> onServer(Consumer<CaseTrial> input, String operation) {
     return input.andThen(
         trial -> {
-          Build build = trial.build();
+          MeasuredBuild build = trial.build();
           String path =
               "%s%s?domain=%s&size=%d&seed=%d&principal=%s&user=%s"
                   .formatted(
@@ -58,7 +58,7 @@ final class ServerCases {
                       operation,
                       trial.domain(),
                       trial.size(),
-                      Trial.SEED,
+                      CaseTrial.SEED,
                       build.administrator("principalId"),
                       URLEncoder.encode(build.administrator("name"), UTF_8));
           trial.time(() -> trial.visit(path));
@@ -66,7 +66,7 @@ final class ServerCases {
   }
 
   /** The queue of an MDB is fixed, so all trials share it. It is paused while it is filled. */
-  static void listen(Trial trial) {
+  static void listen(CaseTrial trial) {
     Objects.requireNonNull(trial.build().application());
     trial.put(MDB_QUEUE, Map.of("maxStoredMessages", 100_000_000));
     trial.post(MDB_QUEUE + "/pause", Map.of());

@@ -34,7 +34,7 @@ final class SpringCases {
     }
   }
 
-  private static AnnotationConfigApplicationContext start(Trial trial) {
+  private static AnnotationConfigApplicationContext start(CaseTrial trial) {
     AnnotationConfigApplicationContext context =
         trial.open(new AnnotationConfigApplicationContext());
     Map<String, Object> settings =
@@ -50,34 +50,34 @@ final class SpringCases {
     return context;
   }
 
-  static void send(Trial trial) {
+  static void send(CaseTrial trial) {
     QueueCases.create(trial);
     RestanteTemplate template = start(trial).getBean(RestanteTemplate.class);
     trial.timeEach(i -> template.enqueue("q", "m" + i, Map.of("text", trial.text())));
   }
 
-  static void publish(Trial trial) {
+  static void publish(CaseTrial trial) {
     TopicCases.create(trial);
     RestanteTemplate template = start(trial).getBean(RestanteTemplate.class);
     trial.timeEach(i -> template.publish("t", "e" + i, "bench", Map.of("text", trial.text())));
   }
 
-  static void listenToQueue(Trial trial) {
+  static void listenToQueue(CaseTrial trial) {
     QueueCases.fill(trial);
     timeListener(trial, "queue");
   }
 
-  static void listenToGroup(Trial trial) {
+  static void listenToGroup(CaseTrial trial) {
     TopicCases.fill(trial);
     timeListener(trial, "group");
   }
 
-  static void listenToMailbox(Trial trial) {
+  static void listenToMailbox(CaseTrial trial) {
     MailboxCases.fill(trial);
     timeListener(trial, "mailbox");
   }
 
-  private static void timeListener(Trial trial, String id) {
+  private static void timeListener(CaseTrial trial, String id) {
     AnnotationConfigApplicationContext context = start(trial);
     RestanteListeners listeners = context.getBean(RestanteListeners.class);
     AtomicInteger handled = context.getBean(Shop.class).handled;

@@ -23,11 +23,11 @@ public final class WideBench {
   private static final int SMALLEST = 5;
 
   private final BenchForm form;
-  private final List<Build> builds;
+  private final List<MeasuredBuild> builds;
   private final Path files;
   private final Ranking ranking = new Ranking();
 
-  private WideBench(BenchForm form, List<Build> builds, Path files) {
+  private WideBench(BenchForm form, List<MeasuredBuild> builds, Path files) {
     this.form = form;
     this.builds = builds;
     this.files = files;
@@ -35,13 +35,13 @@ public final class WideBench {
 
   /** Runs the form, and prints and writes its results. Returns false if a case has failed. */
   public static boolean run(BenchForm form, Path directory) throws IOException {
-    List<Case> cases = selected();
+    List<WideCase> cases = selected();
     Path files = directory.resolve("wide");
     Directories.delete(files);
     Files.createDirectories(files);
-    try (Build current = Build.current(directory);
-        Build earlier = Build.earlier(directory)) {
-      List<Build> builds = Stream.of(current, earlier).filter(Objects::nonNull).toList();
+    try (MeasuredBuild current = MeasuredBuild.current(directory);
+        MeasuredBuild earlier = MeasuredBuild.earlier(directory)) {
+      List<MeasuredBuild> builds = Stream.of(current, earlier).filter(Objects::nonNull).toList();
       WideBench bench = new WideBench(form, builds, files);
       bench.measureAll(cases);
       return bench.ranking.report(directory);
@@ -51,13 +51,13 @@ public final class WideBench {
   }
 
   /** Returns the cases that begin with a prefix in {@code bench.cases}, without the plain ones. */
-  private static List<Case> selected() {
+  private static List<WideCase> selected() {
     List<String> prefixes = List.of(System.getProperty("bench.cases", "").split(",", -1));
     for (String prefix : prefixes) {
       if (Cases.ALL.stream().noneMatch(each -> each.name().startsWith(prefix))) {
         throw new IllegalArgumentException(
             "No case begins with \"%s\". bench.cases takes prefixes of these names: %s"
-                .formatted(prefix, Cases.ALL.stream().map(Case::name).toList()));
+                .formatted(prefix, Cases.ALL.stream().map(WideCase::name).toList()));
       }
     }
     return Cases.ALL.stream()
@@ -65,9 +65,9 @@ public final class WideBench {
         .toList();
   }
 
-  private void measureAll(List<Case> cases) {
-    List<Case> plain = Cases.ALL.stream().filter(Case::isPlain).toList();
-    for (Build build : builds) {
+  private void measureAll(List<WideCase> cases) {
+    List<WideCase> plain = Cases.ALL.stream().filter(WideCase::isPlain).toList();
+    for (MeasuredBuild build : builds) {
       Load.repeatFor(
           form.warmUp(), () -> plain.forEach(each -> trial(each, build, small(each) * 10)));
     }
@@ -80,11 +80,11 @@ public final class WideBench {
     plain.forEach(this::measure);
   }
 
-  private void measure(Case measured) {
+  private void measure(WideCase measured) {
     builds.stream().filter(build -> build.has(measured)).forEach(build -> measure(measured, build));
   }
 
-  private void measure(Case measured, Build build) {
+  private void measure(WideCase measured, MeasuredBuild build) {
     long start = System.nanoTime();
     int small = small(measured);
     String outcome = "done";
@@ -105,20 +105,22 @@ public final class WideBench {
         measured.name(), build.name(), outcome, (System.nanoTime() - start) / 1e9);
   }
 
-  private static int small(Case measured) {
-    return Math.max(SMALLEST, Math.toIntExact((long) measured.size() * Trial.SCALE / 1_000));
+  /** A plain case is only the unit of the others, so a larger input would waste time. */
+  private static int small(WideCase measured) {
+    long scale = measured.isPlain() ? Math.min(100, CaseTrial.SCALE) : CaseTrial.SCALE;
+    return Math.max(SMALLEST, Math.toIntExact(measured.size() * scale / 1_000));
   }
 
   /** Runs a trial in a thread of its own, so that a case that hangs does not end the others. */
-  private Cost trial(Case measured, Build build, int size) {
-    try (Trial trial = new Trial(build, size, files)) {
-      FutureTask<Cost> cost = new FutureTask<>(() -> trial.run(measured));
+  private ItemCost trial(WideCase measured, MeasuredBuild build, int size) {
+    try (CaseTrial trial = new CaseTrial(build, size, files)) {
+      FutureTask<ItemCost> cost = new FutureTask<>(() -> trial.run(measured));
       Thread.ofPlatform().name(measured.name()).daemon().start(cost);
-      return cost.get(Trial.LIMIT.toSeconds(), TimeUnit.SECONDS);
+      return cost.get(CaseTrial.LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     } catch (TimeoutException e) {
-      throw new IllegalStateException("No end after " + Trial.LIMIT.toMinutes() + " minutes.");
+      throw new IllegalStateException("No end after " + CaseTrial.LIMIT.toMinutes() + " minutes.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);

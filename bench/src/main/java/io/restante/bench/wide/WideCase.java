@@ -9,9 +9,9 @@ import java.util.function.Consumer;
  * @param size the size of the large input. The small input has a tenth of it
  * @param plain the operation with which it is compared
  * @param release the first release that has the operation, or 0 if release 7 has it
- * @param steps stores the input, and passes the operation to {@link Trial#time}
+ * @param steps stores the input, and passes the operation to {@link CaseTrial#time}
  */
-record Case(String name, int size, Plain plain, int release, Consumer<Trial> steps) {
+record WideCase(String name, int size, Plain plain, int release, Consumer<CaseTrial> steps) {
   /** The plain operations. Each is also a case. */
   enum Plain {
     /** A message in a batch of 100. */
@@ -28,8 +28,8 @@ record Case(String name, int size, Plain plain, int release, Consumer<Trial> ste
     }
   }
 
-  Case since(int first) {
-    return new Case(name, size, plain, first, steps);
+  WideCase since(int first) {
+    return new WideCase(name, size, plain, first, steps);
   }
 
   boolean isPlain() {

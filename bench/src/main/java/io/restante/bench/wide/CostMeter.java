@@ -20,7 +20,7 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
 /** Measures what a node and its database do while an operation runs. */
-final class Meter implements AutoCloseable {
+final class CostMeter implements AutoCloseable {
   /** {@code Rows_read} lacks the index entries that a pushed-down condition has rejected. */
   private static final String COUNTERS =
       """
@@ -39,7 +39,7 @@ final class Meter implements AutoCloseable {
 
   @SuppressWarnings(
       "BanJNDI") // The address is that of the local agent of the benchmark's own node.
-  Meter(Servers servers) {
+  CostMeter(Servers servers) {
     this.servers = servers;
     try {
       database = servers.jdbc().connect();
@@ -54,7 +54,7 @@ final class Meter implements AutoCloseable {
     }
   }
 
-  Cost measure(int items, Runnable operation) {
+  ItemCost measure(int items, Runnable operation) {
     Counters before = counters();
     long allocatedBefore = threads.getTotalThreadAllocatedBytes();
     Supplier<Long> nodeNanos = nanosFromNow(servers.wildFly().pid());
@@ -65,7 +65,7 @@ final class Meter implements AutoCloseable {
     double nodeMicros = nodeNanos.get() / 1e3;
     double databaseMicros = databaseNanos.get() / 1e3;
     Counters after = counters();
-    return new Cost(
+    return new ItemCost(
         items,
         micros / items,
         nodeMicros / items,

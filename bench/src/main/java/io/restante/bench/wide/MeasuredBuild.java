@@ -11,19 +11,19 @@ import java.sql.SQLException;
 import java.util.stream.Stream;
 
 /** A build of Restante under test: its running servers, and its {@code restantectl}. */
-final class Build implements AutoCloseable {
+final class MeasuredBuild implements AutoCloseable {
   private final String name;
   private final Servers servers;
   private final Path ctl;
-  private final Meter meter;
+  private final CostMeter meter;
   private final JsonObject administrator;
   private URI application;
 
-  private Build(String name, Servers servers, Path ctl) {
+  private MeasuredBuild(String name, Servers servers, Path ctl) {
     this.name = name;
     this.servers = servers;
     this.ctl = ctl;
-    this.meter = new Meter(servers);
+    this.meter = new CostMeter(servers);
     Stream.of("queue:consume", "protected:read", "protected:write")
         .forEach(capability -> servers.grant("*", capability));
     try (RestanteClient client = servers.client()) {
@@ -31,21 +31,21 @@ final class Build implements AutoCloseable {
     }
   }
 
-  static Build current(Path directory) {
-    return new Build(
+  static MeasuredBuild current(Path directory) {
+    return new MeasuredBuild(
         "this build",
-        new Servers(directory.resolve("servers"), Build::configured),
+        new Servers(directory.resolve("servers"), MeasuredBuild::configured),
         inCheckout("ctl/target/restantectl.jar"));
   }
 
   /** Starts the build in {@code bench.earlier}, or returns null if the property is empty. */
-  static Build earlier(Path directory) {
+  static MeasuredBuild earlier(Path directory) {
     String ear = System.getProperty("bench.earlier", "");
     return ear.isEmpty()
         ? null
-        : new Build(
+        : new MeasuredBuild(
             "the earlier build",
-            Servers.earlier(directory, Build::configured),
+            Servers.earlier(directory, MeasuredBuild::configured),
             Path.of(ear).resolveSibling("restantectl.jar"));
   }
 
@@ -69,7 +69,7 @@ final class Build implements AutoCloseable {
     return ctl;
   }
 
-  Meter meter() {
+  CostMeter meter() {
     return meter;
   }
 
@@ -79,7 +79,7 @@ final class Build implements AutoCloseable {
   }
 
   /** Release N has the version {@code 0.N.0}. */
-  boolean has(Case wanted) {
+  boolean has(WideCase wanted) {
     return Integer.parseInt(administrator("version").split("\\.", -1)[1]) >= wanted.release();
   }
 

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
  * <p>A path of a request is in this domain, unless it begins with a slash. A body is a map. A
  * request fails unless its status is 2xx.
  */
-final class Trial implements AutoCloseable {
+final class CaseTrial implements AutoCloseable {
   static final int BATCH = 100;
 
   /** The size of the inputs, in percent of the sizes in {@link Cases}. */
@@ -55,7 +55,7 @@ final class Trial implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final AtomicInteger DOMAINS = new AtomicInteger();
 
-  private final Build build;
+  private final MeasuredBuild build;
   private final int size;
   private final Path directory;
   private final String domain = "wide" + DOMAINS.incrementAndGet();
@@ -63,15 +63,15 @@ final class Trial implements AutoCloseable {
   private final Queue<HttpConnection> idle = new ConcurrentLinkedQueue<>();
   private final Deque<AutoCloseable> opened = new ConcurrentLinkedDeque<>();
   private volatile boolean isClosed;
-  private Cost cost;
+  private ItemCost cost;
 
-  Trial(Build build, int size, Path directory) {
+  CaseTrial(MeasuredBuild build, int size, Path directory) {
     this.build = build;
     this.size = size;
     this.directory = directory;
   }
 
-  Cost run(Case measured) {
+  ItemCost run(WideCase measured) {
     put("/domains/" + domain, Map.of());
     measured.steps().accept(this);
     return Objects.requireNonNull(cost, "The case has timed nothing.");
@@ -99,7 +99,7 @@ final class Trial implements AutoCloseable {
     return domain;
   }
 
-  Build build() {
+  MeasuredBuild build() {
     return build;
   }
 

@@ -10,7 +10,7 @@ package io.restante.bench.wide;
  * @param commits the transactions that have written
  * @param kibibytes the memory that the node has allocated
  */
-record Cost(
+record ItemCost(
     int items,
     double micros,
     double nodeMicros,
