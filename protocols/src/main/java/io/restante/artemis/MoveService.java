@@ -9,6 +9,7 @@ import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.JmsNames;
+import io.restante.platform.time.Deadline;
 import io.restante.platform.time.ExpiryClock;
 import io.restante.protocol.resource.AmqpAddresses;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -105,11 +106,10 @@ public class MoveService {
       if (LargeMessageMemory.isLarge(target.limit())) {
         memory = large.incoming().await(target.limit());
       }
-      return new QueueMove(source, target, request, expiryClock::deletionTime)
-          .run(
-              start,
-              isDryRun ? DRY_RUN_TIME : MOVE_TIME,
-              next -> cursors.encryptText(run, next.text()));
+      Deadline deadline = Deadline.in(isDryRun ? DRY_RUN_TIME : MOVE_TIME);
+      QueueMove.Scope scope = new QueueMove.Scope(request, start, deadline);
+      return QueueMove.of(source, target, scope, expiryClock::deletionTime)
+          .run(next -> cursors.encryptText(run, next.text()));
     } finally {
       leave(queue);
       if (memory != null) {

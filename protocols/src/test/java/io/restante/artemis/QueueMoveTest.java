@@ -8,6 +8,7 @@ import io.restante.engine.pipeline.RequestDecision;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
+import io.restante.platform.time.Deadline;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.message.QueueCounterRow;
@@ -190,12 +191,13 @@ class QueueMoveTest {
   }
 
   private MoveResult request(boolean isDry, boolean skips, MoveCursor cursor, Duration time) {
-    return new QueueMove(
+    MoveRequest request = new MoveRequest("broker", "orders", null, null, isDry, skips, null);
+    return QueueMove.of(
             source,
             target,
-            new MoveRequest("broker", "orders", null, null, isDry, skips, null),
+            new QueueMove.Scope(request, cursor, Deadline.in(time)),
             Clock.fixed(Instant.ofEpochMilli(NOW), ZoneOffset.UTC))
-        .run(cursor, time, MoveCursor::text);
+        .run(MoveCursor::text);
   }
 
   private static List<String> ids(int count) {
