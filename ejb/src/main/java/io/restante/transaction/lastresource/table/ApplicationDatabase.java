@@ -1,6 +1,7 @@
 package io.restante.transaction.lastresource.table;
 
 import io.restante.engine.prepared.CommitId;
+import io.restante.engine.prepared.CommitStatus;
 import io.restante.engine.prepared.PreparedCommit;
 import io.restante.error.ErrorCode;
 import io.restante.platform.config.WarningOnce;
@@ -163,7 +164,7 @@ public final class ApplicationDatabase implements DecisionLookup {
     return background.run(
         table ->
             marker.databaseId().equals(check.databaseId(table))
-                ? Optional.of(table.confirm(marker.id()).isPresent())
+                ? Optional.of(table.confirm(marker.id()) != CommitStatus.UNKNOWN)
                 : Optional.empty());
   }
 
@@ -201,14 +202,12 @@ public final class ApplicationDatabase implements DecisionLookup {
       return decideRestored(commit, table);
     }
     if (commit.marker() != null && !isOriginal(commit, table)) {
-      return table
-          .confirm(commit.id())
-          .filter(isCommitted -> isCommitted)
-          .orElseThrow(
-              () ->
-                  new MissingDecision(
-                      "On this node, %s leads to a copy or an earlier state of the database that decides the commit."
-                          .formatted(datasource.name())));
+      if (table.confirm(commit.id()) == CommitStatus.COMMITTED) {
+        return true;
+      }
+      throw new MissingDecision(
+          "On this node, %s leads to a copy or an earlier state of the database that decides the commit."
+              .formatted(datasource.name()));
     }
     return table.probe(commit.id(), installation.get());
   }
@@ -218,9 +217,9 @@ public final class ApplicationDatabase implements DecisionLookup {
    * ids. So if an older marker is still there, a missing decision has never existed.
    */
   private boolean decideRestored(PreparedCommit commit, DecisionTable table) throws SQLException {
-    Optional<Boolean> stored = table.confirm(commit.id());
-    if (stored.isPresent()) {
-      return stored.get();
+    CommitStatus stored = table.confirm(commit.id());
+    if (stored != CommitStatus.UNKNOWN) {
+      return stored == CommitStatus.COMMITTED;
     }
     if (commit.marker() == null
         || commit.marker().millis() >= commit.id().millis()
@@ -235,7 +234,7 @@ public final class ApplicationDatabase implements DecisionLookup {
   private static boolean isOriginal(PreparedCommit commit, DecisionTable table)
       throws SQLException {
     return (commit.table() == null || commit.table().equals(table.qualifiedName()))
-        && table.confirm(commit.marker()).isPresent();
+        && table.confirm(commit.marker()) != CommitStatus.UNKNOWN;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.restante.transaction.lastresource.table;
 
 import io.restante.engine.prepared.CommitId;
+import io.restante.engine.prepared.CommitStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -127,7 +128,7 @@ record DecisionTable(SqlSession session, String name) {
             () -> {
               delete(unused);
               insert(unused.text(), DATABASE_ID_KEY, COMMITTED);
-              if (!confirm(unused).orElse(false)) {
+              if (confirm(unused) != CommitStatus.COMMITTED) {
                 return "It does not return a row as it was written";
               }
               // A refused insert is an error in the database's log, so it is the last resort.
@@ -162,20 +163,27 @@ record DecisionTable(SqlSession session, String name) {
    * statement must commit by itself. The insert waits for a transaction that is still open.
    */
   boolean probe(CommitId id, String installation) throws SQLException {
-    return !insertUnlessPresent(id.text(), installation, ABORTED)
-        && confirm(id).orElseThrow(() -> new SQLException("The decision is not visible yet"));
+    if (insertUnlessPresent(id.text(), installation, ABORTED)) {
+      return false;
+    }
+    CommitStatus stored = confirm(id);
+    if (stored == CommitStatus.UNKNOWN) {
+      throw new SQLException("The decision is not visible yet");
+    }
+    return stored == CommitStatus.COMMITTED;
   }
 
   /**
    * Returns a stored decision. It changes the row first, because a database can show a commit
    * before it is durable, or before a replica has it.
    */
-  Optional<Boolean> confirm(CommitId id) throws SQLException {
+  CommitStatus confirm(CommitId id) throws SQLException {
     return touch(id) == 0
-        ? Optional.empty()
+        ? CommitStatus.UNKNOWN
         : column("SELECT outcome FROM %s WHERE id = ?", 0, id.text()).stream()
             .findAny()
-            .map(COMMITTED::equals);
+            .map(outcome -> CommitStatus.of(COMMITTED.equals(outcome)))
+            .orElse(CommitStatus.UNKNOWN);
   }
 
   /** Returns the texts of those ids whose commit can be seen. */
