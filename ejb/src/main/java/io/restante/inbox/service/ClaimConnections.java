@@ -24,6 +24,10 @@ import org.jboss.logging.Logger;
  * The pool of connections that hold claims beside an application's own datasource. A handler may
  * keep one for minutes, so they are in neither pool of the server. A transaction takes one only
  * after it has that of its datasource, so the two pools cannot deadlock.
+ *
+ * <p>Neither datasource of the server can serve it: they enlist a connection in the application's
+ * transaction, and a claim must commit before that one. A third datasource without JTA would be in
+ * the configuration of each server, although few have such an inbox.
  */
 @ApplicationScoped
 class ClaimConnections {
