@@ -89,6 +89,7 @@ public final class FleetBench {
     cases.put("four-nodes", name -> nodes(name, 4));
     cases.put("restart", name -> restart(name, false));
     cases.put("restart-tls", name -> restart(name, true));
+    cases.put("lists", name -> new FleetLists(costs, fleet.stored().count()).run(name));
     cases.put("enrolment", this::enrolment);
     cases.put("ordinary", name -> new OrdinaryFleet(form, costs, fleet).run(name));
     cases.put("old-table", name -> new OldTombstones(form, costs, fleet).run(name));
