@@ -212,6 +212,7 @@ final class Cases {
               200,
               READ,
               ctl(CtlCases::writeAppliedDefinitions, "apply FILE")),
+          of("ctl.apply.principals", 200, READ, CtlCases::applyPrincipalsAgain),
 
           // The Java client and the sessions client
           of("java.queue.send", 2_000, SEND, ClientCases::send),

@@ -31,8 +31,22 @@ final class CtlCases {
     return ctl(input, command + " --output FILE").andThen(trial -> expectLines(trial, file(trial)));
   }
 
-  /** Runs a command in the domain of the trial. The word {@code FILE} stands for its file. */
+  /** Returns the steps of an {@code apply} that finds all its principals unchanged. */
+  static void applyPrincipalsAgain(CaseTrial trial) {
+    writePrincipals(trial);
+    // With a domain, the command would leave the principals out.
+    List<String> apply = words(trial, "apply FILE");
+    trial.execute(apply);
+    trial.time(() -> trial.execute(apply));
+  }
+
+  /** Runs a command in the domain of the trial. */
   private static void run(CaseTrial trial, String command) {
+    trial.execute(words(trial, command + " --domain " + trial.domain()));
+  }
+
+  /** Returns the command line. The word {@code FILE} stands for the file of the trial. */
+  private static List<String> words(CaseTrial trial, String command) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> words = new ArrayList<>(List.of(java, "-jar", trial.build().ctl().toString()));
     for (String word : command.split(" ", -1)) {
@@ -43,8 +57,7 @@ final class CtlCases {
             default -> word;
           });
     }
-    words.addAll(List.of("--domain", trial.domain()));
-    trial.execute(words);
+    return words;
   }
 
   static void writeDefinitions(CaseTrial trial) {
@@ -59,6 +72,20 @@ final class CtlCases {
   static void writeAppliedDefinitions(CaseTrial trial) {
     QueueCases.createMany(trial);
     writeDefinitions(trial);
+  }
+
+  /** Writes principals with a grant each. Their names are unique in the installation. */
+  private static void writePrincipals(CaseTrial trial) {
+    Map<String, ?> grant =
+        Map.of("domain", trial.domain(), "capability", "queue:enqueue", "resource", "queues/q");
+    Map<String, ?> principal = Map.of("kind", "APPLICATION", "grants", List.of(grant));
+    Map<String, ?> principals =
+        IntStream.range(0, trial.size())
+            .boxed()
+            .collect(Collectors.toMap(i -> trial.domain() + "-" + i, _ -> principal));
+    write(
+        trial,
+        Stream.of(Map.of("domains", Map.of(trial.domain(), Map.of()), "principals", principals)));
   }
 
   static void writeMessages(CaseTrial trial) {
