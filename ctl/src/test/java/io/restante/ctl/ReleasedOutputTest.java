@@ -48,6 +48,10 @@ class ReleasedOutputTest {
               "body",
               "{\"status\":404,\"code\":\"NOT_FOUND\",\"retryable\":false,\"detail\":\"None.\"}");
 
+  /** The recording is older than this list. */
+  private static final JsonObject NO_MAILBOX_FORWARDS =
+      JsonObject.of("status", 200).with("body", "{\"forwards\":[],\"hasMore\":false}");
+
   private final List<JsonObject> answers = new CopyOnWriteArrayList<>();
   private HttpServer server;
 
@@ -111,7 +115,7 @@ class ReleasedOutputTest {
           answers.stream()
               .filter(each -> each.text("request").equals(request))
               .findFirst()
-              .orElse(NOT_FOUND);
+              .orElse(target.contains("/mailbox-forwards?") ? NO_MAILBOX_FORWARDS : NOT_FOUND);
       answers.remove(answer);
       byte[] body = answer.text("body").getBytes(UTF_8);
       int status = answer.integer("status");

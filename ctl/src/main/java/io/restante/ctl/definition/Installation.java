@@ -9,7 +9,6 @@ import io.restante.ctl.api.Kind;
 import io.restante.ctl.api.Omitted;
 import io.restante.ctl.terminal.Json;
 import io.restante.ctl.terminal.Terminal;
-import io.restante.error.ErrorCode;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -173,32 +172,14 @@ final class Installation {
   private List<JsonObject> members(Section section) {
     Kind kind = section.kind();
     Address owner = new Address(kind == Kind.GROUP ? Kind.TOPIC : Kind.DOMAIN, section.owner());
-    try {
-      return api.pages(() -> owner.get('/' + kind.plural()), kind.listField());
-    } catch (RequestRejectedException refused) {
-      // Releases up to 7 have no forwards of mailboxes.
-      if (kind == Kind.MAILBOX_FORWARD && refused.code() == ErrorCode.NOT_FOUND) {
-        return List.of();
-      }
-      throw refused;
-    }
+    return api.pages(() -> owner.get('/' + kind.plural()), kind.listField());
   }
 
   private List<JsonObject> principals() {
     if (!omitted.devices()) {
       return principals(null);
     }
-    try {
-      return Stream.of("APPLICATION", "OPERATOR")
-          .flatMap(kind -> principals(kind).stream())
-          .toList();
-    } catch (RequestRejectedException refused) {
-      if (refused.code() != ErrorCode.VALIDATION_FAILED) {
-        throw refused;
-      }
-      // Releases up to 5 cannot select a kind.
-      return principals(null).stream().filter(each -> !each.text("kind").equals("DEVICE")).toList();
-    }
+    return Stream.of("APPLICATION", "OPERATOR").flatMap(kind -> principals(kind).stream()).toList();
   }
 
   private List<JsonObject> principals(String kind) {
