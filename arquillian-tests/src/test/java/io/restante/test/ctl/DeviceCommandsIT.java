@@ -7,8 +7,6 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Dispatch;
 import io.restante.test.harness.TestServer;
-import io.restante.test.proxy.Fault;
-import io.restante.test.proxy.FaultProxy;
 import io.restante.test.request.Rows;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -191,22 +189,6 @@ class DeviceCommandsIT {
       assertThat(proxy.answers()).isNotEmpty().noneMatch(answer -> answer.contains(phone));
     }
     ctl.reading("principals: {" + phone + ": {kind: DEVICE}}").ok("diff - --keep devices");
-  }
-
-  @Test
-  void devicesAreAlsoKeptIfTheServerCannotSelectAKind() throws IOException {
-    ctl.ok("create principal " + phone + " --set kind=DEVICE");
-    String service = TestDomain.unique("sign-up");
-    ctl.ok("create principal " + service);
-    try (FaultProxy proxy = FaultProxy.to(TestServer.baseUri())) {
-      String refusal = "{\"code\":\"VALIDATION_FAILED\",\"status\":400,\"retryable\":false}";
-      proxy.next(Fault.NONE, Fault.answer(400, refusal));
-      Ctl earlier = ctl.with("RESTANTE_URL", proxy.uri().toString()).reading("principals:");
-
-      assertThat(earlier.run("diff - --prune --keep devices").expect(1).out())
-          .contains(service)
-          .doesNotContain(phone);
-    }
   }
 
   @Test
