@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.bench.Client;
 import io.restante.bench.Costs;
 import io.restante.bench.HttpConnection;
+import io.restante.bench.ListPages;
 import io.restante.bench.Load;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,17 +38,14 @@ record FleetLists(Costs costs, int devices) {
   private int count(String path, String field) {
     URI root = costs.servers().wildFly().rootUri();
     try (HttpConnection connection = new HttpConnection(root, costs.servers().token())) {
-      int items = 0;
-      String cursor = "";
-      JsonNode page;
-      do {
-        String request = root.getPath() + path + "?limit=100" + cursor;
-        connection.expect(200, "GET", request, null, new byte[0]);
-        page = JSON.readTree(connection.body());
-        items += page.path(field).size();
-        cursor = "&cursor=" + page.path("nextCursor").asText();
-      } while (page.path("hasMore").asBoolean());
-      return items;
+      return ListPages.count(page -> get(connection, page), root.getPath() + path, field);
+    }
+  }
+
+  private static JsonNode get(HttpConnection connection, String path) {
+    connection.expect(200, "GET", path, null, new byte[0]);
+    try {
+      return JSON.readTree(connection.body());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

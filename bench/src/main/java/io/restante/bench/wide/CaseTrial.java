@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restante.bench.BenchForm;
 import io.restante.bench.Client;
 import io.restante.bench.HttpConnection;
+import io.restante.bench.ListPages;
 import io.restante.bench.Load;
 import io.restante.bench.PeerProcess;
 import io.restante.bench.RestSystem;
@@ -229,14 +230,7 @@ final class CaseTrial implements AutoCloseable {
 
   /** Reads all pages of a list. Returns the number of items in this field. */
   int count(String path, String field) {
-    String first = path + (path.contains("?") ? "&" : "?") + "limit=" + BATCH;
-    JsonNode page = get(first);
-    int items = page.path(field).size();
-    while (page.path("hasMore").asBoolean()) {
-      page = get(first + "&cursor=" + page.path("nextCursor").asText());
-      items += page.path(field).size();
-    }
-    return items;
+    return ListPages.count(this::get, path, field);
   }
 
   /** Repeats a request until its response has no {@code hasMore}. */

@@ -31,7 +31,7 @@ final class CtlCases {
     return ctl(input, command + " --output FILE").andThen(trial -> expectLines(trial, file(trial)));
   }
 
-  /** Returns the steps of an {@code apply} that finds all its principals unchanged. */
+  /** Times an {@code apply} that finds all its principals unchanged. */
   static void applyPrincipalsAgain(CaseTrial trial) {
     writePrincipals(trial);
     // With a domain, the command would leave the principals out.
