@@ -73,6 +73,20 @@ class DefinitionsIT {
   }
 
   @Test
+  @Tag("thorough")
+  void pruneKeepsAQueueToWhichAnotherDomainForwards() {
+    String other = TestDomain.newDomain().domain();
+    file("queues: {in: }").ok("apply -");
+    ctl.reading(
+            "domains: {%s: {queues: {out: {forward: {domain: %s, queue: in}}}}}"
+                .formatted(other, domain.domain()))
+        .ok("apply -");
+
+    assertThat(file("queues:").run("diff - --prune").out())
+        .contains("It is the target of forward " + other + "/out.");
+  }
+
+  @Test
   void changedScheduleKeepsTheItemThatTheFileLacks() {
     file("queues: {in: }\nschedules: {s: {every: P1D, send:"
             + " {queue: in, payload: {a: 1.10, b: no}}}}")

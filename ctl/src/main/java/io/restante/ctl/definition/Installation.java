@@ -74,7 +74,7 @@ final class Installation {
     find(file.all().stream().flatMap(definition -> unlisted(definition, file)));
     addGrants(existing(file.all().stream()));
     addItems(existing(file.all().stream().filter(Definition::hasItem)), (schedule, why) -> {});
-    if (prune) {
+    if (prune && things.keySet().stream().anyMatch(at -> file.covers(at) && !file.has(at))) {
       listSenders(caller);
     }
     return new Snapshot(things, caller.text("principalId"));
@@ -105,11 +105,12 @@ final class Installation {
                 .filter(a -> a.kind() == Kind.DOMAIN)
                 .map(Address::name)
                 .toList();
-    for (String domain : domains) {
-      list(new Section(Kind.SCHEDULE, List.of(domain)));
-      list(new Section(Kind.FORWARD, List.of(domain)));
-      list(new Section(Kind.MAILBOX_FORWARD, List.of(domain)));
-    }
+    List<Section> senders =
+        Stream.of(Kind.SCHEDULE, Kind.FORWARD, Kind.MAILBOX_FORWARD)
+            .flatMap(kind -> domains.stream().map(domain -> new Section(kind, List.of(domain))))
+            .filter(listed::add)
+            .toList();
+    api.concurrently(senders, this::members, this::addAll);
   }
 
   private boolean exists(Section section) {
