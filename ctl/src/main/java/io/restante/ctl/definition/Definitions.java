@@ -65,6 +65,11 @@ public final class Definitions {
     return sections;
   }
 
+  /** Returns true if the file has the section of this thing, but not the thing. */
+  boolean lacks(Address address) {
+    return covers(address) && !has(address);
+  }
+
   /** Returns true if the file has the section in which this thing would stand. */
   boolean covers(Address address) {
     if (address.kind() == Kind.PUSH) {

@@ -74,7 +74,7 @@ final class Installation {
     find(file.all().stream().flatMap(definition -> unlisted(definition, file)));
     addGrants(existing(file.all().stream()));
     addItems(existing(file.all().stream().filter(Definition::hasItem)), (schedule, why) -> {});
-    if (prune && things.keySet().stream().anyMatch(at -> file.covers(at) && !file.has(at))) {
+    if (prune && things.keySet().stream().anyMatch(file::lacks)) {
       listSenders(caller);
     }
     return new Snapshot(things, caller.text("principalId"));

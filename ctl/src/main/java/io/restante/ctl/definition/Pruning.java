@@ -35,7 +35,7 @@ final class Pruning {
         .filter(thing -> !thing.isUnmanaged() && !server.isCaller(thing))
         .filter(thing -> !thing.address().equals(APPLICATIONS))
         .filter(thing -> !kept.has(thing.address(), thing.state()))
-        .filter(thing -> file.covers(thing.address()) && !file.has(thing.address()))
+        .filter(thing -> file.lacks(thing.address()))
         .sorted(Comparator.comparing(ExistingResource::address).reversed())
         .toList();
   }
