@@ -109,7 +109,8 @@ record StoredDevices(Servers servers, int count, int connected) {
 
   /**
    * Gives each connected device tombstones with random ids, like those of a sender that has
-   * submitted before. They are one millisecond apart, and begin at the given time.
+   * submitted before. They are one millisecond apart, and begin at the given time. Their sequence
+   * is below that of any envelope, or the hourly check would find the mailboxes inconsistent.
    */
   void addTombstones(int each, Instant first) {
     StatementRunner sql = new StatementRunner(servers.database());
@@ -128,6 +129,8 @@ record StoredDevices(Servers servers, int count, int connected) {
                 "%d + seq MOD %d".formatted(FIRST_ID, connected),
                 "message_id",
                 "INSERT(INSERT(INSERT(INSERT(MD5(seq), 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-')",
+                "sequence",
+                "0",
                 "finalized_at",
                 StatementRunner.literal(first) + " + INTERVAL 1000 * seq MICROSECOND"));
     long rows = (long) each * connected;
