@@ -45,7 +45,11 @@ class CommandLineTest {
     for (String command : commands) {
       out.reset();
       assertThat(run("help " + command)).isZero();
-      assertThat(out.toString(UTF_8)).contains("Examples:", "Usage: restantectl " + command);
+      String help = out.toString(UTF_8);
+      assertThat(help).contains("Examples:", "Usage: restantectl " + command);
+      out.reset();
+      assertThat(run(command + " --help")).isZero();
+      assertThat(out.toString(UTF_8)).isEqualTo(help);
       assertThat(manual).contains("| `" + command);
     }
   }

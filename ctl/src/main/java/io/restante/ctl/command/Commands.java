@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -104,7 +105,7 @@ public final class Commands {
     ParseResult parsed;
     StringWriter help = new StringWriter();
     try {
-      CommandLine parser = parser(root, help);
+      CommandLine parser = parser(root, commandsFor(arguments), help);
       parsed = parser.parseArgs(helpAsOption(parser.getCommandSpec(), arguments));
       if (CommandLine.executeHelpRequest(parsed) != null) {
         help.toString().lines().forEach(terminal::print);
@@ -138,9 +139,24 @@ public final class Commands {
     return all.toArray(String[]::new);
   }
 
-  private static CommandLine parser(Root root, StringWriter help) {
+  /**
+   * Returns only the command that the arguments begin with, because the parser needs time for each
+   * command. The general help, suggestions and the script for completion need all of them.
+   */
+  private static List<Class<?>> commandsFor(String[] arguments) {
+    for (Class<?> command : ALL) {
+      if (arguments.length > 0
+          && command != CompletionCommand.class
+          && command.getAnnotation(Command.class).name().equals(arguments[0])) {
+        return List.of(command);
+      }
+    }
+    return ALL;
+  }
+
+  private static CommandLine parser(Root root, List<Class<?>> commands, StringWriter help) {
     CommandLine parser = new CommandLine(root);
-    ALL.forEach(parser::addSubcommand);
+    commands.forEach(parser::addSubcommand);
     layOut(parser);
     Map<String, String> exitCodes = new LinkedHashMap<>();
     Stream.of(ExitCode.values()).forEach(c -> exitCodes.put(" " + c.number(), c.meaning()));
