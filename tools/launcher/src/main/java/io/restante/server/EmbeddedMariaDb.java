@@ -142,6 +142,8 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     properties.setProperty("password", password);
     properties.setProperty("connectionTimeZone", "UTC");
     properties.setProperty("forceConnectionTimeZoneToSession", "true");
+    // Otherwise the driver searches the class path for each connection.
+    properties.setProperty("cacheCodecs", "true");
     return new org.mariadb.jdbc.Driver().connect(jdbcUrl(), properties);
   }
 
