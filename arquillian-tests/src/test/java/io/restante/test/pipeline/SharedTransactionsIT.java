@@ -7,6 +7,7 @@ import io.restante.test.decision.Ledger;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.FaultServer;
+import io.restante.test.harness.GeneralLog;
 import io.restante.test.harness.InsideServer;
 import io.restante.test.harness.Management;
 import io.restante.test.harness.OnFaultServer;
@@ -22,6 +23,7 @@ import io.restante.test.webhook.WebhookReceiver;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -46,8 +48,9 @@ class SharedTransactionsIT {
   private final List<String> suspended = new ArrayList<>();
 
   @AfterEach
-  void reset() {
+  void reset() throws SQLException {
     try (management) {
+      GeneralLog.stop(own);
       own.setClockOffset(0, Duration.ZERO);
       suspended.forEach(task -> Timers.activate(management, task));
     }
@@ -164,7 +167,7 @@ class SharedTransactionsIT {
     send("/devices", i -> Map.of("name", "d" + i, "issueToken", true));
     send("/envelopes", i -> Map.of("mailbox", "d" + i, "messageId", "m", "body", ""));
     long commits = commits();
-    long statements = status("QUESTIONS");
+    GeneralLog.startInTable(own);
 
     for (int from = 0; from < RESOURCES; from += 100) {
       List<String> names = IntStream.range(from, from + 100).mapToObj(i -> "d" + i).toList();
@@ -172,7 +175,8 @@ class SharedTransactionsIT {
     }
 
     assertThat(commits() - commits).as("commits of the requests").isLessThan(FEW);
-    assertThat(status("QUESTIONS") - statements).as("statements").isLessThan(2L * RESOURCES);
+    assertThat(statementsOfTransactionsWith("erasing_since=")).isBetween(1, 2 * RESOURCES - 1);
+    GeneralLog.stop(own);
     long deletions = deletions();
     requireFew("device r", () -> activate(task));
     assertThat(deletions() - deletions).as("deletions of the task").isLessThan(RESOURCES);
@@ -223,6 +227,23 @@ class SharedTransactionsIT {
     long commits = commits() - before;
     System.out.printf("%d commits for %s%n", commits, rows);
     assertThat(commits).as("commits for " + rows).isBetween(1L, (long) FEW);
+  }
+
+  /** Leaves out the statements of the timers, whose number grows with the time of the test. */
+  private int statementsOfTransactionsWith(String text) throws SQLException {
+    Map<Long, List<String>> open = new HashMap<>();
+    List<List<String>> transactions = new ArrayList<>();
+    for (GeneralLog.Entry entry : GeneralLog.inTable(own)) {
+      if (entry.sql().startsWith("set autocommit=") || !open.containsKey(entry.connection())) {
+        transactions.add(new ArrayList<>());
+        open.put(entry.connection(), transactions.getLast());
+      }
+      open.get(entry.connection()).add(entry.sql());
+    }
+    return transactions.stream()
+        .filter(statements -> statements.stream().anyMatch(sql -> sql.contains(text)))
+        .mapToInt(List::size)
+        .sum();
   }
 
   private long commits() throws SQLException {
