@@ -297,6 +297,37 @@ class ManyReceiversIT {
         .noneMatch(line -> line.contains("UT000131") || line.contains(" ERROR "));
   }
 
+  /**
+   * Without a drain, a busy server stops its connections before the node has noticed the
+   * suspension, and before it destroys the beans. A heartbeat at that moment logs an error.
+   */
+  @Test
+  void stopWithoutADrainEndsStreamsBeforeTheirConnections() {
+    EventStream stream = stream(mailbox.path() + "/events?content=true");
+    skip("io.restante.engine.notification.ArrivalNotifier", "endWaits");
+    skip("io.restante.web.stream.EventStreams", "stop");
+
+    server.node(0).stop();
+
+    server.startMissing();
+    assertThat(stream.values("data")).anyMatch(data -> data.contains("STOPPING"));
+  }
+
+  private static void skip(String type, String method) {
+    FaultServer.rules()
+        .add(
+            """
+            RULE skipped method %d
+            CLASS %s
+            METHOD %s
+            AT ENTRY
+            IF TRUE
+            DO return
+            ENDRULE
+            """
+                .formatted(FaultServer.rules().nextNumber(), type, method));
+  }
+
   /** Damages a body, or repairs it again. */
   private void reverseBody(String messageId) {
     server.executeBesideTheNodes(

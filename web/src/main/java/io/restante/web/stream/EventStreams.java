@@ -6,8 +6,10 @@ import io.restante.engine.notification.StreamLimits;
 import io.restante.engine.notification.WaitingClient;
 import io.restante.error.RestanteException;
 import io.restante.platform.config.DedicatedExecutor;
+import io.restante.platform.config.ProcessState;
 import io.restante.platform.job.NamedThreads;
 import io.restante.platform.time.ForExpiry;
+import io.restante.web.connection.RunningRequests;
 import io.restante.web.request.Authentication;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -45,6 +47,7 @@ public class EventStreams {
   private static final Logger LOG = Logger.getLogger(EventStreams.class);
 
   private static final Duration HEARTBEAT_RESOLUTION = Duration.ofMillis(500);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   @Inject @ForExpiry private Clock clock;
   @Inject private Authentication authentication;
@@ -55,8 +58,10 @@ public class EventStreams {
   @Resource private ManagedThreadFactory threadFactory;
 
   private final OpenStreams<EventStream> open = new OpenStreams<>(System::nanoTime);
+  private final RunningRequests requests = new RunningRequests();
   private EventStream.Services services;
   private ScheduledExecutorService heartbeats;
+  private Runnable endOfListening;
 
   /** The events of one stream. */
   public interface Source {
@@ -107,6 +112,7 @@ public class EventStreams {
       throw new NotAllowedException(HttpMethod.GET, new String[] {HttpMethod.OPTIONS});
     }
     Subscription wanted = opening.get();
+    requests.addCurrent();
     new EventStream(services, wanted, http, bodyOfResponse()).start(wanted);
   }
 
@@ -125,6 +131,7 @@ public class EventStreams {
   void start() {
     services = new EventStream.Services(authentication, limits, limits.metrics(), executor, open);
     arrivals.whileSuspended(this::endAll);
+    endOfListening = ProcessState.onStop(this::endBeforeStop);
     heartbeats =
         Executors.newSingleThreadScheduledExecutor(NamedThreads.of(threadFactory, "heartbeats"));
     long millis = HEARTBEAT_RESOLUTION.toMillis();
@@ -135,8 +142,18 @@ public class EventStreams {
 
   @PreDestroy
   void stop() {
+    endOfListening.run();
     heartbeats.shutdown();
     endAll();
+  }
+
+  /**
+   * Holds the stop of the server back until the streams have ended. Without a drain, it would stop
+   * the threads of the connections first, and log an error for each heartbeat and each late end.
+   */
+  private void endBeforeStop() {
+    endAll();
+    requests.awaitEnd(STOP_TIMEOUT);
   }
 
   /** Ends all streams. The clients reconnect, to this node or another one. */
