@@ -40,8 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JwtVerifierTest {
   private static final Instant NOW = Instant.parse("2026-11-30T08:00:00Z");
 
-  /** The tests share this key, because generating one takes up to a second. */
+  // The tests share these keys, because generating one takes up to a second.
   private static final PublicJsonWebKey RSA = new Provider(NOW).addRsaKey("rsa-1");
+  private static final PublicJsonWebKey STRANGER = new Provider(NOW).addRsaKey("rsa-1");
 
   @TempDir private Path directory;
 
@@ -245,24 +246,23 @@ class JwtVerifierTest {
 
   @Test
   void signatureOfAnotherKeyIsRefusedEvenIfTheTokenContainsThisKey() {
-    PublicJsonWebKey stranger = new Provider(NOW).addRsaKey("rsa-1");
     JwtVerifier verifier = verifier();
 
-    assertThat(verifier.verify(Provider.sign(stranger, "RS256", provider.claims("anna"))))
+    assertThat(verifier.verify(Provider.sign(STRANGER, "RS256", provider.claims("anna"))))
         .isEmpty();
     assertThat(
             verifier.verify(
                 Provider.sign(
-                    stranger.getPrivateKey(),
+                    STRANGER.getPrivateKey(),
                     "rsa-1",
                     "RS256",
                     provider.claims("anna").toJson(),
-                    jws -> jws.setJwkHeader(stranger))))
+                    jws -> jws.setJwkHeader(STRANGER))))
         .isEmpty();
     assertThat(
             verifier.verify(
                 Provider.sign(
-                    stranger.getPrivateKey(),
+                    STRANGER.getPrivateKey(),
                     "rsa-1",
                     "RS256",
                     provider.claims("anna").toJson(),
@@ -330,10 +330,9 @@ class JwtVerifierTest {
   @Test
   void nestedTokenIsRefused() {
     String inner = Provider.sign(rsa, "RS256", provider.claims("anna"));
-    PublicJsonWebKey stranger = new Provider(NOW).addRsaKey("rsa-1");
     String outer =
         Provider.sign(
-            stranger.getPrivateKey(),
+            STRANGER.getPrivateKey(),
             "rsa-1",
             "RS256",
             inner,
