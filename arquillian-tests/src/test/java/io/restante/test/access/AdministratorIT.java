@@ -59,7 +59,7 @@ class AdministratorIT {
   void otherCallersAreForbiddenAndChangeNothing(Route route) {
     TestPrincipal target = fixture.principal(fixture.grant("mailbox:submit", "mailboxes/x"));
     Map<String, String> known =
-        AdministrationCalls.parameters(fixture, fixture.admin(), parametersOf(target));
+        AdministrationCalls.parametersFor(route, fixture, fixture.admin(), parametersOf(target));
     Map<String, String> unknown =
         Map.of(
             "principal", "unknown", "token", "none", "domain", "d", "change", "none", "event", "1");
@@ -87,7 +87,8 @@ class AdministratorIT {
     TestPrincipal target = fixture.principal(fixture.grant("mailbox:submit", "mailboxes/x"));
 
     Map<String, String> parameters =
-        AdministrationCalls.parameters(fixture, administrator.client(), parametersOf(target));
+        AdministrationCalls.parametersFor(
+            route, fixture, administrator.client(), parametersOf(target));
     parameters.putAll(AdministrationCalls.endedBy(route));
 
     Reply reply = ApiCalls.send(administrator.client(), route, parameters);

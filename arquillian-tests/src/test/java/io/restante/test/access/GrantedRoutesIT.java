@@ -36,12 +36,14 @@ class GrantedRoutesIT {
   private static TestDomain own;
   private static TestDomain foreign;
   private static String administrator;
+  private static RestClient administratorOfOwn;
 
   @BeforeAll
   static void makeDomains() {
     own = TestDomain.newDomain();
     foreign = TestDomain.newDomain();
     administrator = RestClient.admin().get("/whoami").text("principalId");
+    administratorOfOwn = own.principal(own.grant("admin", "*")).client();
   }
 
   static Stream<Route> routes() {
@@ -103,10 +105,9 @@ class GrantedRoutesIT {
   @MethodSource("routes")
   void mailboxOfAnotherDomainLooksUnknown(Route route) {
     RestMailbox mailbox = mailboxWithMail(foreign);
-    TestPrincipal caller = own.principal(own.grant("admin", "*"));
 
-    Reply foreignDomain = ApiCalls.send(caller.client(), route, at(mailbox));
-    Reply unknownDomain = ApiCalls.send(caller.client(), route, at("no.such.domain", "x"));
+    Reply foreignDomain = ApiCalls.send(administratorOfOwn, route, at(mailbox));
+    Reply unknownDomain = ApiCalls.send(administratorOfOwn, route, at("no.such.domain", "x"));
 
     Refusals.require(foreignDomain, 404, "NOT_FOUND");
     assertThat(Refusals.withoutRequestId(unknownDomain))
@@ -171,9 +172,8 @@ class GrantedRoutesIT {
   @MethodSource("routes")
   void adminGrantForTheDomainIsEnough(Route route) {
     RestMailbox mailbox = MailboxCalls.mailboxFor(route, own);
-    TestPrincipal caller = own.principal(own.grant("admin", "*"));
 
-    Reply reply = ApiCalls.send(caller.client(), route, at(mailbox));
+    Reply reply = ApiCalls.send(administratorOfOwn, route, at(mailbox));
 
     assertThat(reply.status()).as(reply.toString()).isBetween(200, 204);
   }

@@ -48,7 +48,7 @@ class EveryWriteIT {
   @Tag("slow")
   void repeatedWriteReturnsTheFirstAnswer(Route route) {
     RestClient caller = fixture.admin().withKey(TestDomain.unique("key"));
-    Map<String, String> parameters = WriteParameters.create(route, fixture, fixture.admin());
+    Map<String, String> parameters = WriteParameters.needed(route, fixture, fixture.admin());
 
     Reply first = ApiCalls.send(caller, route, parameters);
     Reply second = ApiCalls.send(caller, route, parameters);
@@ -64,7 +64,7 @@ class EveryWriteIT {
   void storedAnswerIsNotReturnedAfterTheGrantsWereRemoved(Route route) {
     TestPrincipal caller = fixture.principal(new TestDomain.Grant("*", "admin", "*"));
     RestClient keyed = caller.client().withKey("key");
-    Map<String, String> parameters = WriteParameters.create(route, fixture, caller.client());
+    Map<String, String> parameters = WriteParameters.needed(route, fixture, caller.client());
     Reply first = ApiCalls.send(keyed, route, parameters);
     assertThat(first.status()).as(first.toString()).isBetween(200, 204);
 
@@ -86,7 +86,7 @@ class EveryWriteIT {
   void writeSucceedsWithoutAKey(Route route) {
     Reply reply =
         ApiCalls.send(
-            fixture.admin(), route, WriteParameters.create(route, fixture, fixture.admin()));
+            fixture.admin(), route, WriteParameters.needed(route, fixture, fixture.admin()));
 
     assertThat(reply.status()).as(reply.toString()).isBetween(200, 204);
     Replays.requireFirst(reply);

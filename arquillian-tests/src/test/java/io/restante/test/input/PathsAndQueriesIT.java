@@ -172,7 +172,7 @@ record PathsAndQueriesIT(TestDomain domain) {
   @ParameterizedTest
   @MethodSource("routesWithoutABody")
   void answerWithoutABodyIgnoresAccept(Route route) {
-    Map<String, String> parameters = WriteParameters.create(route, domain, domain.admin());
+    Map<String, String> parameters = WriteParameters.needed(route, domain, domain.admin());
 
     ApiCalls.send(domain.admin().with("Accept", "application/problem+json"), route, parameters)
         .expect(204);

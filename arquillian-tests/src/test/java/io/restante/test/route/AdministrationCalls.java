@@ -127,6 +127,14 @@ public final class AdministrationCalls {
         : Map.of();
   }
 
+  /** Adds the {@link #parameters} only if the request of the route has one of them. */
+  public static Map<String, String> parametersFor(
+      Route route, TestDomain fixture, RestClient caller, Map<String, String> own) {
+    return ApiCalls.needs(route, "home", "change", "event")
+        ? parameters(fixture, caller, own)
+        : new HashMap<>(own);
+  }
+
   /**
    * Adds the parameters that the routes for administrators need. For this, it creates a mailbox
    * {@code stays}, previews a retention change as the caller, and stores a dead outbox event.

@@ -66,6 +66,12 @@ public final class ApiCalls {
     return SAMPLES.get(route).capability();
   }
 
+  /** Returns true if the path or the body of the route's request has one of the placeholders. */
+  static boolean needs(Route route, String... names) {
+    String request = route.template() + SAMPLES.get(route).body();
+    return Stream.of(names).anyMatch(name -> request.contains("{" + name + "}"));
+  }
+
   /** Sends the request of the route. Ends a pause of the installation at once. */
   public static Reply send(RestClient caller, Route route, Map<String, String> some) {
     String body = SAMPLES.get(route).body();

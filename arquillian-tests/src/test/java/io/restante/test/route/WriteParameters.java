@@ -5,30 +5,44 @@ import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.RestClient;
 import io.restante.test.inbox.InboxRows;
 import io.restante.test.mailbox.RestDevice;
-import io.restante.test.mailbox.RestMailbox;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The resources in which the request of a write route succeeds. */
 public final class WriteParameters {
 
   private WriteParameters() {}
 
-  /** Returns the parameters of a request that succeeds for this administrator. */
+  /**
+   * Returns the parameters of a request that succeeds for this administrator. They also serve other
+   * bodies than that of {@link ApiCalls}, and the lists of administrators are not empty.
+   */
   public static Map<String, String> create(Route route, TestDomain fixture, RestClient caller) {
-    RestMailbox mailbox = MailboxCalls.mailboxFor(route, fixture);
-    TestPrincipal principal = fixture.sender();
-    Map<String, String> parameters =
-        new HashMap<>(
-            Map.of(
-                "domain", fixture.domain(),
-                "mailbox", mailbox.name(),
-                "principal", principal.id(),
-                "token", principal.tokenId(),
-                "epoch", "2",
-                "sender", fixture.admin().get("/whoami").text("principalId"),
-                "messageId",
-                    route.template().endsWith("/principals") ? TestDomain.unique("n") : "mail"));
+    return AdministrationCalls.parameters(fixture, caller, resources(route, fixture, _ -> true));
+  }
+
+  /** Creates only the resources that the request of {@link ApiCalls} names, which is faster. */
+  public static Map<String, String> needed(Route route, TestDomain fixture, RestClient caller) {
+    return AdministrationCalls.parametersFor(
+        route, fixture, caller, resources(route, fixture, name -> ApiCalls.needs(route, name)));
+  }
+
+  private static Map<String, String> resources(
+      Route route, TestDomain fixture, Predicate<String> isWanted) {
+    Map<String, String> parameters = new HashMap<>();
+    parameters.put("domain", fixture.domain());
+    parameters.put(
+        "messageId", route.template().endsWith("/principals") ? TestDomain.unique("n") : "mail");
+    parameters.put("sender", fixture.admin().get("/whoami").text("principalId"));
+    if (isWanted.test("mailbox")) {
+      parameters.put("mailbox", MailboxCalls.mailboxFor(route, fixture).name());
+    }
+    if (isWanted.test("principal")) {
+      TestPrincipal principal = fixture.sender();
+      parameters.putAll(
+          Map.of("principal", principal.id(), "token", principal.tokenId(), "epoch", "2"));
+    }
     if (route.template().contains("queue") || route.template().endsWith("}/messages")) {
       parameters.putAll(QueueCalls.queueFor(route, fixture));
     }
@@ -55,6 +69,6 @@ public final class WriteParameters {
       parameters.putAll(ScheduleCalls.create(fixture));
     }
     parameters.putAll(AdministrationCalls.endedBy(route));
-    return AdministrationCalls.parameters(fixture, caller, parameters);
+    return parameters;
   }
 }
