@@ -176,6 +176,10 @@ class SharedTransactionsIT {
 
     assertThat(commits() - commits).as("commits of the requests").isLessThan(FEW);
     assertThat(statementsOfTransactionsWith("erasing_since=")).isBetween(1, 2 * RESOURCES - 1);
+    assertThat(statementsRepeatedForEachResource())
+        .singleElement()
+        .asString()
+        .startsWith("update principal ");
     GeneralLog.stop(own);
     long deletions = deletions();
     requireFew("device r", () -> activate(task));
@@ -244,6 +248,15 @@ class SharedTransactionsIT {
         .filter(statements -> statements.stream().anyMatch(sql -> sql.contains(text)))
         .mapToInt(List::size)
         .sum();
+  }
+
+  /** Returns each of them up to its first parameter, also if it ran outside a transaction. */
+  private List<String> statementsRepeatedForEachResource() throws SQLException {
+    Map<String, Integer> counts = new HashMap<>();
+    for (GeneralLog.Entry entry : GeneralLog.inTable(own)) {
+      counts.merge(entry.sql().split("'|\\b\\d", 2)[0], 1, Integer::sum);
+    }
+    return counts.keySet().stream().filter(sql -> counts.get(sql) >= RESOURCES).toList();
   }
 
   private long commits() throws SQLException {
