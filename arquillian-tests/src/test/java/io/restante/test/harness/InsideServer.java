@@ -25,29 +25,47 @@ public final class InsideServer {
           <dependencies>
             <module name="deployment.restante.ear"/>
             <module name="deployment.restante.ear.restante-ejb.jar"/>
+            %s
           </dependencies>
         </deployment>
       </jboss-deployment-structure>
       """;
 
+  private static final String LIBRARIES = "test-libraries.war";
+
   private InsideServer() {}
 
   /**
-   * Returns a web archive with the test, more test classes and AssertJ. The test gets beans of the
-   * EAR by {@code @EJB(lookup = "java:global/restante/restante-ejb/<Bean>!<interface>")}.
+   * Returns a web archive with the test and more test classes, which can use AssertJ and
+   * Awaitility. The test gets beans of the EAR by {@code @EJB(lookup =
+   * "java:global/restante/restante-ejb/<Bean>!<interface>")}.
    */
   public static WebArchive archive(Class<?> test, Class<?>... more) {
+    deployLibraries();
     return ShrinkWrap.create(WebArchive.class, test.getSimpleName() + ".war")
         .addClass(test)
         .addClasses(more)
-        .addAsLibraries(jarOf(Assertions.class), jarOf(Awaitility.class), jarOf(Matcher.class))
         .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
-        .addAsWebInfResource(dependencies(), "jboss-deployment-structure.xml");
+        .addAsWebInfResource(
+            new StringAsset(
+                DEPENDENCIES.formatted("<module name=\"deployment." + LIBRARIES + "\"/>")),
+            "jboss-deployment-structure.xml");
+  }
+
+  /** The archives share the libraries, so that these are packed, indexed and loaded only once. */
+  private static synchronized void deployLibraries() {
+    Management management = TestServer.management();
+    if (!management.exists("deployment", LIBRARIES)) {
+      management.deploy(
+          ShrinkWrap.create(WebArchive.class, LIBRARIES)
+              .addAsLibraries(
+                  jarOf(Assertions.class), jarOf(Awaitility.class), jarOf(Matcher.class)));
+    }
   }
 
   /** Returns the descriptor by which a deployment uses the classes of Restante. */
   public static Asset dependencies() {
-    return new StringAsset(DEPENDENCIES);
+    return new StringAsset(DEPENDENCIES.formatted(""));
   }
 
   /** Returns the jar from which a class was loaded, to add it as a library. */
