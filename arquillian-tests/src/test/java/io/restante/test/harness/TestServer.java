@@ -13,7 +13,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import org.mariadb.jdbc.MariaDbPoolDataSource;
 
 /**
  * The server that most tests share: one MariaDB and one WildFly with the EAR that Maven built. The
@@ -57,8 +56,6 @@ public final class TestServer {
     PROPERTIES = new SystemProperties(MANAGEMENT);
     CLOCK = new ServerClock(PROPERTIES);
   }
-
-  private static MariaDbPoolDataSource pool;
 
   private TestServer() {}
 
@@ -117,13 +114,6 @@ public final class TestServer {
   public static Connection openDatabase() throws SQLException {
     start();
     return DATABASE.connect();
-  }
-
-  /**
-   * Lends a connection for statements that leave its session as it is. The caller must close it.
-   */
-  public static Connection borrowDatabase() throws SQLException {
-    return pool().getConnection();
   }
 
   /** Writes the whole database to a file, with {@code mariadb-dump}. */
@@ -190,17 +180,6 @@ public final class TestServer {
    */
   public static WildFlyServer process() {
     return SERVER;
-  }
-
-  private static synchronized MariaDbPoolDataSource pool() throws SQLException {
-    if (pool == null) {
-      pool =
-          new MariaDbPoolDataSource(
-              ("%s?user=%s&password=%s&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true"
-                      + "&minPoolSize=1&registerJmxPool=false")
-                  .formatted(database().jdbcUrl(), DATABASE.user(), DATABASE.password()));
-    }
-    return pool;
   }
 
   private static TestCertificate createCertificate() {

@@ -25,7 +25,7 @@ public final class Rows {
 
   /** Returns all rows, with their values by column. */
   public static List<Map<String, Object>> select(String sql, Object... parameters) {
-    try (Connection database = TestServer.borrowDatabase();
+    try (Connection database = TestServer.openDatabase();
         PreparedStatement statement = database.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);
