@@ -8,6 +8,7 @@ import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.RowsRead;
 import io.restante.test.request.Rows;
+import io.restante.test.start.Timers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,6 +30,7 @@ class ListCostsIT {
 
   @BeforeAll
   static void insertFleet() {
+    Timers.suspendScans();
     domain = TestDomain.newDomain();
     Rows.change(
         """
@@ -55,9 +57,13 @@ class ListCostsIT {
 
   @AfterAll
   static void deleteFleet() {
-    Rows.change("DELETE FROM access_grant WHERE domain = ?", domain.domain());
-    Rows.change("DELETE FROM principal WHERE" + OF_FLEET);
-    Rows.change("DELETE FROM mailbox WHERE" + OF_FLEET);
+    try {
+      Rows.change("DELETE FROM access_grant WHERE domain = ?", domain.domain());
+      Rows.change("DELETE FROM principal WHERE" + OF_FLEET);
+      Rows.change("DELETE FROM mailbox WHERE" + OF_FLEET);
+    } finally {
+      Timers.activateScans();
+    }
   }
 
   @Test
@@ -66,7 +72,7 @@ class ListCostsIT {
 
     assertThat(all(mailboxes() + "?limit=50", "mailboxes", "mailbox")).isEqualTo(fleet());
 
-    // A background task may also read them. A count for each page would be 100 rows.
+    // A count for each page would be 100 rows for each mailbox.
     requireRows("mailboxes", RowsRead.ofTable("mailbox") - before, 10 * DEVICES);
   }
 

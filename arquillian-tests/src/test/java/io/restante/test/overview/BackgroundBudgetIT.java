@@ -9,7 +9,6 @@ import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.RowsRead;
-import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
@@ -37,8 +36,6 @@ class BackgroundBudgetIT {
   private static final String STEP = "compare the counters of older resources";
   private static final String ORPHANS = "delete the samples of deleted resources";
   private static final String NEW_GRANTS = "examine new grants";
-  private static final List<String> TASKS =
-      List.of(GAUGES, CHECK, STEP, ORPHANS, NEW_GRANTS, "store samples", "erase principals");
 
   /** Each makes the mailbox {@code %d} inconsistent. */
   private static final List<String> FAULTS =
@@ -61,7 +58,7 @@ class BackgroundBudgetIT {
   /** Each hundredth mailbox has an envelope. */
   @BeforeAll
   static void createMailboxes() {
-    TASKS.forEach(task -> Timers.suspend(TestServer.management(), task));
+    Timers.suspendScans();
     domain = TestDomain.newDomain();
     domainId = Rows.count("SELECT id FROM domain WHERE name = ?", domain.domain());
     Rows.change(
@@ -92,7 +89,7 @@ class BackgroundBudgetIT {
       Rows.change("DELETE FROM mailbox WHERE domain_id = ?", domainId);
       List.of(GAUGES, CHECK, ORPHANS).forEach(Timers::trigger);
     } finally {
-      TASKS.forEach(task -> Timers.activate(TestServer.management(), task));
+      Timers.activateScans();
     }
   }
 

@@ -21,6 +21,17 @@ public final class Timers {
     "service", "timer-service"
   };
 
+  /** The tasks that read the mailboxes, principals or grants of all tests. */
+  private static final List<String> SCANS =
+      List.of(
+          "read the gauges of resources",
+          "compare counters with rows",
+          "compare the counters of older resources",
+          "store samples",
+          "delete the samples of deleted resources",
+          "examine new grants",
+          "erase principals");
+
   private Timers() {}
 
   /** Returns the timers of the shared server. */
@@ -64,6 +75,15 @@ public final class Timers {
     } finally {
       activate(TestServer.management(), task);
     }
+  }
+
+  /** Stops the tasks of the shared server that would add to the rows that a test counts. */
+  public static void suspendScans() {
+    SCANS.forEach(task -> suspend(TestServer.management(), task));
+  }
+
+  public static void activateScans() {
+    SCANS.forEach(task -> activate(TestServer.management(), task));
   }
 
   /** Returns the operation that runs a task. */
