@@ -42,14 +42,21 @@ public final class InsideServer {
    */
   public static WebArchive archive(Class<?> test, Class<?>... more) {
     deployLibraries();
-    return ShrinkWrap.create(WebArchive.class, test.getSimpleName() + ".war")
-        .addClass(test)
+    String libraries = "<module name=\"deployment." + LIBRARIES + "\"/>";
+    return archive(new StringAsset(DEPENDENCIES.formatted(libraries)), test, more);
+  }
+
+  /** Returns a web archive without the libraries of tests, which any server can deploy. */
+  public static WebArchive application(Class<?> servlet, Class<?>... more) {
+    return archive(dependencies(), servlet, more);
+  }
+
+  private static WebArchive archive(Asset dependencies, Class<?> first, Class<?>... more) {
+    return ShrinkWrap.create(WebArchive.class, first.getSimpleName() + ".war")
+        .addClass(first)
         .addClasses(more)
         .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
-        .addAsWebInfResource(
-            new StringAsset(
-                DEPENDENCIES.formatted("<module name=\"deployment." + LIBRARIES + "\"/>")),
-            "jboss-deployment-structure.xml");
+        .addAsWebInfResource(dependencies, "jboss-deployment-structure.xml");
   }
 
   /** The archives share the libraries, so that these are packed, indexed and loaded only once. */

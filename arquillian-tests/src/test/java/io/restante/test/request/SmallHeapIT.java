@@ -51,9 +51,6 @@ import org.apache.qpid.jms.message.JmsMessage;
 import org.apache.qpid.jms.provider.amqp.message.AmqpJmsMessageFacade;
 import org.apache.qpid.proton.amqp.Symbol;
 import org.jboss.dmr.ModelNode;
-import org.jboss.shrinkwrap.api.ShrinkWrap;
-import org.jboss.shrinkwrap.api.asset.EmptyAsset;
-import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,11 +100,7 @@ class SmallHeapIT {
             .change(0, node -> node.heap("512m"))
             .start();
     try (Management management = own.management(0)) {
-      management.deploy(
-          ShrinkWrap.create(WebArchive.class, "ShapeServlet.war")
-              .addClasses(ShapeServlet.class, JsonShape.class)
-              .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
-              .addAsWebInfResource(InsideServer.dependencies(), "jboss-deployment-structure.xml"));
+      management.deploy(InsideServer.application(ShapeServlet.class, JsonShape.class));
     }
     second = MachineSpeed.scale(Duration.ofSeconds(1));
   }
