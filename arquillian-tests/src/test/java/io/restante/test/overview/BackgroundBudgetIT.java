@@ -9,6 +9,7 @@ import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Metrics;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.RowsRead;
+import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
