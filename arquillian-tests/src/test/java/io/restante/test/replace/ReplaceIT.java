@@ -10,6 +10,7 @@ import io.restante.test.harness.RowsRead;
 import io.restante.test.jms.Application;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Rows;
+import io.restante.test.start.Timers;
 import io.restante.test.subqueue.Sends;
 import java.time.Duration;
 import java.time.Instant;
@@ -168,15 +169,20 @@ record ReplaceIT(TestDomain domain, RestQueue queue) {
   @Test
   @Tag("slow")
   void receiveDoesNotReadAllMessagesThatWereReplacedWhileNoConsumerRan() {
-    copyFirstMessage(queue, 150_000, false);
-    queue.enqueue("last", KEY).expect(201);
+    Timers.suspendScans();
+    try {
+      copyFirstMessage(queue, 150_000, false);
+      queue.enqueue("last", KEY).expect(201);
 
-    Rows.forgetQueues();
-    long before = RowsRead.ofTable("queue_message");
+      Rows.forgetQueues();
+      long before = RowsRead.ofTable("queue_message");
 
-    assertThat(queue.drain()).containsExactly("first", "last");
+      assertThat(queue.drain()).containsExactly("first", "last");
 
-    assertThat(RowsRead.ofTable("queue_message") - before).isLessThan(20_000);
+      assertThat(RowsRead.ofTable("queue_message") - before).isLessThan(20_000);
+    } finally {
+      Timers.activateScans();
+    }
     queue.delete(true).expect(204);
   }
 
