@@ -30,7 +30,9 @@ services:
     restart: unless-stopped
   mariadb:
     image: docker.io/library/mariadb:11.4
-    command: --character-set-server=utf8mb4 --max-connections=300 --max-prepared-stmt-count=120000
+    command: >-
+      --character-set-server=utf8mb4 --max-connections=300 --max-prepared-stmt-count=120000
+      --innodb-log-file-buffering=ON
     environment:
       MARIADB_DATABASE: restante
       MARIADB_USER: restante

@@ -96,6 +96,8 @@ final class DatabaseLauncher {
     return EmbeddedMariaDb.in(directory)
         .bufferPool("4G")
         .redoLog("96M")
+        // MariaDB's default, with which the published figures are measured.
+        .option("--loose-innodb-log-file-buffering=OFF")
         // Each of four nodes has two pools of 64 connections.
         .option("--max-connections=600")
         // The case old-table changes the size of the buffer pool.

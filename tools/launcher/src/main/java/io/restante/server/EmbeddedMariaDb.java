@@ -266,6 +266,9 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     command.add("--innodb-flush-log-at-trx-commit=1");
     // Has an effect only if an option switches the binary log on.
     command.add("--sync-binlog=1");
+    // With direct writes, crash recovery replays stale records far more often: see "Crash recovery"
+    // in docs/operations/database.md. MariaDB for macOS lacks the option.
+    command.add("--loose-innodb-log-file-buffering=ON");
     command.add("--innodb-buffer-pool-size=" + bufferPool);
     command.add(redoLogArgument(redoLog));
     command.addAll(options);

@@ -41,6 +41,11 @@ class EmbeddedMariaDbIT {
   }
 
   @Test
+  void redoLogIsWrittenThroughThePageCache() throws SQLException {
+    assertThat(query(database, "SELECT @@innodb_log_file_buffering")).isEqualTo("1");
+  }
+
+  @Test
   void secretsAreReadableByTheirOwnerOnly() throws Exception {
     assertThat(database.password()).hasSizeGreaterThan(40);
     for (String file : List.of("password", "init.sql")) {
