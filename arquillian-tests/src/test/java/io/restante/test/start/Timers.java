@@ -21,7 +21,7 @@ public final class Timers {
     "service", "timer-service"
   };
 
-  /** The tasks that read the mailboxes, principals or grants of all tests. */
+  /** The tasks that read the mailboxes, queues, principals or grants of all tests. */
   private static final List<String> SCANS =
       List.of(
           "read the gauges of resources",
