@@ -58,6 +58,7 @@ final class DatabaseSettings {
         .check(variables.flag("RESTANTE_DB_MIGRATE", true), findings);
     clock();
     durability();
+    crashRecovery();
     String packet = value("@@max_allowed_packet");
     findings.require(
         Long.parseLong(packet) >= SMALLEST_PACKET,
@@ -105,6 +106,22 @@ final class DatabaseSettings {
       findings.warn("durability", loss);
     } else {
       findings.fail("durability", loss);
+    }
+  }
+
+  /** MariaDB has this variable only on operating systems where it can bypass the page cache. */
+  private void crashRecovery() throws SQLException {
+    String buffering =
+        "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_VARIABLES"
+            + " WHERE VARIABLE_NAME = 'INNODB_LOG_FILE_BUFFERING'";
+    for (String state : column(buffering)) {
+      findings.recommend(
+          state.equals("ON"),
+          "crash recovery",
+          "innodb_log_file_buffering is " + state + ".",
+          "MariaDB's recovery after a crash then damages tables more often. Run \"SET GLOBAL"
+              + " innodb_log_file_buffering = ON\", and set the same in MariaDB's configuration"
+              + " file.");
     }
   }
 
