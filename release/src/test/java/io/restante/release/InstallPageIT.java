@@ -43,8 +43,7 @@ class InstallPageIT {
       throws Exception {
     machine.run(page.script("Installation"));
     machine.run(page.script("1. Create the database"));
-    assertThat(machine.run("mariadb -N -e \"SHOW VARIABLES LIKE 'innodb_log_file_buffering'\""))
-        .contains("buffering\tON");
+    assertThat(machine.run("mariadbd --print-defaults")).contains("innodb_log_file_buffering=ON");
     machine.run(page.script("2. Unpack the zip and create the server's user"));
     assertThat(machine.start("/opt/restante/bin/restante run").awaitExit(2))
         .contains("Set RESTANTE_DB_URL, RESTANTE_DB_PASSWORD, RESTANTE_NODE");

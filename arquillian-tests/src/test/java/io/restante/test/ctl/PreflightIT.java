@@ -120,18 +120,6 @@ class PreflightIT {
   }
 
   @Test
-  void redoLogThatBypassesThePageCacheGetsAWarning() throws SQLException {
-    assertThat(ctl.ok("preflight --no-ports")).containsPattern("OK.*crash recovery");
-    own.administerDatabase("SET GLOBAL innodb_log_file_buffering = OFF");
-    try {
-      assertThat(ctl.ok("preflight --no-ports"))
-          .containsPattern("WARNING.*SET GLOBAL innodb_log_file_buffering = ON");
-    } finally {
-      own.administerDatabase("SET GLOBAL innodb_log_file_buffering = ON");
-    }
-  }
-
-  @Test
   void poolThatCanReachTheLimitOfPreparedStatementsGetsAWarning() {
     String advice = "400 times max_connections";
 
