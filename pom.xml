@@ -5,7 +5,7 @@
 
   <groupId>io.restante</groupId>
   <artifactId>restante</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Restante</name>
   <description>Durable messaging for Jakarta EE: one EAR on WildFly that holds envelopes until each is finalized.</description>

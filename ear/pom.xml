@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.restante</groupId>
     <artifactId>restante</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
   </parent>
   <artifactId>restante-ear</artifactId>
   <packaging>ear</packaging>

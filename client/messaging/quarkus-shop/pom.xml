@@ -6,7 +6,7 @@
   <!-- This pom has no parent, so that the versions are those of Quarkus and not those of WildFly. -->
   <groupId>io.restante</groupId>
   <artifactId>restante-quarkus-shop</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <name>Restante: test application on Quarkus</name>
   <description>Builds the shop of the connector's tests with Quarkus. ConnectorIT runs it.</description>
 
