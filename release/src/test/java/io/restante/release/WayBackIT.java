@@ -15,20 +15,16 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 class WayBackIT {
-  private static final String DOWNGRADE =
-      "/opt/restante/bin/restante downgrade --environment /etc/restante/environment --to ";
-
   @TempDir Path directory;
   private DebianMachine machine;
   private Page page;
 
   @Test
   void messagesAndApplicationOutlastAnUpgradeAndTheWayBack() throws Exception {
-    int release = 7;
-    String commit = "92a6bbc2";
+    String commit = "ce44af13";
     Path zip = Release.PROJECT.resolve(".ci/target/released/" + commit + ".zip");
     assumeTrue(Files.exists(zip), "Run .ci/released-zip " + commit + " first.");
-    String earlier = "0.%d.0".formatted(release);
+    String earlier = "0.8.0";
     page = Page.read("install.md");
     machine = DebianMachine.boot(directory);
     try {
@@ -39,9 +35,7 @@ class WayBackIT {
       machine.run("RESTANTE_LOCAL_JMS=true");
       serve(Release.VERSION, "restantectl send orders '\"desk\"'");
 
-      assertThat(machine.start(DOWNGRADE + release).awaitExit(2)).contains("as the user restante");
-      assertThat(machine.start(DOWNGRADE + "6").awaitExit(2)).contains("Only a backup");
-      machine.run("RELEASE=%d VERSION=%s\n%s".formatted(release, earlier, page.script("Go back")));
+      machine.run("VERSION=" + earlier + "\n" + page.script("Go back"));
       assertThat(serve(earlier, "restantectl receive orders; restantectl receive orders"))
           .contains("lamp", "desk");
     } finally {

@@ -127,15 +127,6 @@ final class CliScripts {
     return names;
   }
 
-  /** Returns the scripts after which the zip of an earlier release can load the configuration. */
-  static List<String> backTo(String release) {
-    if (!release.equals("7")) {
-      throw new IllegalArgumentException(
-          "--to needs the number of the last release: 7. Only a backup leads back to an earlier one");
-    }
-    return List.of();
-  }
-
   /** Writes the problem document to the directory, unless it is there already. */
   static void copyProblem(Path directory) {
     copy(PROBLEM, directory);

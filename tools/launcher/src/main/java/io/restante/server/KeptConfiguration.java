@@ -58,19 +58,6 @@ record KeptConfiguration(WildFlyHome home, Path base) {
     Directories.delete(draft());
   }
 
-  /**
-   * Runs the scripts that lead back to an earlier zip. The stamp loses its hash first. So also
-   * after a kill, the zip that starts next applies all of its scripts.
-   */
-  void downgrade(List<String> scripts, Map<String, String> variables) throws IOException {
-    if (!scripts.isEmpty()) {
-      writeStamp(
-          Files.readAllLines(stamp()).stream().filter(CliScripts.OPTIONAL::contains).toList());
-      apply(scripts, variables);
-      Directories.delete(draft());
-    }
-  }
-
   private void apply(List<String> scripts, Map<String, String> variables) throws IOException {
     Output.say("Updating the configuration of WildFly: " + String.join(", ", scripts));
     Path copy = draftOf(configuration());

@@ -25,7 +25,6 @@ public final class Launcher {
       """
       Usage: restante dev [--port PORT | --port-offset N] [--data-dir DIRECTORY] [--demo] [-DNAME=VALUE]...
              restante run [--environment FILE] [-DNAME=VALUE]...
-             restante downgrade --to RELEASE [--environment FILE]
              restante keys FILE create|list|add|primary|remove
              restante version
 
@@ -43,9 +42,6 @@ public final class Launcher {
         RESTANTE_DATA_DIR. The file deploy/environment.example explains these and other variables.
 
       -DNAME=VALUE sets a setting for this start, such as -Drestante.start-restored=true.
-
-      downgrade  Prepares the configuration of a stopped node for the zip of the last release.
-        It needs the variables of "run", and does not change the database.
 
       keys  Creates, shows or changes a key file. It needs no database, and prints no key.
         restante keys /etc/restante/keys.json create
@@ -83,7 +79,6 @@ public final class Launcher {
                   options, Set.of("--port", "--port-offset", "--data-dir"), Set.of("--demo")),
               properties);
       case "run" -> run(Options.parse(options, Set.of("--environment"), Set.of()), properties);
-      case "downgrade" -> downgrade(Options.parse(rest, Set.of("--environment", "--to"), Set.of()));
       case "keys" -> System.exit(KeysCommand.run(ear(Distribution.current()), rest));
       case "version", "--version", "-V" ->
           System.out.println("Restante " + Launcher.class.getPackage().getImplementationVersion());
@@ -117,13 +112,6 @@ public final class Launcher {
   private static void run(Map<String, String> options, List<String> properties) {
     NodeSettings settings = settings(options, properties);
     RunNode.run(Distribution.current(), settings);
-  }
-
-  private static void downgrade(Map<String, String> options) {
-    String release = options.getOrDefault("--to", "");
-    List<String> scripts = CliScripts.backTo(release);
-    DowngradeCommand.run(Distribution.current(), settings(options, List.of()), scripts);
-    Output.say("The configuration is ready for the zip of release " + release);
   }
 
   private static NodeSettings settings(Map<String, String> options, List<String> properties) {
