@@ -19,7 +19,7 @@ public sealed interface SendItem {
 
   /** Returns a message without headers and without an ordering key. */
   static SendItem message(String queue, String payload) {
-    return new ToQueue(queue, payload, null, null);
+    return new ToQueue(queue, payload, null, null, null, null);
   }
 
   /**
@@ -41,10 +41,6 @@ public sealed interface SendItem {
       String contentType,
       Subqueue subqueue)
       implements SendItem {
-    /** Creates a message with a JSON payload. */
-    public ToQueue(String queue, String payload, Map<String, String> headers, String orderingKey) {
-      this(queue, payload, headers, orderingKey, null, null);
-    }
 
     /**
      * @throws ValidationFailedException if the name or the headers are not valid

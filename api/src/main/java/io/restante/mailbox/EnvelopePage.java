@@ -17,11 +17,6 @@ public record EnvelopePage(
     envelopes = List.copyOf(envelopes);
   }
 
-  /** Creates a page that is not beyond the end. */
-  public EnvelopePage(List<PendingEnvelope> envelopes, long position, boolean hasMore) {
-    this(envelopes, position, hasMore, false);
-  }
-
   /** Returns the position if there were more envelopes after this page, and null otherwise. */
   public Long nextAfterSequence() {
     return hasMore ? position : null;

@@ -65,27 +65,6 @@ public record MailboxSettings(
     }
   }
 
-  /** Creates settings without the shares of senders. */
-  public MailboxSettings(
-      Retention retention,
-      Long defaultTtlSeconds,
-      long maxPendingCount,
-      long maxPendingBytes,
-      int maxEnvelopeBytes,
-      Acknowledgements acknowledgements,
-      boolean encrypted) {
-    this(
-        retention,
-        defaultTtlSeconds,
-        maxPendingCount,
-        maxPendingBytes,
-        maxEnvelopeBytes,
-        acknowledgements,
-        encrypted,
-        null,
-        null);
-  }
-
   /** Returns these settings with a share for each sender. 0 is no limit. */
   public MailboxSettings withSharePerSender(long envelopes, long bytes) {
     return new MailboxSettings(
@@ -109,7 +88,9 @@ public record MailboxSettings(
         64L << 20,
         256 << 10,
         Acknowledgements.NONE,
-        true);
+        true,
+        null,
+        null);
   }
 
   private static void require(String field, long value, long min, long max) {

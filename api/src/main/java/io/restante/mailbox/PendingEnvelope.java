@@ -32,30 +32,6 @@ public record PendingEnvelope(
     byte[] body,
     boolean outcomeVisible) {
 
-  /** Creates an envelope whose sender cannot learn the outcome. */
-  public PendingEnvelope(
-      String sender,
-      String messageId,
-      long sequence,
-      EnvelopeKind kind,
-      Instant acceptedAt,
-      Instant expiresAt,
-      int protocolVersion,
-      String contentType,
-      byte[] body) {
-    this(
-        sender,
-        messageId,
-        sequence,
-        kind,
-        acceptedAt,
-        expiresAt,
-        protocolVersion,
-        contentType,
-        body,
-        false);
-  }
-
   /** Returns the identity with which the envelope is finalized. */
   public EnvelopeIdentity identity() {
     return new EnvelopeIdentity(sender, messageId);

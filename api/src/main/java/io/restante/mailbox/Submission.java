@@ -79,44 +79,10 @@ public record Submission(
     }
   }
 
-  /** Creates a submission that asks for no report, and replaces nothing. */
-  public Submission(
-      MailboxAddress mailbox,
-      String messageId,
-      byte[] body,
-      int protocolVersion,
-      String contentType,
-      Long ttlSeconds,
-      String acknowledgeTo,
-      boolean wake) {
-    this(
-        mailbox,
-        messageId,
-        body,
-        protocolVersion,
-        contentType,
-        ttlSeconds,
-        acknowledgeTo,
-        wake,
-        null,
-        null);
-  }
-
-  /** Creates a submission that wakes its recipient. */
-  public Submission(
-      MailboxAddress mailbox,
-      String messageId,
-      byte[] body,
-      int protocolVersion,
-      String contentType,
-      Long ttlSeconds,
-      String acknowledgeTo) {
-    this(mailbox, messageId, body, protocolVersion, contentType, ttlSeconds, acknowledgeTo, true);
-  }
-
   /** Returns a submission with default values, and without an acknowledgement. */
   public static Submission of(MailboxAddress mailbox, String messageId, byte[] body) {
-    return new Submission(mailbox, messageId, body, DEFAULT_PROTOCOL_VERSION, null, null, null);
+    return new Submission(
+        mailbox, messageId, body, DEFAULT_PROTOCOL_VERSION, null, null, null, true, null, null);
   }
 
   /**

@@ -44,38 +44,6 @@ public record Delivery(
     Subqueue subqueue,
     VerifiedSender verifiedSender) {
 
-  /** Creates a delivery without a verified sender. */
-  public Delivery(
-      String messageId,
-      String payload,
-      Map<String, String> headers,
-      String orderingKey,
-      String token,
-      long fence,
-      int attempt,
-      Instant leaseUntil,
-      int generation,
-      Protection redacted,
-      String contentType,
-      AmqpForm amqp,
-      Subqueue subqueue) {
-    this(
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        token,
-        fence,
-        attempt,
-        leaseUntil,
-        generation,
-        redacted,
-        contentType,
-        amqp,
-        subqueue,
-        null);
-  }
-
   /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */
   public String text() {
     return Payloads.text(contentType, payload);

@@ -16,11 +16,6 @@ import java.util.List;
 public record DeliveryPage<D>(
     List<D> deliveries, Integer neededBytes, Integer leaseSeconds, String cursor) {
 
-  /** Creates the result of a request without a selector. */
-  public DeliveryPage(List<D> deliveries, Integer neededBytes, Integer leaseSeconds) {
-    this(deliveries, neededBytes, leaseSeconds, null);
-  }
-
   /** Returns this result with a cursor. */
   public DeliveryPage<D> withCursor(String next) {
     return new DeliveryPage<>(deliveries, neededBytes, leaseSeconds, next);
@@ -28,7 +23,7 @@ public record DeliveryPage<D>(
 
   /** Returns a result that has only deliveries. */
   public static <D> DeliveryPage<D> of(List<D> deliveries) {
-    return new DeliveryPage<>(deliveries, null, null);
+    return new DeliveryPage<>(deliveries, null, null, null);
   }
 
   /** Returns the result of a request to a queue or group with this limit of leases. */
@@ -37,6 +32,6 @@ public record DeliveryPage<D>(
     boolean shortened =
         !deliveries.isEmpty() && !request.leaseWithin(maxLeaseSeconds).equals(request.lease());
     return new DeliveryPage<>(
-        deliveries, neededBytes, shortened ? (Integer) maxLeaseSeconds : null);
+        deliveries, neededBytes, shortened ? (Integer) maxLeaseSeconds : null, null);
   }
 }

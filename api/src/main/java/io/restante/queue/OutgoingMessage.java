@@ -71,34 +71,6 @@ public record OutgoingMessage(
     subqueue = Objects.requireNonNullElse(subqueue, Subqueue.PLAIN);
   }
 
-  /** Creates a message without a replace key. */
-  public OutgoingMessage(
-      QueueAddress queue,
-      String messageId,
-      String payload,
-      Map<String, String> headers,
-      String orderingKey,
-      Instant notBefore,
-      Instant expiresAt,
-      MessageOrigin origin,
-      String contentType,
-      AmqpForm amqp,
-      Subqueue subqueue) {
-    this(
-        queue,
-        messageId,
-        payload,
-        headers,
-        orderingKey,
-        notBefore,
-        expiresAt,
-        origin,
-        contentType,
-        amqp,
-        subqueue,
-        null);
-  }
-
   /** Returns a message with only an id and a JSON payload. */
   public static OutgoingMessage of(QueueAddress queue, String messageId, String payload) {
     return builder(queue, messageId, payload).build();

@@ -18,10 +18,5 @@ public record QueueBacklog(
     Long pendingDeadLetterMessages) {
 
   /** The backlog of a queue that is not counted. */
-  public static final QueueBacklog UNKNOWN = new QueueBacklog(null, null, null);
-
-  /** Creates a backlog without pending dead letters. */
-  public QueueBacklog(Long readyMessages, Long scheduledMessages, Long oldestSeconds) {
-    this(readyMessages, scheduledMessages, oldestSeconds, null);
-  }
+  public static final QueueBacklog UNKNOWN = new QueueBacklog(null, null, null, null);
 }

@@ -20,11 +20,4 @@ public record StoredRecord(
     Instant updatedAt,
     Instant expiresAt,
     String value,
-    Protection redacted) {
-
-  /** Creates a record whose value is complete. */
-  public StoredRecord(
-      String key, long revision, Instant updatedAt, Instant expiresAt, String value) {
-    this(key, revision, updatedAt, expiresAt, value, null);
-  }
-}
+    Protection redacted) {}

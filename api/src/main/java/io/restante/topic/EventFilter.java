@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record EventFilter(
     List<String> types, List<String> keys, Map<String, List<String>> headers, String selector) {
   /** Selects all events. */
-  public static final EventFilter ALL = new EventFilter(List.of(), List.of(), Map.of());
+  public static final EventFilter ALL = new EventFilter(List.of(), List.of(), Map.of(), null);
 
   /** The greatest length of a pattern for the value of a header, in characters. */
   public static final int LONGEST_HEADER_PATTERN = 128;
@@ -40,11 +40,6 @@ public record EventFilter(
     keys = require("filter.keys", keys);
     headers = headers == null ? Map.of() : requireHeaders(headers);
     selector = selector == null || selector.isBlank() ? null : selector.strip();
-  }
-
-  /** Creates a filter without a selector. */
-  public EventFilter(List<String> types, List<String> keys, Map<String, List<String>> headers) {
-    this(types, keys, headers, null);
   }
 
   /** Returns this filter with a selector, such as {@code price > 100}. Null removes it. */

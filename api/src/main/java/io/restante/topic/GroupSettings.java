@@ -46,7 +46,8 @@ public record GroupSettings(
           1_000,
           5,
           300,
-          RetryPolicy.DEFAULT);
+          RetryPolicy.DEFAULT,
+          null);
 
   /**
    * @throws ValidationFailedException if a setting is out of bounds
@@ -64,28 +65,6 @@ public record GroupSettings(
     if (deadLetterQueue != null && !deadLetterQueue.isEmpty()) {
       Identifiers.require("deadLetterQueue", deadLetterQueue);
     }
-  }
-
-  /** Creates settings that do not set a queue for dead letters. */
-  public GroupSettings(
-      EventFilter filter,
-      QueueOrdering ordering,
-      ParkedEvent parkedHead,
-      int maxWindow,
-      int maxDeadLetters,
-      int maxAttempts,
-      int maxLeaseSeconds,
-      RetryPolicy retry) {
-    this(
-        filter,
-        ordering,
-        parkedHead,
-        maxWindow,
-        maxDeadLetters,
-        maxAttempts,
-        maxLeaseSeconds,
-        retry,
-        null);
   }
 
   /** Returns these settings with another filter. */

@@ -85,33 +85,6 @@ public record OutgoingEvent(
     }
   }
 
-  /** Creates an event with a JSON payload. */
-  public OutgoingEvent(
-      TopicAddress topic,
-      String eventId,
-      String type,
-      String key,
-      String payload,
-      Map<String, String> headers,
-      EventDetails details,
-      Expected expected,
-      String originalForm) {
-    this(topic, eventId, type, key, payload, headers, details, expected, originalForm, null, null);
-  }
-
-  /** Creates an event that is no CloudEvent. */
-  public OutgoingEvent(
-      TopicAddress topic,
-      String eventId,
-      String type,
-      String key,
-      String payload,
-      Map<String, String> headers,
-      EventDetails details,
-      Expected expected) {
-    this(topic, eventId, type, key, payload, headers, details, expected, null);
-  }
-
   /**
    * Returns an event without headers and details, which expects nothing.
    *
@@ -124,7 +97,17 @@ public record OutgoingEvent(
   public static OutgoingEvent of(
       TopicAddress topic, String eventId, String type, String key, String payload) {
     return new OutgoingEvent(
-        topic, eventId, type, key, payload, Map.of(), EventDetails.NONE, Expected.ANYTHING);
+        topic,
+        eventId,
+        type,
+        key,
+        payload,
+        Map.of(),
+        EventDetails.NONE,
+        Expected.ANYTHING,
+        null,
+        null,
+        null);
   }
 
   /** Returns this event with other headers. */

@@ -42,33 +42,6 @@ public record PublishedEvent(
     String contentType,
     AmqpForm amqp) {
 
-  /** Creates an event that is no CloudEvent. */
-  public PublishedEvent(
-      long position,
-      long sequence,
-      String eventId,
-      String type,
-      String key,
-      String payload,
-      Map<String, String> headers,
-      EventDetails details,
-      Instant publishedAt) {
-    this(
-        position,
-        sequence,
-        eventId,
-        type,
-        key,
-        payload,
-        headers,
-        details,
-        publishedAt,
-        null,
-        null,
-        null,
-        null);
-  }
-
   /** Returns the content as text: the JSON, the text, or the bytes read as UTF-8. */
   public String text() {
     return Payloads.text(contentType, payload);

@@ -46,7 +46,8 @@ class OutgoingMessageTest {
             new MessageOrigin("o", 1),
             "text/plain",
             new AmqpForm(new byte[1]),
-            new Subqueue(7, "tenant"));
+            new Subqueue(7, "tenant"),
+            null);
 
     assertThat(all.toBuilder().build()).isEqualTo(all);
     assertThat(all.withOrderingKey("other").amqp()).isEqualTo(all.amqp());

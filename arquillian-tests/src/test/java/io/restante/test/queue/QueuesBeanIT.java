@@ -290,7 +290,8 @@ class QueuesBeanIT {
     assertThat(queues.settle(consumer(), queue, Settlement.NACK, nack))
         .isEqualTo(MessageState.SCHEDULED);
 
-    assertThat(queues.state(consumer(), queue).backlog()).isEqualTo(new QueueBacklog(0L, 1L, null));
+    assertThat(queues.state(consumer(), queue).backlog())
+        .isEqualTo(new QueueBacklog(0L, 1L, null, null));
     assertRefused(ErrorCode.FORBIDDEN, () -> queues.state(producer(), queue));
   }
 

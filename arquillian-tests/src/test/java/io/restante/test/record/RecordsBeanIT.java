@@ -146,7 +146,12 @@ class RecordsBeanIT {
     assertThat(stored)
         .isEqualTo(
             new StoredRecord(
-                key, revision, stored.updatedAt(), stored.updatedAt().plusSeconds(600), "null"));
+                key,
+                revision,
+                stored.updatedAt(),
+                stored.updatedAt().plusSeconds(600),
+                "null",
+                null));
   }
 
   @Test

@@ -190,7 +190,10 @@ class TopicsBeanIT {
             payload,
             Map.of("h1", "v 1"),
             details,
-            new OutgoingEvent.Expected(0L, 1L));
+            new OutgoingEvent.Expected(0L, 1L),
+            null,
+            null,
+            null);
     PublishReceipt receipt = topics.publish(producer(), List.of(sent)).get(0);
 
     PublishedEvent read = topics.read(reader(), topic, EventQuery.first()).events().get(0);
@@ -206,7 +209,11 @@ class TopicsBeanIT {
                 payload,
                 Map.of("h1", "v 1"),
                 details,
-                receipt.publishedAt()));
+                receipt.publishedAt(),
+                null,
+                null,
+                null,
+                null));
   }
 
   @Test

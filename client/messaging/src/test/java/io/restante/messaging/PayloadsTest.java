@@ -44,7 +44,8 @@ class PayloadsTest {
             null,
             contentType,
             null,
-            Subqueue.PLAIN),
+            Subqueue.PLAIN,
+            null),
         () -> true);
   }
 

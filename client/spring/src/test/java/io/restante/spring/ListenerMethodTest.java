@@ -97,7 +97,8 @@ class ListenerMethodTest {
                 null,
                 contentType,
                 null,
-                Subqueue.PLAIN),
+                Subqueue.PLAIN,
+                null),
             () -> true));
   }
 
@@ -122,6 +123,6 @@ class ListenerMethodTest {
   }
 
   private static PendingEnvelope ofUnknownKind(byte[] body) {
-    return new PendingEnvelope("sender", "m", 1, null, Instant.EPOCH, null, 1, null, body);
+    return new PendingEnvelope("sender", "m", 1, null, Instant.EPOCH, null, 1, null, body, false);
   }
 }

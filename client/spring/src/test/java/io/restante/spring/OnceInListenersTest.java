@@ -332,7 +332,8 @@ class OnceInListenersTest {
                 null,
                 null,
                 null,
-                Subqueue.PLAIN),
+                Subqueue.PLAIN,
+                null),
             () -> Shipping.leased));
   }
 

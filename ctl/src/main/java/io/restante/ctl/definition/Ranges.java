@@ -137,7 +137,8 @@ final class Ranges {
             new EventFilter(
                 filter.texts("types"),
                 filter.texts("keys"),
-                headers.names().stream().collect(Collectors.toMap(name -> name, headers::texts))),
+                headers.names().stream().collect(Collectors.toMap(name -> name, headers::texts)),
+                null),
             word("ordering", usual.ordering()),
             word("parkedHead", usual.parkedHead()),
             small("maxWindow", usual.maxWindow()),

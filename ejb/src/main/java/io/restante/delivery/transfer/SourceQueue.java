@@ -72,7 +72,8 @@ public record SourceQueue(
         message.originIn(createdAt),
         leased.body().contentType(),
         leased.body().amqp(),
-        message.subqueue());
+        message.subqueue(),
+        null);
   }
 
   Duration lease() {

@@ -29,7 +29,7 @@ class EnvelopePages {
     List<StoredEnvelope> taken =
         PageByteLimit.PULL.cut(found.subList(0, Math.min(found.size(), query.limit())));
     if (taken.isEmpty()) {
-      return new EnvelopePage(List.of(), query.after(), false);
+      return new EnvelopePage(List.of(), query.after(), false, false);
     }
     List<PendingEnvelope> envelopes =
         memory.read(
@@ -39,6 +39,6 @@ class EnvelopePages {
                 .sum(),
             () -> decryption.open(query.mailbox(), taken));
     long position = taken.get(taken.size() - 1).head().sequence();
-    return new EnvelopePage(envelopes, position, found.size() > taken.size());
+    return new EnvelopePage(envelopes, position, found.size() > taken.size(), false);
   }
 }

@@ -301,7 +301,7 @@ public class IntakeStore {
     Long seconds =
         oldest == null ? null : (Long) Math.max(0, Duration.between(oldest, now).toSeconds());
     return counted.readyMessages() == null
-        ? new QueueBacklog(null, null, seconds)
+        ? new QueueBacklog(null, null, seconds, null)
         : new QueueBacklog(
             counted.readyMessages() + ready,
             counted.scheduledMessages() + scheduled,

@@ -35,7 +35,7 @@ public class BacklogCounts {
   }
 
   QueueBacklog at(long stamp) {
-    return isFor(stamp) ? new QueueBacklog(ready, scheduled, null) : QueueBacklog.UNKNOWN;
+    return isFor(stamp) ? new QueueBacklog(ready, scheduled, null, null) : QueueBacklog.UNKNOWN;
   }
 
   /** Begins with a queue in which no message waits. */

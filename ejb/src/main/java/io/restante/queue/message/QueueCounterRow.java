@@ -250,7 +250,7 @@ public class QueueCounterRow {
 
   public QueueBacklog backlog() {
     QueueBacklog counted =
-        waitingMessages() == 0 ? new QueueBacklog(0L, 0L, null) : backlog.at(stamp);
+        waitingMessages() == 0 ? new QueueBacklog(0L, 0L, null, null) : backlog.at(stamp);
     if (counted.readyMessages() == null) {
       return counted;
     }

@@ -121,7 +121,8 @@ public final class RedriveToQueue {
             message.originIn(source.createdAt()),
             content.contentType(),
             content.amqp(),
-            message.subqueue());
+            message.subqueue(),
+            null);
     send(work, sends.apply(copy, stored.verifiedSender()), target.address(), message);
     // If the counters of the source prove wrong, the copy must not be committed.
     return queues.decide(() -> source.actions().moved(parked));

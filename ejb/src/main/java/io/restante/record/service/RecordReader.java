@@ -43,7 +43,8 @@ public class RecordReader {
                     found.row().revision(),
                     found.row().updatedAt(),
                     found.row().expiresAt(),
-                    encryption.decrypt(found)));
+                    encryption.decrypt(found),
+                    null));
   }
 
   public List<RecordRow> page(RecordKey after, NameRange keys, int limit) {

@@ -61,7 +61,9 @@ public record SendContext(
         item.contentType(),
         item.ttlSeconds(),
         item.acknowledgeTo(),
-        !Boolean.FALSE.equals(item.wake()));
+        !Boolean.FALSE.equals(item.wake()),
+        null,
+        null);
   }
 
   OutgoingEvent event(SendItem.ToTopic item) {

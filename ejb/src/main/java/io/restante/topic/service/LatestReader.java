@@ -249,7 +249,11 @@ public class LatestReader {
         "null",
         Map.of(),
         EventDetails.NONE,
-        event.totals().publishedAt());
+        event.totals().publishedAt(),
+        null,
+        null,
+        null,
+        null);
   }
 
   /** Fills a page that covers all removed events with retained ones. */

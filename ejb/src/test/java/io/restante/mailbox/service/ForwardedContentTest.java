@@ -65,7 +65,8 @@ class ForwardedContentTest {
       byte[] body = new byte[random.nextInt(1 << random.nextInt(17))];
       Arrays.fill(body, new byte[] {0, '1', '"', (byte) 0x80}[random.nextInt(4)]);
       Submission submission =
-          new Submission(new MailboxAddress("d", NAME), NAME, body, 7, type, null, null);
+          new Submission(
+              new MailboxAddress("d", NAME), NAME, body, 7, type, null, null, true, null, null);
 
       int size = content(type, body).bytes().length;
 

@@ -66,7 +66,7 @@ class MailboxTest {
     Mailbox mailbox =
         mailbox(
             new MailboxSettings(
-                Retention.TIMED, 60L, 2, 1_024, 1_024, Acknowledgements.NONE, true));
+                Retention.TIMED, 60L, 2, 1_024, 1_024, Acknowledgements.NONE, true, null, null));
     mailbox.accept(draft(submission("a", null, 1_000, 1)), NOW, MAX_TTL);
 
     assertThat(mailbox.hasRoomFor(1, 24)).isTrue();
@@ -81,7 +81,8 @@ class MailboxTest {
   void bodyAboveTheLimitOfTheMailboxIsRefused() {
     Mailbox mailbox =
         mailbox(
-            new MailboxSettings(Retention.TIMED, 60L, 2, 1_024, 10, Acknowledgements.NONE, true));
+            new MailboxSettings(
+                Retention.TIMED, 60L, 2, 1_024, 10, Acknowledgements.NONE, true, null, null));
 
     mailbox.requireAcceptable(submission("a", null, 10, 1), CONFIG);
     assertThatThrownBy(() -> mailbox.requireAcceptable(submission("a", null, 11, 1), CONFIG))
@@ -150,7 +151,7 @@ class MailboxTest {
 
   private static MailboxSettings untilFinalized() {
     return new MailboxSettings(
-        Retention.UNTIL_FINALIZED, null, 10, 1_024, 10, Acknowledgements.NONE, true);
+        Retention.UNTIL_FINALIZED, null, 10, 1_024, 10, Acknowledgements.NONE, true, null, null);
   }
 
   private static Mailbox mailbox(MailboxSettings settings) {
@@ -159,7 +160,16 @@ class MailboxTest {
 
   private static Submission submission(String id, Long ttl, int bytes, int version) {
     return new Submission(
-        new MailboxAddress("d", "m"), id, new byte[bytes], version, null, ttl, null);
+        new MailboxAddress("d", "m"),
+        id,
+        new byte[bytes],
+        version,
+        null,
+        ttl,
+        null,
+        true,
+        null,
+        null);
   }
 
   private static EnvelopeDraft draft(Submission submission) {

@@ -15,7 +15,7 @@ class SendItemFormatTest {
 
   @Test
   void plainMessageHasTheBytesOfEachRelease() {
-    byte[] bytes = SendItemFormat.write(new SendItem.ToQueue("q", "1", Map.of(), "k"));
+    byte[] bytes = SendItemFormat.write(new SendItem.ToQueue("q", "1", Map.of(), "k", null, null));
 
     assertThat(bytes).as("448516b9").isEqualTo(stored("queue\nq\nk\n\n", BODY));
     assertThat(SendItemFormat.beforeSubqueues(bytes))

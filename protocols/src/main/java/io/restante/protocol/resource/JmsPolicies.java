@@ -72,6 +72,7 @@ public final class JmsPolicies {
         usual.maxDeadLetters(),
         maxAttempts,
         usual.maxLeaseSeconds(),
-        retry);
+        retry,
+        null);
   }
 }

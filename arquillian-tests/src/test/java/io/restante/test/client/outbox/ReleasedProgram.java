@@ -76,10 +76,27 @@ public final class ReleasedProgram implements AutoCloseable {
               PAYLOAD,
               Map.of("region", "eu"),
               new EventDetails(2, Instant.parse("2020-01-01T00:00:00Z"), "correlation", "cause"),
-              new OutgoingEvent.Expected(0L, null)));
+              new OutgoingEvent.Expected(0L, null),
+              null,
+              null,
+              null));
       outbox.send(
           connection,
-          new Submission(bob, "pending", new byte[] {0, -1}, 1, "image/png", 3_600L, null));
+          new Submission(
+              bob, "pending", new byte[] {0, -1}, 1, "image/png", 3_600L, null, true, null, null));
+      outbox.send(
+          connection,
+          new Submission(
+              new MailboxAddress(domain, "carol"),
+              "job",
+              new byte[] {2},
+              1,
+              null,
+              null,
+              null,
+              true,
+              "reports",
+              "key"));
       connection.commit();
     }
     eventually().until(() -> outbox.list(OutboxState.PENDING, 0, 1).get(0).attempts() > 0);

@@ -51,7 +51,15 @@ record MailboxScenarios(RestanteClient client, TestDomain fixture) {
     MailboxAddress mailbox = new MailboxAddress(fixture.domain(), "managed");
     MailboxSettings settings =
         new MailboxSettings(
-            Retention.TIMED, 7_200L, 10, 20_000, 3_000, Acknowledgements.FINALIZED, true);
+            Retention.TIMED,
+            7_200L,
+            10,
+            20_000,
+            3_000,
+            Acknowledgements.FINALIZED,
+            true,
+            null,
+            null);
     MailboxState state = mailboxes.put(mailbox, settings);
     assertThat(state.settings()).isEqualTo(settings);
     assertThat(mailboxes.list(fixture.domain()).where("prefix", "managed")).containsExactly(state);

@@ -93,14 +93,15 @@ public record TopicScenarios(RestanteClient client, TestDomain fixture) {
     GroupAddress group = new GroupAddress(withThreeEvents("grouped"), "g");
     GroupSettings settings =
         new GroupSettings(
-            new EventFilter(List.of("t"), List.of("e*"), Map.of("region", List.of("eu"))),
+            new EventFilter(List.of("t"), List.of("e*"), Map.of("region", List.of("eu")), null),
             QueueOrdering.STRICT_PER_KEY,
             ParkedEvent.BLOCK,
             100,
             20,
             3,
             40,
-            new RetryPolicy(500, 600, 1.5, RetryJitter.NONE));
+            new RetryPolicy(500, 600, 1.5, RetryJitter.NONE),
+            null);
     GroupState created = groups.put(group, settings, GroupStart.END);
     assertThat(groups.consumers(group).number("waitingReceives")).isZero();
     assertThat(created.settings()).isEqualTo(settings);

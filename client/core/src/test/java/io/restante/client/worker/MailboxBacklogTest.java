@@ -110,6 +110,7 @@ class MailboxBacklogTest {
         null,
         1,
         null,
-        body);
+        body,
+        false);
   }
 }

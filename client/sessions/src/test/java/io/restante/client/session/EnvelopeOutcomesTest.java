@@ -132,7 +132,7 @@ class EnvelopeOutcomesTest extends OfflineCase {
 
   private PendingEnvelope envelope(String messageId, long sequence, byte[] body) {
     return new PendingEnvelope(
-        ALICE, messageId, sequence, EnvelopeKind.MESSAGE, now, null, 1, null, body);
+        ALICE, messageId, sequence, EnvelopeKind.MESSAGE, now, null, 1, null, body, false);
   }
 
   private static UUID idOf(String name) {

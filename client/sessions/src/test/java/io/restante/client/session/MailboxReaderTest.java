@@ -87,6 +87,15 @@ class MailboxReaderTest {
 
   private static PendingEnvelope envelope(long sequence) {
     return new PendingEnvelope(
-        "alice", "m", sequence, EnvelopeKind.MESSAGE, Instant.EPOCH, null, 1, null, new byte[0]);
+        "alice",
+        "m",
+        sequence,
+        EnvelopeKind.MESSAGE,
+        Instant.EPOCH,
+        null,
+        1,
+        null,
+        new byte[0],
+        false);
   }
 }

@@ -142,7 +142,7 @@ abstract class OfflineCase {
 
   void arrive(String sender, String messageId, EnvelopeKind kind, byte[] body) {
     long sequence = store.state().position() + 1;
-    arrive(new PendingEnvelope(sender, messageId, sequence, kind, now, null, 1, null, body));
+    arrive(new PendingEnvelope(sender, messageId, sequence, kind, now, null, 1, null, body, false));
   }
 
   void arrive(PendingEnvelope envelope) {

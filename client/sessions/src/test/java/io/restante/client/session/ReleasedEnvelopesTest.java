@@ -77,7 +77,8 @@ class ReleasedEnvelopesTest extends OfflineCase {
               null,
               1,
               null,
-              HexFormat.of().parseHex(idAndBody[1])));
+              HexFormat.of().parseHex(idAndBody[1]),
+              false));
     }
     return envelopes;
   }

@@ -80,7 +80,8 @@ final class StoreFixture {
                 null,
                 1,
                 null,
-                body))
+                body,
+                false))
         .accept(new SessionListener() {});
   }
 }

@@ -41,6 +41,6 @@ class UnsupportedWildcardsTest {
   }
 
   private static void check(String pattern) {
-    UnsupportedWildcards.requireNone(new EventFilter(List.of(pattern), null, null));
+    UnsupportedWildcards.requireNone(new EventFilter(List.of(pattern), null, null, null));
   }
 }

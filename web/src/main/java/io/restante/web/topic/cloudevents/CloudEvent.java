@@ -78,6 +78,8 @@ public final class CloudEvent {
         headers,
         EventDetails.NONE,
         OutgoingEvent.Expected.ANYTHING,
-        original.toText());
+        original.toText(),
+        null,
+        null);
   }
 }
