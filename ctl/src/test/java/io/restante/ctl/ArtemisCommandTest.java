@@ -149,14 +149,6 @@ class ArtemisCommandTest extends StubbedNodeCase {
     assertThat(err.toString(UTF_8)).contains("Start that node");
   }
 
-  @Test
-  void nodeOfAnEarlierReleaseNeedsAnUpgrade() {
-    answers.add(problem(404, "NOT_FOUND"));
-
-    assertThat(run("list", 4)).isEmpty();
-    assertThat(err.toString(UTF_8)).contains("upgrade the node");
-  }
-
   private void lists(JsonObject... queues) {
     answers.add(JsonObject.of("node", "n1").with("items", List.of(queues)));
   }

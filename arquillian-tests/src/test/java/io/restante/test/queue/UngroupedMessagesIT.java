@@ -1,13 +1,11 @@
 package io.restante.test.queue;
 
-import static io.restante.test.jms.Application.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.test.commit.Steps;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.queue.RestQueue.Given;
 import io.restante.test.request.Rows;
-import io.restante.test.start.Timers;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * In a queue with {@code messageGroups}, a message without a key needs no place, as in a queue
- * without order. Release 7 would not find such a message, so this waits for the end of an upgrade.
+ * without order. Release 7 has stored one for each.
  */
 @Tag("slow")
 class UngroupedMessagesIT {
@@ -43,9 +41,8 @@ class UngroupedMessagesIT {
   }
 
   @Test
-  void eachMessageHasAPlaceUntilTheUpgradeIsComplete() {
-    duringAnUpgrade(() -> queue.enqueueAll(List.of("old1", "old2")));
-    assertThat(places(queue)).isEqualTo(2);
+  void storedMessagesWithPlacesComeBeforeNewOnes() {
+    storeAsRelease7(List.of("old1", "old2"));
 
     queue.enqueue("new").expect(201);
 
@@ -53,23 +50,10 @@ class UngroupedMessagesIT {
     assertThat(receive()).containsExactly("old1", "old2", "new");
   }
 
-  @Test
-  void nodeThatHasNotSeenTheCompletionFindsMessagesWithoutAPlace() {
-    queue.enqueue("new").expect(201);
-
-    duringAnUpgrade(
-        () -> {
-          queue.enqueue("old").expect(201);
-          Rows.forgetQueues();
-
-          assertThat(receive()).containsExactly("new", "old");
-        });
-  }
-
   /** After a restore, release 7 leaves the start of receives before messages with places. */
   @Test
   void messageWithAPlaceBehindTheStartIsLeasedOnce() {
-    duringAnUpgrade(() -> queue.enqueueAll(List.of("cancelled", "old1", "old2")));
+    storeAsRelease7(List.of("cancelled", "old1", "old2"));
     QueueRows.change(queue, "UPDATE queue_counter SET next_unread = 1 WHERE queue_id = %d");
     queue.enqueue("new").expect(201);
     assertThat(Steps.faults(queue)).isEmpty();
@@ -83,26 +67,16 @@ class UngroupedMessagesIT {
     return RestQueue.in(domain, Map.of("ordering", "STRICT_PER_KEY", "messageGroups", true));
   }
 
-  private void duringAnUpgrade(Runnable test) {
-    Rows.change("INSERT INTO admitted_build (last_migration, version) VALUES (44, '0.7.0')");
-    try {
-      awaitPlacesOfAProbe(1);
-      test.run();
-    } finally {
-      Rows.change("DELETE FROM admitted_build WHERE last_migration = 44");
-      awaitPlacesOfAProbe(0);
-    }
-  }
-
-  private void awaitPlacesOfAProbe(long expected) {
-    patiently()
-        .until(
-            () -> {
-              Timers.trigger("report that this node runs");
-              RestQueue probe = groups();
-              probe.enqueue("probe").expect(201);
-              return places(probe) == expected;
-            });
+  private void storeAsRelease7(List<String> ids) {
+    queue.enqueueAll(ids);
+    assertThat(queue.counter("storedMessages")).isEqualTo(ids.size());
+    QueueRows.change(
+        queue,
+        "INSERT INTO queue_place SELECT queue_id, state, sequence, sequence FROM queue_message"
+            + " WHERE queue_id = %d");
+    QueueRows.change(
+        queue,
+        "UPDATE queue_counter SET first_ready = 1, next_unread = next_sequence WHERE queue_id = %d");
   }
 
   private static long places(RestQueue of) {

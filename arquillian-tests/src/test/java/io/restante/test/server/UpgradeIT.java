@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.database.Sql;
-import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
@@ -22,35 +21,35 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The completion of an upgrade, beside the row of a node of release 7. */
+/** The completion of an upgrade, beside the row of a node of release 8. */
 @Tag("slow")
 class UpgradeIT {
   private static final String START =
       "INSERT INTO node (name, instance, version_instance, health_instance, schema_version, version,"
-          + " status, encryption_key, seen_at) SELECT 'released', 'i1', 'i1', 'i1', 44, '0.7.0', 'UP',"
+          + " status, encryption_key, seen_at) SELECT 'released', 'i1', 'i1', 'i1', 57, '0.8.0', 'UP',"
           + " MAX(encryption_key), UTC_TIMESTAMP(3) - INTERVAL 5 MINUTE FROM node";
 
   private final RestClient admin = RestClient.admin();
 
   @BeforeEach
-  void admitRelease7() {
+  void admitRelease8() {
     assertThat(status().path("complete").asBoolean()).as("a new installation").isTrue();
-    Rows.change("INSERT INTO admitted_build (last_migration, version) VALUES (44, '0.7.0')");
+    Rows.change("INSERT INTO admitted_build (last_migration, version) VALUES (57, '0.8.0')");
     Rows.change(START);
     awaitCheck();
   }
 
   @AfterEach
-  void removeRelease7() throws SQLException {
+  void removeRelease8() throws SQLException {
     try (Connection database = TestServer.openDatabase()) {
-      new Sql(database).execute("DELETE FROM admitted_build WHERE last_migration = 44");
+      new Sql(database).execute("DELETE FROM admitted_build WHERE last_migration = 57");
     }
     Timers.trigger("report that this node runs");
   }
 
   @Test
   void upgradeCompletesAfterAnHourWithoutAHeartbeat() {
-    assertThat(status().path("earlierVersion").asText()).isEqualTo("0.7.0");
+    assertThat(status().path("earlierVersion").asText()).isEqualTo("0.8.0");
     assertThat(status().path("earlierNodes")).map(JsonNode::asText).containsExactly("released");
     silentFor(Duration.ofMinutes(59));
     assertThat(completesAt()).isBefore(Instant.now().plusSeconds(61));
@@ -99,55 +98,6 @@ class UpgradeIT {
     assertThat(status().path("complete").asBoolean(true)).isFalse();
   }
 
-  @Test
-  void newFeatureWaitsForTheEarlierNodeAndThenCompletesTheUpgrade() {
-    String queue = "/domains/" + TestDomain.newDomain().domain() + "/queues/orders";
-    admin.send("PUT", queue, "{}").expect(201);
-    String redrive = queue + "/dead-letters/redrive";
-    String withoutAReason = "{\"max\":1,\"filter\":{\"reason\":\"\"}}";
-
-    admin.send("POST", redrive, "{\"max\":1}").expect(202);
-    assertThat(admin.send("POST", redrive, withoutAReason).expect(503).text("detail"))
-        .contains("needs a complete upgrade");
-
-    Rows.change("UPDATE node SET status = 'STOPPED' WHERE name = 'released'");
-    admin.send("POST", redrive, withoutAReason).expect(202);
-
-    assertThatThrownBy(() -> Rows.change(START)).hasStackTraceContaining("too_old");
-  }
-
-  @Test
-  void grantToInspectMailboxesWaitsForTheEarlierNodeAndThenBarsIt() {
-    String grants = "/principals/" + TestDomain.newDomain().sender().id() + "/grants";
-    RestClient replacing = admin.with("If-Match", "\"2\"");
-    String inspect =
-        "{\"grants\":[{\"domain\":\"*\",\"capability\":\"mailbox:inspect\",\"resource\":\"*\"}]}";
-
-    assertThat(replacing.put(grants, inspect).expect(503).text("detail"))
-        .contains("mailbox:inspect needs a complete upgrade");
-
-    Rows.change("UPDATE node SET status = 'STOPPED' WHERE name = 'released'");
-    replacing.put(grants, inspect).expect(200);
-
-    assertThatThrownBy(() -> Rows.change(START)).hasStackTraceContaining("too_old");
-  }
-
-  @Test
-  void outcomesWaitForTheEarlierNodeAndThenBarIt() {
-    String domain = "/domains/" + TestDomain.newDomain().domain();
-    String outcome = "{\"acknowledgements\":\"OUTCOME\"}";
-
-    assertThat(admin.put(domain + "/mailboxes/m", outcome).expect(503).text("detail"))
-        .contains("OUTCOME needs a complete upgrade");
-    admin.put(domain + "/devices/d", "{\"mailbox\":" + outcome + "}").expect(503);
-    admin.put(domain + "/mailboxes/m", "{\"acknowledgements\":\"FINALIZED\"}").expect(201);
-
-    Rows.change("UPDATE node SET status = 'STOPPED' WHERE name = 'released'");
-    admin.put(domain + "/devices/d", "{\"mailbox\":" + outcome + "}").expect(201);
-
-    assertThatThrownBy(() -> Rows.change(START)).hasStackTraceContaining("too_old");
-  }
-
   private static boolean waitsForTheNodes() {
     return Rows.count(
             "SELECT COUNT(*) FROM information_schema.processlist"
@@ -170,7 +120,7 @@ class UpgradeIT {
   private static void silentFor(Duration time) {
     Rows.change(
         "UPDATE admitted_build SET silent_since = checked_at - INTERVAL ? SECOND"
-            + " WHERE last_migration = 44",
+            + " WHERE last_migration = 57",
         time.toSeconds());
     Timers.trigger("report that this node runs");
   }

@@ -7,8 +7,7 @@ import io.restante.error.ErrorCode;
 
 /**
  * A resource as a command has read it. Makes the write that follows fail if the resource has
- * changed since then. The answers of a server of release 7 have no {@code etag}, so its writes get
- * no precondition.
+ * changed since then. A damaged resource has no {@code etag}, so its write gets no precondition.
  *
  * @param state null if the resource did not exist
  */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Writes the definitions of a server, sorted by name and with all their settings. */
 public final class Export {
-  /** A release cannot read these settings, so an export has them only if they are on. */
+  /** Most resources have these settings off, so an export has them only if they are on. */
   private static final Map<String, String> OFF =
       Map.of(
           "maxPendingCountPerSender",

@@ -5,7 +5,6 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.session.Action;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
-import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Table;
 import picocli.CommandLine.Command;
 
@@ -17,14 +16,7 @@ import picocli.CommandLine.Command;
 public final class ArtemisCommand {
   /** Returns the name of the node, and the queues of its brokers. */
   static JsonObject queues(Session session) {
-    return session
-        .api()
-        .find(Request.get("/admin/artemis/queues"))
-        .orElseThrow(
-            () ->
-                new Failure(
-                    ExitCode.REFUSED,
-                    "This node cannot list the queues of Artemis. Check the URL, or upgrade the node."));
+    return session.api().call(Request.get("/admin/artemis/queues"));
   }
 
   static String nodeOf(JsonObject queues) {

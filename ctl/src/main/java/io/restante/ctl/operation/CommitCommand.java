@@ -31,9 +31,8 @@ public final class CommitCommand {
         description = "Refuse if its database disagrees, or does not answer.")
     boolean probe;
 
-    /** Sends the option only if it is set, because an earlier release refuses it. */
     Request request(String path) {
-      return Request.post(path, id).query("probe", probe ? true : null);
+      return Request.post(path, id).query("probe", probe);
     }
   }
 

@@ -150,7 +150,7 @@ final class RedriveCommand implements Action {
     return JsonObject.of("redriven", choice.change(group, session, max, "redrive", "redriven"));
   }
 
-  /** Returns why a job has skipped messages. An earlier build and a dry run name no reason. */
+  /** Returns why a job has skipped messages. A dry run names no reason. */
   private static String why(JsonObject job) {
     JsonObject reasons = job.object("skippedFor");
     return reasons == null

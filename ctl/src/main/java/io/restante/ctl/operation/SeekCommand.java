@@ -80,12 +80,9 @@ public final class SeekCommand implements Action {
     return ExitCode.OK;
   }
 
-  /** Returns a sentence with the numbers of a seek. An earlier build has none. */
+  /** Returns a sentence with the numbers of a seek. */
   private static String effectOf(JsonObject group) {
     JsonObject seek = group.object("seek");
-    if (seek == null) {
-      return "";
-    }
     String most = seek.flag("exact") ? "" : "up to ";
     return " The seek skips %s, leaves %s to deliver, and deletes %s."
         .formatted(

@@ -38,7 +38,6 @@ public class PrincipalService {
   @Inject private LastAdministratorGuard lastAdministrator;
   @Inject private AccessControl access;
   @Inject private DeviceSubjectCheck deviceSubjects;
-  @Inject private GrantUpgradeGuard upgrade;
   @Inject private AuditTrail audit;
   @Inject private ChangeLog changes;
   @Inject private TokenConfig tokens;
@@ -246,8 +245,7 @@ public class PrincipalService {
    * Replaces all grants of a principal.
    *
    * @throws RestanteException REVISION_CONFLICT if the current policy epoch is not the expected
-   *     one; CONFLICT if this would leave the instance without an administrator; UNAVAILABLE if a
-   *     grant needs a complete upgrade
+   *     one; CONFLICT if this would leave the instance without an administrator
    */
   public PrincipalPolicy replaceGrants(
       Caller caller, String principalId, long expectedEpoch, List<Grant> grants) {
@@ -265,7 +263,6 @@ public class PrincipalService {
     grants.stream()
         .filter(grant -> grant.capability() == Capability.METRICS_READ)
         .forEach(this::checkMetricsGrant);
-    upgrade.requireStorable(caller, grants);
     Principal principal = store.lock(principalId);
     principal.changePolicy(expectedEpoch);
     List<Grant> before = store.grantsOf(principal);

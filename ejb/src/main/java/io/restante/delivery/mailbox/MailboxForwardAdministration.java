@@ -8,7 +8,6 @@ import io.restante.access.service.AccessControl;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
-import io.restante.installation.upgrade.UpgradeService;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.ForwardFlag;
 import io.restante.mailbox.store.MailboxStore;
@@ -33,7 +32,6 @@ public class MailboxForwardAdministration {
   @Inject private QueueStore queues;
   @Inject private ForwardFlag flag;
   @Inject private AccessControl access;
-  @Inject private UpgradeService upgrade;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
 
@@ -45,7 +43,6 @@ public class MailboxForwardAdministration {
       Precondition precondition) {
     long mailboxId = requireManager(caller, address);
     requireGrants(caller, address, settings);
-    upgrade.requireComplete(caller, "The forward of a mailbox");
     flag.set(mailboxId);
     Optional<MailboxForwardState> present = present(mailboxId, precondition);
     store.put(mailboxId, settings, caller, clock.instant());

@@ -72,11 +72,10 @@ class WebhookStore {
       last_error VARCHAR(64)
       """;
 
-  /** Only nodes of release 7 read {@code wake_when_nearly_full}. */
   private static final String ADD =
       """
-      INSERT INTO %s (%s, principal, target, encryption_key, delay_seconds, wake_when_nearly_full,
-        silent_when_nearly_full, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+      INSERT INTO %s (%s, principal, target, encryption_key, delay_seconds, silent_when_nearly_full,
+        created_at) VALUES (?, ?, ?, ?, ?, ?, ?)
       """;
 
   private static final String REMOVE = "DELETE FROM %s WHERE %s = ?";
@@ -120,7 +119,6 @@ class WebhookStore {
             row.target(),
             keyOf(row.target()),
             row.definition().delaySeconds(),
-            row.definition().wakeWhenNearlyFull(),
             !row.definition().wakeWhenNearlyFull(),
             row.createdAt());
   }

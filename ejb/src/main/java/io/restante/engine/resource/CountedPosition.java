@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  * <p>Another caller may use the cursor, and may see other items. So the total is valid only for the
  * <i>selection</i> that was counted: a text that differs if the grants or the filters differ.
  *
- * <p>The total follows the name of the last item, after a space. Release 7 reads all of it as that
- * name. A space sorts before each character of a name, so both begin the page at the same item.
+ * <p>The total follows the name of the last item, after a space. No name has a space.
  *
  * @param position ends with a name
  * @param total null if the list must be counted

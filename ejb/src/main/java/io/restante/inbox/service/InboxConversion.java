@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Encrypts the errors that earlier builds have stored in {@code inbox.last_error}, in one pass over
- * the table. The pass may begin only when no such build can write any more.
+ * the table. No such build can start on this schema.
  *
  * <p>A batch locks the row of {@code inbox_conversion}, then each row of {@code inbox} that it
  * changes, both without a wait, and then the row in {@code inbox_failure}. It ends before a row

@@ -1,6 +1,5 @@
 package io.restante.inbox.service;
 
-import io.restante.installation.upgrade.UpgradeCompletion;
 import io.restante.platform.job.MaintenanceTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -13,15 +12,9 @@ class InboxTasks {
   private static final Logger LOG = Logger.getLogger("io.restante.inbox.InboxTasks");
 
   @Produces
-  MaintenanceTask encryptOldErrors(InboxConversion conversion, UpgradeCompletion upgrade) {
+  MaintenanceTask encryptOldErrors(InboxConversion conversion) {
     return MaintenanceTask.inBatches(
-        "35",
-        "encrypt old errors of the inbox",
-        budget -> {
-          if (upgrade.isComplete()) {
-            budget.repeat(conversion::next);
-          }
-        });
+        "35", "encrypt old errors of the inbox", budget -> budget.repeat(conversion::next));
   }
 
   /** Deletes old records of completed, open and dead messages, and closes idle connections. */

@@ -75,9 +75,6 @@ public class DeviceService {
           .map(item -> RequestDecision.<EnrolmentReceipt>refused(item.refusal()))
           .toList();
     }
-    items.stream()
-        .filter(item -> item.refusal() == null)
-        .forEach(item -> setup.requireStorable(caller, item.result().settings()));
     Batch batch = new Batch(caller, wanted);
     List<RequestDecision<DeviceAccess>> decisions = new ArrayList<>();
     for (RequestDecision<DeviceEnrolment> item : items) {

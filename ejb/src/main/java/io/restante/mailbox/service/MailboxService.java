@@ -81,7 +81,6 @@ public class MailboxService {
       Function<MailboxSettings, MailboxSettings> settings,
       Precondition precondition) {
     access.require(caller, Capability.MAILBOX_MANAGE, address);
-    setup.requireStorable(caller, settings);
     Optional<Mailbox> present = store.lockToChange(address);
     require(precondition, address, present);
     MailboxSettings base = present.map(Mailbox::settings).orElseGet(MailboxSettings::defaults);

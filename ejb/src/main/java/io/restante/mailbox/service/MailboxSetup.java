@@ -3,9 +3,6 @@ package io.restante.mailbox.service;
 import io.restante.access.Caller;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
-import io.restante.engine.pipeline.RequestDecision;
-import io.restante.installation.upgrade.UpgradeService;
-import io.restante.mailbox.Acknowledgements;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.MailboxSettings;
 import io.restante.mailbox.store.Mailbox;
@@ -36,20 +33,6 @@ public class MailboxSetup {
   @Inject private MailboxConfig config;
   @Inject private AuditTrail audit;
   @Inject private Clock clock;
-  @Inject private UpgradeService upgrade;
-
-  /**
-   * Requires a complete upgrade if a request asks for {@link Acknowledgements#OUTCOME}, which the
-   * last release cannot read. Call it before any lock.
-   */
-  public void requireStorable(Caller caller, Function<MailboxSettings, MailboxSettings> request) {
-    // An invalid request is refused later, with the settings that the mailbox has.
-    MailboxSettings wanted =
-        RequestDecision.from(() -> request.apply(MailboxSettings.defaults())).result();
-    if (wanted != null && wanted.acknowledgements() == Acknowledgements.OUTCOME) {
-      upgrade.requireComplete(caller, "The setting acknowledgements: OUTCOME");
-    }
-  }
 
   /** Returns the settings after a request, or refuses them. */
   public MailboxSettings validate(

@@ -9,7 +9,6 @@ import io.restante.access.service.AccessControl;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Identifiers;
-import io.restante.installation.upgrade.UpgradeService;
 import io.restante.platform.database.AfterCommitAction;
 import io.restante.platform.precondition.Precondition;
 import io.restante.platform.precondition.SettingsTag;
@@ -37,7 +36,6 @@ public class RedriveJobs {
   private static final int MAX_LISTED_JOBS = 100;
 
   @Inject private QueueStore queues;
-  @Inject private UpgradeService upgrade;
   @Inject private RedriveStore store;
   @Inject private RedriveRunner runner;
   @Inject private AccessControl access;
@@ -92,9 +90,6 @@ public class RedriveJobs {
     seen.precondition().require("queue", () -> queues.read(entry).map(SettingsTag::of));
     queues.requireConsistent(entry);
     long lastParked = store.lastParked(entry.id());
-    if ("".equals(options.filter().reason())) {
-      upgrade.requireComplete(caller, "A redrive of the dead letters without a reason");
-    }
     RedriveJob job =
         new RedriveJob(
             UuidCreator.getTimeOrderedEpoch().toString(),

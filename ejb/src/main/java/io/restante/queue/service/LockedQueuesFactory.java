@@ -6,7 +6,6 @@ import io.restante.engine.command.UnitOfWork;
 import io.restante.engine.failure.FailureDetailStore;
 import io.restante.engine.idempotency.StoredReceiveStore;
 import io.restante.engine.resource.ResourceKind;
-import io.restante.installation.upgrade.UpgradeCompletion;
 import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.replace.LastValueStore;
@@ -42,7 +41,6 @@ class LockedQueuesFactory implements ParticipantFactory {
   @Inject private MessageEncryption encryption;
   @Inject private FailureDetailStore.OfQueues failures;
   @Inject private QueueConfig config;
-  @Inject private UpgradeCompletion upgrade;
   @Inject private ResourceStateCache memories;
   private QueueStores stores;
 
@@ -65,7 +63,6 @@ class LockedQueuesFactory implements ParticipantFactory {
             encryption,
             failures,
             config,
-            upgrade,
             memories,
             new SecureRandom());
   }

@@ -3,7 +3,6 @@ package io.restante.queue.service;
 import io.restante.engine.command.ResourceStateCache;
 import io.restante.engine.failure.FailureDetailStore;
 import io.restante.engine.idempotency.StoredReceiveStore;
-import io.restante.installation.upgrade.UpgradeCompletion;
 import io.restante.queue.intake.IntakeGateStore;
 import io.restante.queue.intake.IntakeStore;
 import io.restante.queue.replace.LastValueStore;
@@ -33,6 +32,5 @@ record QueueStores(
     MessageEncryption encryption,
     FailureDetailStore failures,
     QueueConfig config,
-    UpgradeCompletion upgrade,
     ResourceStateCache memories,
     RandomGenerator random) {}

@@ -70,8 +70,7 @@ final class TransitionRecorder {
     this.memory = remembered.orElseGet(() -> new QueueCache(!counters.hasUnread()));
     this.subqueues =
         new SubqueueScheduler(counters, policy, stores.subqueues(), memory.subqueues());
-    this.index =
-        new MessageIndex(counters, policy, changes, subqueues, memory.timers(), stores.upgrade());
+    this.index = new MessageIndex(counters, policy, changes, subqueues, memory.timers());
     this.retention =
         new MessageRetention(
             counters, index, changes, stores.config().finishedMaxAge(), time.deletionTime());
@@ -96,7 +95,7 @@ final class TransitionRecorder {
     counters.count(null, message.state());
     noteDueTime(null, message);
     hasNewMessages |= index.add(message);
-    if (index.needsNoPlace(message)) {
+    if (index.isUnread(message)) {
       memory.add(message, body);
     } else if (!message.subqueue().isPlain() && message.state() == MessageState.READY) {
       memory.addOther(message, body);

@@ -1,7 +1,6 @@
 package io.restante.queue.store;
 
 import io.restante.engine.command.UnitOfWorkSavepoint;
-import io.restante.installation.upgrade.UpgradeCompletion;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
@@ -21,8 +20,8 @@ import java.util.Set;
  * delivery order, ordering keys and timers. They follow from the state of each message. Most ready
  * messages need no place, because they are leased in the order in which they arrived.
  *
- * <p>Release 7 finds the messages of a queue with strict order only by their places. So there, a
- * message without a key has a place too if it was stored before the upgrade was complete.
+ * <p>In a queue with strict order, a message without a key may have a place too, because release 7
+ * and the upgrade from it have stored one.
  */
 public final class MessageIndex {
   private final long queueId;
@@ -33,7 +32,6 @@ public final class MessageIndex {
   private final MessageTimerCache timers;
   private final boolean strict;
   private final long nextUnread;
-  private final boolean placesAll;
   private final boolean unreadMayHavePlaces;
   private final Set<String> changedKeys = new HashSet<>();
 
@@ -58,8 +56,7 @@ public final class MessageIndex {
       QueuePolicy policy,
       MessageChangeSet changes,
       SubqueueListener others,
-      MessageTimerCache timers,
-      UpgradeCompletion upgrade) {
+      MessageTimerCache timers) {
     this.timers = timers;
     this.others = others;
     this.queueId = counters.queueId();
@@ -68,8 +65,7 @@ public final class MessageIndex {
     this.changes = changes;
     this.strict = !isInArrivalOrder(policy);
     this.nextUnread = starts.nextUnread();
-    this.placesAll = strict && !upgrade.isComplete();
-    this.unreadMayHavePlaces = placesAll || (strict && starts.firstReady() != null);
+    this.unreadMayHavePlaces = strict && starts.firstReady() != null;
     if (starts.firstTimer() == null) {
       timers.clear();
     }
@@ -153,11 +149,6 @@ public final class MessageIndex {
         && message.sequence() >= nextUnread;
   }
 
-  /** Returns true if a message that has just become ready gets no place. */
-  public boolean needsNoPlace(QueueMessage message) {
-    return isUnread(message) && !placesAll;
-  }
-
   /** Returns false if a ready message is known to have no place. */
   public boolean mayHavePlace(QueueMessage message) {
     return !isUnread(message) || unreadMayHavePlaces;
@@ -176,7 +167,7 @@ public final class MessageIndex {
   /** Lets receives find a plain message. */
   private void addReady(QueueMessage message) {
     // A selector may have leased the message before the other receives have come to it.
-    if (needsNoPlace(message)) {
+    if (isUnread(message)) {
       starts.includeUnread(message.sequence());
     } else {
       changes.insert(MessagePlace.of(message));

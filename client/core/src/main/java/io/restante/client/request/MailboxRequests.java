@@ -97,10 +97,7 @@ public final class MailboxRequests {
         MailboxRequests::acknowledged);
   }
 
-  /**
-   * Commits up to 100 envelopes, for which their senders get no acknowledgement envelopes. A node
-   * before release 7 rejects this with {@code NOT_FOUND}.
-   */
+  /** Commits up to 100 envelopes, for which their senders get no acknowledgement envelopes. */
   public List<AcknowledgeResult> acknowledgeSilently(
       MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
     return transport.send(

@@ -49,7 +49,7 @@ final class Relay {
     return mailboxes.acknowledge(ownMailbox(), envelopes);
   }
 
-  /** Returns false if the route is refused, as by a node before release 7 or by a proxy. */
+  /** Returns false if the route is refused, as by a proxy. */
   boolean tryAcknowledgeSilently(List<EnvelopeIdentity> envelopes) {
     try {
       mailboxes.acknowledgeSilently(ownMailbox(), envelopes);
