@@ -222,12 +222,6 @@ CREATE TABLE `envelope_replaceable` (
   CONSTRAINT `envelope_replaceable_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`) ON DELETE CASCADE
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
-CREATE TABLE `feature` (
-  `name` varchar(32) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
-  `enabled_at` datetime(3) NOT NULL,
-  PRIMARY KEY (`name`)
-) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
-
 CREATE TABLE `first_token` (
   `token_hash` binary(32) NOT NULL,
   PRIMARY KEY (`token_hash`)
@@ -345,6 +339,12 @@ CREATE TABLE `lease_holder` (
   `group_id` bigint(20) DEFAULT NULL,
   PRIMARY KEY (`id`),
   KEY `lease_holder_server` (`server`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `leftover_grant_scan` (
+  `slot` int(11) NOT NULL,
+  `principal` bigint(20) NOT NULL,
+  PRIMARY KEY (`slot`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `mailbox` (

@@ -77,9 +77,10 @@ class MigrationFilesTest {
     }
   }
 
-  /** This migration breaks old nodes on purpose. {@code RollingUpgradesIT} shows which ones. */
+  /** These migrations break old nodes on purpose. {@code RollingUpgradesIT} shows which ones. */
   private static boolean barsBuilds(Path file) {
-    return file.endsWith("V045__create_admitted_build.sql");
+    return file.endsWith("V045__create_admitted_build.sql")
+        || file.endsWith("V058__end_release_seven.sql");
   }
 
   @ParameterizedTest

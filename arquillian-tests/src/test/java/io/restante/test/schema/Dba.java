@@ -11,7 +11,7 @@ import java.time.Duration;
 /** A database administrator, who gives the output of restantectl to Debian's {@code mariadb}. */
 public record Dba(int port, String user, String password, Path directory) {
   /** The rights that the manual names for one server. */
-  public static final String RIGHTS = "SELECT, INSERT, DELETE, CREATE, ALTER";
+  public static final String RIGHTS = "SELECT, INSERT, DELETE, CREATE, ALTER, DROP";
 
   /** Runs the SQL of a command on the database {@code restante}. Returns the client's output. */
   public String applies(String command, String... clientOptions) {

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 class PrintedSchemaIT {
   private static final Baseline AT_MIGRATION_34 = new Baseline("bc8a6412");
-  private static final String FEATURES = "SELECT name FROM feature ORDER BY name";
   private static final String HISTORY =
       "SELECT CONCAT_WS(' ', installed_rank, version, description, type, script, checksum, success)"
           + " FROM flyway_schema_history ORDER BY installed_rank";
@@ -45,7 +44,6 @@ class PrintedSchemaIT {
   private static Dba dba;
   private static String newest;
   private static List<Object> migrated;
-  private static List<String> features;
 
   @BeforeAll
   static void migrateAsANode() throws SQLException {
@@ -55,7 +53,6 @@ class PrintedSchemaIT {
     user("node", "SELECT, INSERT, UPDATE, DELETE");
     newest = migrationsOf("administrator").apply(null);
     migrated = state();
-    features = column(FEATURES);
   }
 
   @AfterAll
@@ -76,36 +73,41 @@ class PrintedSchemaIT {
         "--init-command=SET sql_mode = ORACLE, autocommit = 0, default_storage_engine = MyISAM");
 
     assertIsMigrated();
-    assertThat(column(FEATURES)).isNotEmpty().isEqualTo(features);
   }
 
   @ParameterizedTest
-  @CsvSource({"4842a87, 15", "448516b9, 24", "915ec8f3, 0", "bc8a6412, 034", "e6e9647f, 40"})
+  @CsvSource({
+    "4842a87, 15",
+    "448516b9, 24",
+    "915ec8f3, 0",
+    "bc8a6412, 034",
+    "e6e9647f, 40",
+    "92a6bbc2, 44"
+  })
   void upgradeEqualsThatOfANode(String release, String from) throws Exception {
     restore(new Baseline(release));
 
     dba.applies("schema --from " + from);
 
     assertIsMigrated();
-    assertThat(column(FEATURES)).isEqualTo(features);
   }
 
   @Test
   void upgradeOfThePreviousReleaseEqualsThatOfANode() throws Exception {
     restore(Baseline.PREVIOUS);
 
-    dba.applies("schema --from 044");
+    dba.applies("schema --from 057");
 
     assertIsMigrated();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4842a87", "448516b9", "e6e9647f"})
-  void nothingChangesBesideANodeBeforeRelease7(String release) throws Exception {
+  @ValueSource(strings = {"4842a87", "448516b9", "e6e9647f", "92a6bbc2"})
+  void nothingChangesBesideANodeBeforeRelease8(String release) throws Exception {
     restore(new Baseline(release));
     own.administerDatabase("UPDATE node SET seen_at = UTC_TIMESTAMP(3) + INTERVAL 5 MINUTE");
     List<Object> before = state();
-    String refusal = "older than release 7, and still run: node1.";
+    String refusal = "older than release 8, and still run: node1.";
 
     assertThat(dba.failsWith("schema")).contains(refusal);
     assertThatThrownBy(() -> migrationsOf("administrator").apply(null))
@@ -125,22 +127,26 @@ class PrintedSchemaIT {
     assertIsMigrated();
   }
 
-  @Test
-  void olderNodeThatStartsAfterTheCheckStopsTheMigration() throws Exception {
-    restore(AT_MIGRATION_34);
+  @ParameterizedTest
+  @CsvSource({"bc8a6412, 044", "92a6bbc2, 057"})
+  void olderNodeThatStartsAfterTheCheckStopsTheMigration(String release, String after)
+      throws Exception {
+    restore(new Baseline(release));
     own.administerDatabase(
         """
         CREATE TRIGGER late_node AFTER INSERT ON flyway_schema_history FOR EACH ROW
-        IF NEW.version = '044' THEN UPDATE node SET seen_at = UTC_TIMESTAMP(3); END IF
-        """);
+        IF NEW.version = '%s' THEN UPDATE node SET seen_at = UTC_TIMESTAMP(3); END IF
+        """
+            .formatted(after));
 
     assertThatThrownBy(() -> migrationsOf("administrator").apply(null))
         .isInstanceOf(OlderNodesException.class);
 
-    assertThat(column(FEATURES)).doesNotContain("inbox-reservations");
+    assertThat(column("SELECT name FROM node")).containsExactly("node1");
+    assertThat(column("SHOW TABLES")).contains("feature");
     own.administerDatabase("UPDATE node SET status = 'STOPPED'");
     assertThat(migrationsOf("administrator").apply(null)).isEqualTo(newest);
-    assertThat(column(FEATURES)).isEqualTo(features);
+    assertThat(column("SELECT version FROM admitted_build")).isEmpty();
   }
 
   @Test

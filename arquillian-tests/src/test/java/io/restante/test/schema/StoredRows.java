@@ -152,6 +152,9 @@ final class StoredRows {
       if (table.equals("inbox_conversion")) {
         statement.execute("INSERT IGNORE INTO inbox_conversion VALUES (1, '', '', '')");
       }
+      if (table.equals("leftover_grant_scan")) {
+        statement.execute("INSERT IGNORE INTO leftover_grant_scan VALUES (1, 0)");
+      }
       if (table.equals("inbox_failure")) {
         // The second row of the inbox lets a test change the domain in spite of the foreign key.
         statement.execute(
@@ -210,12 +213,12 @@ final class StoredRows {
           "resource = (SELECT CONCAT('mailboxes/', name) FROM mailbox WHERE id = %d)"
               .formatted(mailboxId);
       case "encryption_key_use" -> "table_name = 'envelope'";
-      case "admitted_build", "feature", "first_token", "change_counter", "change_log" -> "TRUE";
+      case "admitted_build", "first_token", "change_counter", "change_log" -> "TRUE";
       case "amqp_client" -> "client_hash = UNHEX(SHA2('" + domain + "', 256))";
       case "retired_sequence" -> "name_hash = UNHEX(REPEAT('00', 32))";
       case "flush_marker" -> "id = -1";
       case "xa_commit" -> "xid = 'test'";
-      case "installation", "jwt_issuer", "inbox_conversion" -> "slot = 1";
+      case "installation", "jwt_issuer", "inbox_conversion", "leftover_grant_scan" -> "slot = 1";
       case "lease_holder" -> "node_name = '" + domain + "'";
       case "node" -> "name = '" + domain + "'";
       case "outbox" -> "subject_type = 'queue' AND subject_id = " + queueId;

@@ -116,9 +116,6 @@ public final class FleetBench {
           envelopes(form.round());
           fleet.deliver(fleet.nodes(), fleet::closed);
         });
-    figures.note(
-        "features",
-        new StatementRunner(servers.database()).run("SELECT GROUP_CONCAT(name) FROM feature"));
     IllegalStateException failures = new IllegalStateException("Some cases have failed.");
     for (String name : names) {
       try {

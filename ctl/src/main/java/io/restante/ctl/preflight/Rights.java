@@ -46,7 +46,7 @@ final class Rights {
   void check(boolean migrates, Findings findings) {
     List<String> missing = new ArrayList<>(List.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     if (migrates) {
-      missing.addAll(List.of("CREATE", "ALTER", "INDEX"));
+      missing.addAll(List.of("CREATE", "ALTER", "INDEX", "DROP"));
     }
     missing.removeIf(right -> ofDatabase.contains(right) || ofDatabase.contains(ALL));
     String lacks = "The user lacks " + String.join(", ", missing) + " on the database.";

@@ -4,7 +4,7 @@
 --
 -- It needs SELECT, INSERT, DELETE, CREATE and ALTER on the database, and on Galera also LOCK TABLES.
 -- It skips the migrations that the database has, and stops at the first error. You can run it again.
--- Nodes of release 7 or later may run beside it. On Galera, connect to the server that they use.
+-- Nodes of release 8 or later may run beside it. On Galera, connect to the server that they use.
 
 SET NAMES utf8mb4;
 SET SESSION sql_mode = 'STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION';
@@ -77,7 +77,7 @@ IF @restante_version BETWEEN 8 AND {last} - 1 THEN
   SET @restante_older = (
 {olderNodes});
   IF @restante_older IS NOT NULL THEN
-    SET @restante_error = CONCAT('These nodes are older than release 7, and still run: ', LEFT(@restante_older, 300),
+    SET @restante_error = CONCAT('These nodes are older than release 8, and still run: ', LEFT(@restante_older, 300),
       '. Nothing was changed. Stop them, and run this script 30 seconds after their last heartbeat.');
     SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = @restante_error;
   END IF;

@@ -2,6 +2,7 @@ package io.restante.mailbox.device;
 
 import io.restante.access.service.GrantRevocation;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.platform.database.ResultRow;
 import io.restante.platform.database.SqlStatement;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -10,15 +11,23 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.List;
-import java.util.OptionalLong;
 
 /**
- * Ends the grants of devices whose mailbox an earlier release has deleted. A batch is one
- * transaction, which locks the principals of such devices by ascending id. Any node can repeat it.
+ * Ends the grants of devices whose mailbox an earlier release has deleted, in one pass over all
+ * devices.
+ *
+ * <p>A batch locks the row of {@code leftover_grant_scan} without a wait, and then the principals
+ * of such devices by ascending id. A crash undoes one batch, and any node continues there.
  */
 @Stateless
 public class LeftoverGrants {
-  private static final int BATCH_SIZE = 2_000;
+  private static final SqlStatement LOCK_POSITION =
+      new SqlStatement(
+          "SELECT principal FROM leftover_grant_scan WHERE slot = 1 FOR UPDATE SKIP LOCKED");
+  private static final SqlStatement MOVE_POSITION =
+      new SqlStatement("UPDATE leftover_grant_scan SET principal = ? WHERE slot = 1");
+  private static final SqlStatement END =
+      new SqlStatement("DELETE FROM leftover_grant_scan WHERE slot = 1");
   private static final SqlStatement DEVICES =
       new SqlStatement(
           """
@@ -34,9 +43,13 @@ public class LeftoverGrants {
 
   private record Device(long principal, long mailboxId, MailboxAddress address, boolean isLeft) {}
 
-  /** Examines the devices after a principal. Returns the last principal, if more may follow. */
+  /** Runs the next batch. Returns how many devices it has examined. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public OptionalLong endAfter(long principal) {
+  public int next(int limit) {
+    List<Long> position = LOCK_POSITION.list(entities, ResultRow::number);
+    if (position.isEmpty()) {
+      return 0;
+    }
     List<Device> devices =
         DEVICES.list(
             entities,
@@ -46,13 +59,16 @@ public class LeftoverGrants {
                     row.number(),
                     new MailboxAddress(row.text(), row.text()),
                     row.flag()),
-            principal,
-            BATCH_SIZE);
+            position.getFirst(),
+            limit);
     devices.stream()
         .filter(Device::isLeft)
         .forEach(device -> grants.endWithMailbox(null, device.address(), device.mailboxId()));
-    return devices.size() < BATCH_SIZE
-        ? OptionalLong.empty()
-        : OptionalLong.of(devices.get(BATCH_SIZE - 1).principal());
+    if (devices.size() < limit) {
+      END.execute(entities);
+    } else {
+      MOVE_POSITION.execute(entities, devices.getLast().principal());
+    }
+    return devices.size();
   }
 }

@@ -47,7 +47,7 @@ public final class MigrationRunner {
    * Applies the missing migrations. Returns the version of the schema.
    *
    * @param keys for the upgrade of a database of format 1
-   * @throws OlderNodesException if a migration is missing, and a node before release 7 runs
+   * @throws OlderNodesException if a migration is missing, and a node before release 8 runs
    */
   public String apply(KeyRing keys) throws SQLException {
     try (Connection connection = dataSource.getConnection()) {

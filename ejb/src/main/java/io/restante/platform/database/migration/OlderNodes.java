@@ -6,7 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Finds the running nodes that are older than release 7. Needs the table {@code node}. */
+/** Finds the running nodes that are older than release 8. Needs the table {@code node}. */
 final class OlderNodes {
   private static final String QUERY = SqlResource.read("older-nodes.sql");
 

@@ -4,7 +4,7 @@ package io.restante.platform.database.migration;
 public final class OlderNodesException extends IllegalStateException {
   OlderNodesException(String names) {
     super(
-        ("These nodes are older than release 7, and still run: %s. Nothing was changed. Stop them."
+        ("These nodes are older than release 8, and still run: %s. Nothing was changed. Stop them."
                 + " This node starts 30 seconds after their last heartbeat.")
             .formatted(names));
   }
