@@ -843,7 +843,7 @@
       <properties>
         <phase.checks>package</phase.checks>
         <!-- .ci/released-jars builds this folder. Without it, japicmp only warns. -->
-        <restante.released>${maven.multiModuleProjectDirectory}/.ci/target/released/92a6bbc2</restante.released>
+        <restante.released>${maven.multiModuleProjectDirectory}/.ci/target/released/ce44af13</restante.released>
         <!-- The tests with the tag "thorough" run too. -->
         <restante.test.excluded>slow,system,soak</restante.test.excluded>
       </properties>
@@ -909,45 +909,23 @@
                 <excludes>
                   <exclude>io.restante.shaded</exclude>
                   <!-- The accepted breaks against the last release. -->
-                  <exclude>io.restante.error.ErrorCode#CALLBACK_REFUSED</exclude>
-                  <exclude>io.restante.mailbox.MailboxSettings#sealed()</exclude>
-                  <exclude>io.restante.queue.QueueState#drifted()</exclude>
-                  <exclude>io.restante.queue.QueuePolicy#delay(int)</exclude>
-                  <exclude>io.restante.queue.QueuePolicy#drawDelay(*,*)</exclude>
                   <!-- Constructors, by the number of their parameters. -->
-                  <exclude>io.restante.client.worker.WorkerContext#*WorkerContext(*,*,*,*)</exclude>
-                  <exclude>io.restante.due.SendItem$ToMailbox#*ToMailbox(*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.due.SendItem$ToQueue#*ToQueue(*,*,*,*,*)</exclude>
-                  <exclude>io.restante.due.SendItem$ToTopic#*ToTopic(*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.inbox.InboxPurgeReport#*InboxPurgeReport(*,*,*)</exclude>
-                  <exclude>io.restante.jms.spi.BeanState#*BeanState(*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.mailbox.MailboxState#*MailboxState(*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.Delivery#*Delivery(*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.Delivery#*Delivery(*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.Delivery#*Delivery(*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.EnqueueReceipt#*EnqueueReceipt(*,*,*)</exclude>
-                  <exclude>io.restante.queue.EnqueueReceipt#*EnqueueReceipt(*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.OutgoingMessage#*OutgoingMessage(*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.OutgoingMessage#*OutgoingMessage(*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.OutgoingMessage#*OutgoingMessage(*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.QueuePolicy#*QueuePolicy(*,*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.QueuePolicy#*QueuePolicy(*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.QueuePolicy#*QueuePolicy(*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.QueuePolicy#*QueuePolicy(*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.QueueState#*QueueState(*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.QueueState#*QueueState(*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.QueueState#*QueueState(*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.ReceiveRequest#*ReceiveRequest(*,*,*,*,*)</exclude>
-                  <exclude>io.restante.queue.ReceiveRequest#*ReceiveRequest(*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.topic.GroupState#*GroupState(*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.topic.PublishedEvent#*PublishedEvent(*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.topic.PublishedEvent#*PublishedEvent(*,*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <exclude>io.restante.topic.TopicState#*TopicState(*,*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
-                  <!-- All features are always on. -->
-                  <exclude>io.restante.client.request.AdminRequests#features()</exclude>
-                  <exclude>io.restante.client.request.AdminRequests#enableFeature(java.lang.String)</exclude>
-                  <exclude>io.restante.inbox.Inbox#checkFeatures()</exclude>
-                  <exclude>io.restante.inbox.guard.InboxFeatureCheck</exclude>
+                  <exclude>io.restante.due.SendItem$ToQueue#*ToQueue(*,*,*,*)</exclude>
+                  <exclude>io.restante.mailbox.EnvelopePage#*EnvelopePage(*,*,*)</exclude>
+                  <exclude>io.restante.mailbox.MailboxSettings#*MailboxSettings(*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.mailbox.PendingEnvelope#*PendingEnvelope(*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.mailbox.Submission#*Submission(*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.mailbox.Submission#*Submission(*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.Delivery#*Delivery(*,*,*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.DeliveryPage#*DeliveryPage(*,*,*)</exclude>
+                  <exclude>io.restante.queue.OutgoingMessage#*OutgoingMessage(*,*,*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.queue.QueueBacklog#*QueueBacklog(*,*,*)</exclude>
+                  <exclude>io.restante.record.StoredRecord#*StoredRecord(*,*,*,*,*)</exclude>
+                  <exclude>io.restante.topic.EventFilter#*EventFilter(*,*,*)</exclude>
+                  <exclude>io.restante.topic.GroupSettings#*GroupSettings(*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.topic.OutgoingEvent#*OutgoingEvent(*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.topic.OutgoingEvent#*OutgoingEvent(*,*,*,*,*,*,*,*,*)</exclude>
+                  <exclude>io.restante.topic.PublishedEvent#*PublishedEvent(*,*,*,*,*,*,*,*,*)</exclude>
                 </excludes>
               </parameter>
             </configuration>
@@ -991,19 +969,6 @@
                     <includes>
                       <include>io.restante.jms.spi</include>
                     </includes>
-                    <!-- The EAR of the last release implements these methods, and calls none that is gone. -->
-                    <excludes>
-                      <exclude>io.restante.jms.spi.Delivery#join()</exclude>
-                      <exclude>io.restante.jms.spi.Delivery#join(java.lang.Runnable)</exclude>
-                      <exclude>io.restante.jms.spi.Delivery#finishInAnyOrder(java.lang.Throwable,java.lang.Throwable)</exclude>
-                      <exclude>io.restante.jms.spi.Delivery#traced(java.util.function.Supplier)</exclude>
-                      <exclude>io.restante.jms.spi.Delivery#commitPath()</exclude>
-                      <exclude>io.restante.jms.spi.Engine#send(java.lang.String,io.restante.jms.spi.Place,byte[])</exclude>
-                      <exclude>io.restante.jms.spi.Engine#send(java.lang.String,io.restante.jms.spi.Place,byte[],java.lang.String,java.lang.String)</exclude>
-                      <exclude>io.restante.jms.spi.Engine#withoutLocal(java.lang.String,boolean,java.lang.String)</exclude>
-                      <exclude>io.restante.jms.spi.Engine#requireUser(java.lang.String)</exclude>
-                      <exclude>io.restante.jms.spi.BeanState#BeanState(java.lang.String,java.lang.String,io.restante.jms.spi.Place,java.lang.String,int,int,java.lang.String,java.time.Instant)</exclude>
-                    </excludes>
                   </parameter>
                 </configuration>
               </execution>

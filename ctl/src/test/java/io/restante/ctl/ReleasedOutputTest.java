@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -27,30 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * For the same answers, a command has the output and the exit code of the last release. A table may
- * have further columns on its right.
- */
+/** For the same answers, a command has the output and the exit code of the last release. */
 class ReleasedOutputTest {
 
   private static final Path RECORDING = Path.of("../compatibility/interfaces/restantectl.json");
-  private static final Set<String> WIDER =
-      Set.of(
-          "list mailboxes",
-          "list pushes",
-          "list queues",
-          "list redrives orders",
-          "dead-letters list orders",
-          "audit -d shop --limit 6");
   private static final JsonObject NOT_FOUND =
       JsonObject.of("status", 404)
           .with(
               "body",
               "{\"status\":404,\"code\":\"NOT_FOUND\",\"retryable\":false,\"detail\":\"None.\"}");
-
-  /** The recording is older than this list. */
-  private static final JsonObject NO_MAILBOX_FORWARDS =
-      JsonObject.of("status", 200).with("body", "{\"forwards\":[],\"hasMore\":false}");
 
   private final List<JsonObject> answers = new CopyOnWriteArrayList<>();
   private HttpServer server;
@@ -92,30 +76,18 @@ class ReleasedOutputTest {
         .isEqualTo(run.integer("exitCode"));
 
     assertThat(answers).as("requests that are missing").isEmpty();
-    List<String> lines = out.toString(UTF_8).replace(url, "URL").lines().toList();
-    if (WIDER.contains(run.text("command"))) {
-      assertThat(lines)
-          .zipSatisfy(
-              run.texts("output"), (line, released) -> assertThat(line).startsWith(released));
-    } else if (run.text("command").equals("status")) {
-      // The findings follow.
-      assertThat(lines).startsWith(run.texts("output").toArray(String[]::new));
-    } else {
-      assertThat(lines).isEqualTo(run.texts("output"));
-    }
+    assertThat(out.toString(UTF_8).replace(url, "URL").lines()).isEqualTo(run.texts("output"));
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       exchange.getRequestBody().readAllBytes();
-      // Release 4 has no such parameter, and ignores it.
-      String target = exchange.getRequestURI().toString().replace("includePending=true&", "");
-      String request = exchange.getRequestMethod() + " " + target;
+      String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
       JsonObject answer =
           answers.stream()
               .filter(each -> each.text("request").equals(request))
               .findFirst()
-              .orElse(target.contains("/mailbox-forwards?") ? NO_MAILBOX_FORWARDS : NOT_FOUND);
+              .orElse(NOT_FOUND);
       answers.remove(answer);
       byte[] body = answer.text("body").getBytes(UTF_8);
       int status = answer.integer("status");

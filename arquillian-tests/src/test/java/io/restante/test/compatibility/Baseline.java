@@ -20,7 +20,7 @@ public record Baseline(String commit) {
   public static final Baseline FORMAT_2 = new Baseline("4842a87");
 
   /** The latest release. */
-  public static final Baseline PREVIOUS = new Baseline("92a6bbc2");
+  public static final Baseline PREVIOUS = new Baseline("ce44af13");
 
   /** Returns the baseline that the command line names for a recording. */
   public static Baseline toRecord() {

@@ -39,9 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * This build migrates the schema of release 7 on Galera, while a node of this release is under full
- * load. That node has a driver which does not notice each abort, so the migrations must cause none.
- * The database keeps older releases out, and release 7 too once the upgrade is complete.
+ * This build migrates the schema of release 8 on Galera, while a node of this release is under full
+ * load. The database keeps older releases out, and release 8 too once the upgrade is complete.
  */
 @OnOwnServer
 @Isolated
@@ -86,25 +85,25 @@ class RollingUpgradesIT {
   }
 
   @Test
-  void release7IsUpgradedAndGoesBackUntilTheUpgradeIsComplete() throws Exception {
+  void release8IsUpgradedAndGoesBackUntilTheUpgradeIsComplete() throws Exception {
     Path release = ReleasedBuild.ear(Baseline.PREVIOUS);
     for (int round = 1; round <= ROUNDS; round++) {
-      install(release, "044");
+      install(release, "057");
       System.out.printf("Upgrade %d: %d steps%n", round, upgradeAndGoBack(release));
     }
 
     own.undeploy(EARLIER);
     own.admin(LATER).post(COMPLETE, null).expect(204);
 
-    requireRefused(release, TOO_OLD);
-    execute("INSERT INTO restante.admitted_build (last_migration, version) VALUES (999, '0.9.0')");
+    requireRefused(release, "This database needs Restante 0.9.0 or later");
+    execute("INSERT INTO restante.admitted_build (last_migration, version) VALUES (999, '9.0.0')");
     own.undeploy(LATER);
     execute("DELETE FROM restante.admitted_build WHERE last_migration < 999");
-    requireRefused(Installation.THIS_BUILD, "This database needs Restante 0.9.0 or later");
+    requireRefused(Installation.THIS_BUILD, "This database needs Restante 9.0.0 or later");
   }
 
   @ParameterizedTest
-  @CsvSource({"448516b9, 024", "e6e9647f, 040"})
+  @CsvSource({"448516b9, 024", "92a6bbc2, 044"})
   void olderReleaseStopsFirstAndCannotStartAgain(String commit, String lastMigration)
       throws Exception {
     Path release = ReleasedBuild.ear(new Baseline(commit));
@@ -133,8 +132,8 @@ class RollingUpgradesIT {
   }
 
   @Test
-  void beansWithAnXaDatasourceLoseNothingWhileTheFeaturesAreSwitchedOn() throws Exception {
-    install(ReleasedBuild.ear(Baseline.PREVIOUS), "044");
+  void beansWithAnXaDatasourceLoseNothingInAnUpgrade() throws Exception {
+    install(ReleasedBuild.ear(Baseline.PREVIOUS), "057");
     try (ShopDatabase postgres = ShopDatabase.postgres(true);
         Host earlier = Host.of(own, EARLIER);
         Host later = Host.of(own, LATER)) {
@@ -148,7 +147,7 @@ class RollingUpgradesIT {
       List<String> texts = new ArrayList<>();
       List<Runnable> steps =
           List.of(
-              () -> awaitPath(earlier, source, "TWO_PHASES"),
+              () -> awaitPath(earlier, source, "OWN_DATASOURCE"),
               () -> own.deploy(LATER, Installation.THIS_BUILD),
               () ->
                   List.of(earlier, later)
@@ -198,10 +197,7 @@ class RollingUpgradesIT {
     galera.servers().get(0).execute(sql);
   }
 
-  /**
-   * Installs a release with all features off, as after an upgrade from release 2. Flyway alone
-   * cannot create the schema on Galera, so its session leaves the cluster.
-   */
+  /** Flyway alone cannot create the schema on Galera, so its session leaves the cluster. */
   private static void install(Path release, String lastMigration) throws IOException, SQLException {
     for (int node : List.of(EARLIER, LATER)) {
       own.undeploy(node);
@@ -217,7 +213,6 @@ class RollingUpgradesIT {
         .load()
         .migrate();
     server.execute(page.block("An existing database", 0));
-    server.execute("DELETE FROM restante.feature");
     own.deploy(EARLIER, release);
   }
 

@@ -19,6 +19,7 @@ import io.restante.queue.ReceiveRequest;
 import io.restante.test.compatibility.Baseline;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Program;
+import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import io.restante.topic.EventDetails;
@@ -63,7 +64,7 @@ abstract class UpgradeContract extends OutboxCase {
   abstract void restoreFrom(Path file) throws Exception;
 
   @ParameterizedTest
-  @ValueSource(strings = "4842a87")
+  @ValueSource(strings = {"4842a87", "ce44af13"})
   void deliversAllThatAReleasedClientHasStored(String release) throws Exception {
     restore(new Release(release));
     createTargets(domain);
@@ -75,6 +76,9 @@ abstract class UpgradeContract extends OutboxCase {
     assertMessagesArrived();
     assertEventArrived();
     assertEnvelopeArrived();
+    if (release.equals("ce44af13")) {
+      assertEnvelopeIsReplacedAndReported();
+    }
     assertThat(once(outbox, "ship", "order-17")).isFalse();
 
     List<OutboxItem> rejected = outbox.list(REJECTED, 0, 10);
@@ -159,6 +163,14 @@ abstract class UpgradeContract extends OutboxCase {
         .containsExactly(tuple("pending", new byte[] {0, -1}, "image/png", Duration.ofHours(1)));
   }
 
+  private void assertEnvelopeIsReplacedAndReported() {
+    RestMailbox carol = domain.mailboxNamed("carol");
+    carol.submit("next", new byte[] {3}, Map.of("replaceKey", "key")).expect(201);
+    assertThat(carol.status("job").text("outcome")).isEqualTo("REPLACED");
+    RestQueue reports = RestQueue.named(domain, "reports");
+    Program.patiently().until(() -> reports.counter("storedMessages") == 1);
+  }
+
   final void restore(Release release) throws Exception {
     Path fixture = release.file("client/outbox-" + product() + ".sql");
     Path dump = dumps.resolve("dump.sql");
@@ -179,6 +191,8 @@ abstract class UpgradeContract extends OutboxCase {
     RestQueue.named(domain, "ordered").put(Map.of("ordering", "STRICT_PER_KEY")).expect(201);
     RestTopic.named(domain, "events").put(Map.of()).expect(201);
     domain.mailboxNamed("bob").put(Map.of("acknowledgements", "FINALIZED")).expect(201);
+    domain.mailboxNamed("carol").put(Map.of("acknowledgements", "OUTCOME")).expect(201);
+    RestQueue.named(domain, "reports").put(Map.of()).expect(201);
     domain.mailboxNamed("own").put(Map.of()).expect(201);
   }
 
