@@ -8,6 +8,7 @@
 import { randomUUID } from "node:crypto";
 import { watch } from "node:fs";
 import { mkdir, open, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { uptime } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { formatEntry, parseEntry, sha256 } from "./file-format.mjs";
 
@@ -44,7 +45,7 @@ export class FileStore {
     return this.#write(() =>
       this.#withUnfinished(entry.bytes, async (file) => {
         // In this order, a file that is renamed meanwhile is in at least one of the lists.
-        const reserved = await this.#reservations();
+        const reserved = await this.#reservations((await stat(file)).mtimeMs);
         const keys = await this.#keys();
         const hash = sha256(entry.id).slice(0, 32);
         const earlierKey = keys.find((key) => key.endsWith(hash));
@@ -108,6 +109,10 @@ export class FileStore {
       this.#listeners.delete(listener);
       watcher?.close();
     };
+  }
+
+  uptime() {
+    return uptime() * 1_000;
   }
 
   /**
@@ -174,14 +179,18 @@ export class FileStore {
     await rename(file, this.#pathOf(key));
   }
 
-  /** Returns the names of the unfinished files, and deletes those that a crash has left. */
-  async #reservations() {
+  /**
+   * Returns the names of the unfinished files, and deletes those that a crash has left.
+   *
+   * @param {number} now by the clock of the file system, which can differ from that of the program
+   */
+  async #reservations(now) {
     const names = [];
     for (const name of (await readdir(this.#unfinished)).filter((other) => UNFINISHED.test(other))) {
       const file = join(this.#unfinished, name);
       const status = await stat(file).catch(ignoreMissing);
       // The clock of a handheld can jump in both directions.
-      if (status && Math.abs(Date.now() - status.mtimeMs) > ABANDONED_MILLIS) await rm(file, { force: true });
+      if (status && Math.abs(now - status.mtimeMs) > ABANDONED_MILLIS) await rm(file, { force: true });
       else if (status) names.push(name);
     }
     return names;

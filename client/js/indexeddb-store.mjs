@@ -86,7 +86,39 @@ export class IndexedDbStore {
    * @returns {Promise<T>} after the commit
    */
   async #transaction(mode, work) {
-    const database = await (this.#database ??= this.#open());
+    // A browser can close or lose a connection without an event. A closed connection has begun nothing.
+    return this.#attempt(mode, work).catch((error) => {
+      if (error?.name !== "InvalidStateError") throw error;
+      return this.#attempt(mode, work);
+    });
+  }
+
+  /**
+   * Gives up the connection after a failure, so that the next call opens a new one.
+   *
+   * @template T
+   * @param {IDBTransactionMode} mode
+   * @param {(entries: IDBObjectStore, totals: IDBObjectStore) => Promise<T>} work
+   */
+  async #attempt(mode, work) {
+    const opening = (this.#database ??= this.#open());
+    const database = await opening;
+    try {
+      return await this.#commit(database, mode, work);
+    } catch (error) {
+      database.close();
+      if (this.#database === opening) this.#database = undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * @template T
+   * @param {IDBDatabase} database
+   * @param {IDBTransactionMode} mode
+   * @param {(entries: IDBObjectStore, totals: IDBObjectStore) => Promise<T>} work
+   */
+  async #commit(database, mode, work) {
     // By default, a browser confirms a commit before it is on the disk.
     const transaction = database.transaction(["entries", "totals"], mode, { durability: "strict" });
     const committed = new Promise((resolve, reject) => {

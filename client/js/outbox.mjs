@@ -12,6 +12,10 @@ const DEFAULT_LIMITS = { maxSubmits: 1_000, maxBytes: 32 * 1024 * 1024 };
 const MAX_BODY_BYTES = 4 * 1024 * 1024;
 /** Another sender can crash between its write and its notification. */
 const POLL_MILLIS = 30_000;
+/** After this time, `sync` fetches while it still sends. So a backlog in the outbox does not keep the mail away. */
+const SEND_FIRST_MILLIS = 5_000;
+/** Clocks that differ by less than this agree. */
+const CLOCK_TOLERANCE_MILLIS = 5_000;
 
 /**
  * @typedef {{code: string, detail: string}} Rejection
@@ -23,10 +27,13 @@ const POLL_MILLIS = 30_000;
  * @property {string} mailbox
  * @property {SubmitRequest} request
  * @property {string} storedAt
+ * @property {number} [uptime] of the store at `storedAt`, if the submit has a time to live
+ * @property {number} [serverTime] the latest possible time of the server at `storedAt`, if it has one and that is known
  * @property {number} bytes its share of `maxBytes`
  * @property {Rejection} [rejection]
  *
  * @typedef {Entry & {key: string}} StoredEntry
+ * @typedef {StoredEntry & {earlierVersions: string[]}} ListedEntry has the keys of the entries that it replaces
  *
  * @typedef {object} Store Each write is atomic, and durable when its promise resolves.
  * @property {(entry: Entry, limits: Limits) => Promise<StoredEntry | undefined>} add appends in the order of the
@@ -37,6 +44,7 @@ const POLL_MILLIS = 30_000;
  * @property {(key: string) => Promise<void>} delete
  * @property {(listener: () => void) => Promise<() => void>} watch reports the writes of all users of the store, until
  *   the returned function is called
+ * @property {() => number} [uptime] the milliseconds since the machine has started
  *
  * @typedef {object} StoredFields
  * @property {string} key identifies the submit for `delete`
@@ -70,6 +78,8 @@ export class Outbox {
   #limits;
   #onSent;
   #running = false;
+  /** @type {Map<string, number>} when this object first saw each entry, by `performance.now` */
+  #firstSeen = new Map();
 
   /**
    * @param {Device} device
@@ -94,7 +104,7 @@ export class Outbox {
    * message id for this mailbox already, it stores nothing.
    *
    * @param {string} mailbox
-   * @param {string | Uint8Array | ArrayBuffer} body a string is sent as UTF-8
+   * @param {string | Uint8Array | ArrayBuffer} body a string is sent as text in UTF-8
    * @param {SubmitFields} [fields]
    * @returns {Promise<StoredSubmit>}
    */
@@ -102,11 +112,8 @@ export class Outbox {
     const entry = this.#toEntry(mailbox, body, fields);
     const stored = await inStore(this.#store.add(entry, this.#limits));
     const { messageId } = entry.request;
-    if (!stored) {
-      const { maxSubmits, maxBytes } = this.#limits;
-      const detail = `The outbox holds ${maxSubmits} submits or ${maxBytes} bytes. Send some, or delete rejected ones.`;
-      throw new RestanteError({ code: "OUTBOX_FULL", detail, messageId });
-    }
+    if (!stored) throw new RestanteError({ code: "OUTBOX_FULL", detail: await this.#describeFullStore(), messageId });
+    this.#noteSeen(stored);
     if (stored.rejection) throw new RestanteError({ ...stored.rejection, messageId });
     if (stored.request.body !== entry.request.body) {
       const detail = "The outbox has this message id with another body. Use a new id.";
@@ -115,7 +122,11 @@ export class Outbox {
     return this.#toSubmit(stored);
   }
 
-  /** @returns {Promise<StoredSubmit[]>} the waiting and the rejected submits, oldest first */
+  /**
+   * Leaves out a rejected submit if a later one has its `replaceKey`, because a retry would replace the later version.
+   *
+   * @returns {Promise<StoredSubmit[]>} the waiting and the rejected submits, oldest first
+   */
   async list() {
     return (await this.#entries()).map((entry) => this.#toSubmit(entry));
   }
@@ -200,7 +211,7 @@ export class Outbox {
     };
     /** @type {Set<string>} the mailboxes that have failed in this call */
     const failed = new Set();
-    const sendTo = async (/** @type {[string, StoredEntry[]]} */ [mailbox, waiting]) => {
+    const sendTo = async (/** @type {[string, ListedEntry[]]} */ [mailbox, waiting]) => {
       try {
         for (const entry of failed.has(mailbox) ? [] : waiting) {
           if (performance.now() < deadline && (await this.#send(entry))) result.sent++;
@@ -219,8 +230,14 @@ export class Outbox {
       result.received++;
     };
 
-    await sendAll();
-    const fetched = !handler || (await this.#device.pull(count, deadline).catch(note));
+    const sending = sendAll();
+    const ended = sending.then(() => "sent").catch(() => "failed");
+    const fetchAll = async () => {
+      if (!handler) return true;
+      const outcome = await this.#device.waitAtMost(ended, Math.min(SEND_FIRST_MILLIS, limitMillis / 2));
+      return outcome !== "failed" && this.#device.pull(count, deadline).catch(note);
+    };
+    const fetched = await fetchAll().finally(() => sending);
     if (result.received > 0) await sendAll();
     const entries = await this.#entries();
     const rejected = entries.filter(({ rejection }) => rejection).length;
@@ -229,7 +246,7 @@ export class Outbox {
   }
 
   /**
-   * @param {StoredEntry[]} waiting of one mailbox
+   * @param {ListedEntry[]} waiting of one mailbox
    * @param {() => boolean} stopped
    */
   async #sendWithRetries(waiting, stopped) {
@@ -255,16 +272,20 @@ export class Outbox {
   /**
    * Makes one attempt. Returns true if Restante has the submit. Throws if the submit still waits.
    *
-   * @param {StoredEntry} listed
+   * @param {ListedEntry} listed
    */
-  async #send({ key }) {
+  async #send({ key, earlierVersions }) {
     // Since the list was read, another sender may have sent or rejected this submit, and sent later ones.
     const entry = await inStore(this.#store.get(key));
     if (!entry || entry.rejection) return false;
     const { messageId } = entry.request;
+    // Only this entry keeps them out of the list, so they go first. A crash in between leaves this entry waiting.
+    for (const earlier of earlierVersions) {
+      if ((await inStore(this.#store.get(earlier)))?.rejection) await inStore(this.#store.delete(earlier));
+    }
     let accepted;
     try {
-      accepted = await this.#device.submitOnce(entry.mailbox, entry.request);
+      accepted = await this.#device.submitOnce(entry.mailbox, entry.request, await this.#ageOf(entry));
     } catch (thrown) {
       const error = /** @type {RestanteError} */ (thrown);
       // A proxy or the login page of a network says nothing about the submit, except that it is too large.
@@ -274,10 +295,6 @@ export class Outbox {
       }
       await inStore(this.#store.reject(key, { code: error.code, detail: error.detail }));
       return false;
-    }
-    if (typeof accepted?.messageId !== "string") {
-      const detail = "The response is not that of a submit.";
-      throw new RestanteError({ code: "BAD_RESPONSE", detail, retryable: true, messageId });
     }
     try {
       await this.#onSent?.(this.#toSubmit(entry), accepted);
@@ -289,10 +306,66 @@ export class Outbox {
     return true;
   }
 
+  /**
+   * Returns the time that an entry with a time to live has certainly waited. The clock of the device proves nothing: it
+   * jumps by years if the network corrects it after an empty battery.
+   *
+   * @param {StoredEntry} entry
+   */
+  async #ageOf(entry) {
+    const { request, storedAt, uptime, serverTime } = entry;
+    if (!request.ttlSeconds) return 0;
+    const byDevice = Date.now() - Date.parse(storedAt);
+    const byProgram = performance.now() - this.#noteSeen(entry);
+    const byMachine = Math.min(uptimeSince(uptime, this.#store.uptime?.()), byDevice);
+    const proven = () => {
+      const now = this.#device.serverTime()?.earliest;
+      return Math.max(byProgram, byMachine, now && serverTime ? now - serverTime : 0);
+    };
+    if (serverTime && proven() < request.ttlSeconds * 1_000 && Math.abs(byDevice - proven()) > CLOCK_TOLERANCE_MILLIS) {
+      await this.#device.readServerTime().catch((/** @type {RestanteError} */ error) => {
+        // A device that may only submit still sends.
+        if (error.retryable && !error.code.startsWith("HTTP_4")) throw error;
+      });
+    }
+    return proven();
+  }
+
+  /**
+   * Returns when this object first saw the entry.
+   *
+   * @param {StoredEntry} entry
+   */
+  #noteSeen(entry) {
+    const seen = this.#firstSeen.get(instanceOf(entry)) ?? performance.now();
+    if (entry.request.ttlSeconds) this.#firstSeen.set(instanceOf(entry), seen);
+    return seen;
+  }
+
   /** Leaves out the submits of other devices, which would get the wrong sender. */
   async #entries() {
-    const entries = await inStore(this.#store.list());
-    return entries.filter(({ device }) => device === undefined || device === this.#device.identity);
+    const entries = (await inStore(this.#store.list())).filter((entry) => this.#isOwn(entry));
+    const present = new Set(entries.map(instanceOf));
+    for (const instance of this.#firstSeen.keys()) if (!present.has(instance)) this.#firstSeen.delete(instance);
+    entries.forEach((entry) => this.#noteSeen(entry));
+    return withoutReplaced(entries);
+  }
+
+  /** @param {StoredEntry} entry */
+  #isOwn({ device }) {
+    return device === undefined || device === this.#device.identity;
+  }
+
+  async #describeFullStore() {
+    const { maxSubmits, maxBytes } = this.#limits;
+    const full = `The outbox holds ${maxSubmits} submits or ${maxBytes} bytes.`;
+    const others = (await inStore(this.#store.list())).filter((entry) => !this.#isOwn(entry));
+    if (others.length === 0) return `${full} Send some, or delete rejected ones.`;
+    const devices = [...new Set(others.map(({ device }) => device))].join(", ");
+    return (
+      `${full} The store has ${others.length} submits of other devices, which this device cannot list: ${devices}. ` +
+      "Send or delete them as these devices, or give each device its own store."
+    );
   }
 
   /**
@@ -302,17 +375,22 @@ export class Outbox {
    * @returns {Entry}
    */
   #toEntry(name, body, fields) {
-    // Restante ignores spaces around a name, so both spellings need one order.
-    const mailbox = typeof name === "string" ? name.trim() : "";
-    if (!mailbox) throw new TypeError("The name of the mailbox is missing.");
     if ((typeof body === "string" ? new Blob([body]).size : body?.byteLength) > MAX_BODY_BYTES) {
       throw new RestanteError({ code: "ENVELOPE_TOO_LARGE", detail: "A body has at most 4 MiB. Send it in parts." });
     }
-    const json = JSON.stringify(this.#device.toRequest(body, fields));
-    const request = JSON.parse(json);
+    const request = this.#device.toRequest(name, body, fields);
+    // Restante ignores spaces around a name, so both spellings need one order.
+    const mailbox = name.trim();
     const device = this.#device.identity;
-    const id = JSON.stringify([device, mailbox, request.messageId]);
-    return { id, device, mailbox, request, storedAt: new Date().toISOString(), bytes: new Blob([json]).size };
+    return {
+      id: JSON.stringify([device, mailbox, request.messageId]),
+      device,
+      mailbox,
+      request,
+      storedAt: new Date().toISOString(),
+      ...(request.ttlSeconds && { uptime: this.#store.uptime?.(), serverTime: this.#device.serverTime()?.latest }),
+      bytes: JSON.stringify(request).length,
+    };
   }
 
   /**
@@ -324,9 +402,53 @@ export class Outbox {
   }
 }
 
-/** @param {StoredEntry[]} entries */
+/**
+ * Leaves out each rejected entry that a later entry replaces.
+ *
+ * @param {StoredEntry[]} entries
+ * @returns {ListedEntry[]}
+ */
+function withoutReplaced(entries) {
+  /** @type {Map<string, ListedEntry>} the last version so far, for each mailbox and replace key */
+  const versions = new Map();
+  const replaced = new Set();
+  const listed = entries.map((entry) => {
+    const own = { ...entry, earlierVersions: /** @type {string[]} */ ([]) };
+    if (!entry.request.replaceKey) return own;
+    const job = `${entry.mailbox} ${entry.request.replaceKey}`;
+    const previous = versions.get(job);
+    // A version that still waits deletes its own earlier versions before it is sent.
+    if (previous) own.earlierVersions = [...(previous.rejection ? previous.earlierVersions : []), previous.key];
+    if (previous?.rejection) replaced.add(previous);
+    versions.set(job, own);
+    return own;
+  });
+  return listed.filter((entry) => !replaced.has(entry));
+}
+
+/**
+ * Returns the least time that has passed between two readings of the uptime. The machine may have restarted.
+ *
+ * @param {number | undefined} then
+ * @param {number | undefined} now
+ */
+function uptimeSince(then, now) {
+  if (then === undefined || now === undefined) return 0;
+  return now >= then ? now - then : now;
+}
+
+/**
+ * A store can use a key again, after its entry was deleted.
+ *
+ * @param {StoredEntry} entry
+ */
+function instanceOf({ key, storedAt }) {
+  return `${key} ${storedAt}`;
+}
+
+/** @param {ListedEntry[]} entries */
 function waitingByMailbox(entries) {
-  /** @type {Map<string, StoredEntry[]>} */
+  /** @type {Map<string, ListedEntry[]>} */
   const mailboxes = new Map();
   for (const entry of entries.filter(({ rejection }) => !rejection)) {
     if (!mailboxes.has(entry.mailbox)) mailboxes.set(entry.mailbox, []);

@@ -68,18 +68,40 @@ describe("submit", { timeout: 120_000 }, () => {
       (request) => request.refuse(503, "UNKNOWN_OUTCOME", true),
       (request) => request.response.writeHead(404).end("<h1>Not deployed</h1>"),
       (request) => request.response.end("<h1>Hotel network</h1>"),
+      (request) => request.answer({ offline: true }),
       (request) => request.answer({}, 302, { Location: "/" }),
       (request) => expire(30_000).then(() => request.closed),
-      (request) => request.answer({ duplicate: true }),
+      (request) => request.answer({ messageId: "m", duplicate: true }),
     ]) {
       const request = await next();
       attempts.push(request.json);
       await react(request);
     }
-    assert.deepEqual(await submit, { duplicate: true });
-    assert.deepEqual(retries, ["NETWORK", "UNKNOWN_OUTCOME", "HTTP_404", "BAD_RESPONSE", "HTTP_302", "TIMEOUT"]);
+    assert.deepEqual(await submit, { messageId: "m", duplicate: true });
+    assert.equal(retries.join(" "), "NETWORK UNKNOWN_OUTCOME HTTP_404 BAD_RESPONSE BAD_RESPONSE HTTP_302 TIMEOUT");
     const body = Buffer.from("Grüße 📮").toString("base64");
-    assert.deepEqual(attempts, Array(7).fill({ messageId: attempts[0].messageId, body, wake: false }));
+    const { messageId } = attempts[0];
+    assert.deepEqual(attempts, Array(8).fill({ messageId, body, contentType: "text/plain", wake: false }));
+  });
+
+  test("declares only a string as text, unless the caller names a type", async (t) => {
+    const { device, next } = await setUp(t);
+    const types = [];
+    for (const [body, contentType] of [["a"], ["{}", "application/json"], [new Uint8Array(1)]]) {
+      const submit = device.submit("alice", body, { contentType });
+      const request = await next();
+      types.push(request.json.contentType);
+      request.answer();
+      await submit;
+    }
+    assert.deepEqual(types, ["text/plain", "application/json", undefined]);
+  });
+
+  test("makes its ids also in a page without HTTPS", async (t) => {
+    const { device, next } = await setUp(t);
+    t.mock.method(crypto, "randomUUID", () => assert.fail("It is undefined there."));
+    const [{ messageId }] = await Promise.all([device.submit("alice", ""), next().then((request) => request.answer())]);
+    assert.match(messageId, /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
   });
 
   test("names an untrusted certificate as the cause of a failed connection", async (t) => {
@@ -329,6 +351,7 @@ describe("receive", { timeout: 120_000 }, () => {
     await connected.promise;
     await expire(45_000);
     await silent.closed;
+    (await next()).answer({ envelopes: [] });
     assert.match((await next()).url, /bob\/events\?content=true&replace=true$/);
     assert.deepEqual(retries, ["TIMEOUT"]);
   });
@@ -349,6 +372,7 @@ describe("receive", { timeout: 120_000 }, () => {
     const receiving = device.receive(() => {});
     await next();
     await expire(30_000);
+    (await next()).answer({ envelopes: [] });
     (await next()).stream(end("REPLACED"));
     const third = await Promise.race([next(), receiving.then(assert.fail)]);
     const later = performance.now() + 30_001;

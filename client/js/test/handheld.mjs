@@ -1,5 +1,5 @@
-// A handheld with its outbox in the directory OUTBOX. HandheldIT and outbox.test.mjs run and kill this program. Its
-// first argument is "run" or "sync", and the others are reports for the mailbox "depot".
+// A handheld with its outbox in the directory OUTBOX. HandheldIT, SlowLinkIT and outbox.test.mjs run and kill it. Its
+// first argument is "run", "sync" or "sync-all", and the others are reports for the mailbox "depot".
 import { FileStore } from "../file-store.mjs";
 import { Outbox } from "../outbox.mjs";
 import { Device } from "../restante-device.mjs";
@@ -17,9 +17,14 @@ async function handle(job) {
 if (mode === "run") outbox.run();
 for (const report of reports) {
   await outbox.submit("depot", report);
-  console.log(`Stored ${report}`);
+  console.log(`Stored ${report.slice(0, 20)}`);
 }
 if (mode === "sync") {
   const { sent, waiting } = await outbox.sync(handle);
   console.log(`${sent} sent, ${waiting} waiting`);
+}
+for (let done = mode !== "sync-all"; !done; ) {
+  const result = await outbox.sync(handle);
+  console.log(`${result.sent} sent, ${result.received} received, failures: ${result.failures.join()}`);
+  done = result.done;
 }

@@ -14,13 +14,14 @@ export async function startMock(t) {
       const [request, response] = (await requests.next()).value;
       const closed = new Promise((resolve) => response.on("close", resolve));
       const body = await text(request);
+      const sent = body && JSON.parse(body);
       return {
         url: request.url,
         token: request.headers.authorization?.replace("Bearer ", ""),
-        json: body && JSON.parse(body),
+        json: sent,
         response,
         closed,
-        answer(json = {}, status = 200, headers = {}) {
+        answer(json = sent.items ? { items: [] } : { messageId: sent.messageId }, status = 200, headers = {}) {
           response.writeHead(status, headers).end(JSON.stringify(json));
         },
         refuse(status, code, retryable = false) {

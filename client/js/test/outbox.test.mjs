@@ -65,7 +65,7 @@ describe("the outbox", { timeout: 120_000 }, () => {
   test("keeps a submit through each failure that says nothing about it", async (t) => {
     const { next, open } = await setUp(t);
     const { outbox, run, empty, retries } = open();
-    const fields = { reportTo: "reports", replaceKey: "4711" };
+    const fields = { reportTo: "reports", replaceKey: "4711", contentType: "text/csv" };
     const { messageId } = await outbox.submit("depot", "Grüße 📮", fields);
     run();
     for (const react of [
@@ -171,7 +171,7 @@ describe("the outbox", { timeout: 120_000 }, () => {
   });
 
   test("refuses a submit at each limit, but not the repetition of a stored one", async (t) => {
-    const { outbox } = (await setUp(t)).open({ maxSubmits: 2, maxBytes: 200 });
+    const { outbox } = (await setUp(t)).open({ maxSubmits: 2, maxBytes: 250 });
     const first = await outbox.submit("depot", "1", { messageId: "1" });
     await assert.rejects(outbox.submit("depot", "x".repeat(100)), { code: "OUTBOX_FULL" });
     await outbox.submit("depot", "2");
@@ -188,6 +188,66 @@ describe("the outbox", { timeout: 120_000 }, () => {
     await open().outbox.submit("depot", "1");
     const { sent, waiting } = await open({}, { name: "other" }).outbox.sync();
     assert.deepEqual([sent, waiting, (await open().outbox.list()).length], [0, 0, 1]);
+  });
+
+  test("names the submits of another device if they fill the store", async (t) => {
+    const { open } = await setUp(t);
+    await open().outbox.submit("depot", "1");
+    const { outbox } = open({ maxSubmits: 1 }, { name: "other" });
+    await assert.rejects(outbox.submit("depot", "2"), { code: "OUTBOX_FULL", detail: /other devices.*main\/handheld/ });
+  });
+
+  test("offers no rejected submit for a retry that would replace a later version", async (t) => {
+    const { next, open } = await setUp(t);
+    const { outbox, store } = open();
+    const texts = async () => (await outbox.list()).map((submit) => submit.text());
+    await outbox.submit("depot", "v1", { replaceKey: "job" });
+    await outbox.submit("depot", "other job", { replaceKey: "other" });
+    await outbox.submit("depot", "v2", { replaceKey: "job" });
+    const refused = outbox.sync();
+    for (let i = 0; i < 3; i++) (await next()).refuse(404, "NOT_FOUND");
+    await refused;
+    assert.deepEqual(await texts(), ["other job", "v2"]);
+
+    await outbox.submit("depot", "v3", { replaceKey: "job" });
+    assert.deepEqual(await texts(), ["other job", "v3"]);
+    await Promise.all([outbox.sync(), next().then(accept)]);
+    assert.deepEqual([await texts(), (await store.list()).length], [["other job"], 1]);
+  });
+
+  test("sends an entry of release 8 as it is, and recognizes its repetition", async (t) => {
+    const { next, open } = await setUp(t);
+    const { outbox, store } = open();
+    const request = { ttlSeconds: 60, messageId: "m", body: btoa("1") };
+    const id = JSON.stringify(["main/handheld", "depot", "m"]);
+    const entry = { id, device: "main/handheld", mailbox: "depot", request, storedAt: "2020-01-01T00:00:00.000Z" };
+    const { key } = await store.add({ ...entry, bytes: 50 }, { maxSubmits: 1, maxBytes: 50 });
+
+    assert.equal((await outbox.submit("depot", "1", { messageId: "m", ttlSeconds: 60 })).key, key);
+    const syncing = outbox.sync();
+    const sent = await next();
+    accept(sent);
+    assert.deepEqual([sent.json, (await syncing).sent], [request, 1]);
+  });
+
+  test("refuses a field at once that Restante would refuse", async (t) => {
+    const { outbox } = (await setUp(t)).open();
+    for (const [name, value] of [
+      ["messageId", 4711],
+      ["messageId", "a b"],
+      ["replaceKey", ""],
+      ["ttlSeconds", "60"],
+      ["ttlSeconds", 0.5],
+      ["reportTo", "a/b"],
+      ["wake", "no"],
+      ["ttl", 60],
+    ]) {
+      const message = new RegExp(`^"${name}"`);
+      await assert.rejects(outbox.submit("depot", "1", { [name]: value }), { name: "TypeError", message });
+    }
+    await assert.rejects(outbox.submit("the depot", "1"), /The mailbox must be/);
+    await assert.rejects(outbox.submit("depot", "1", { acknowledgeTo: "a", replaceKey: "k" }), /must be absent/);
+    assert.deepEqual(await outbox.list(), []);
   });
 
   test("reports a failure of its store, and continues after it", async (t) => {
@@ -250,7 +310,7 @@ describe("sync", { timeout: 120_000 }, () => {
     accept(await next());
     for (const [id, hasMore] of [["1", true], ["2", false]]) {
       const pull = await next();
-      assert.match(pull.url, /handheld\/envelopes$/);
+      assert.match(pull.url, /handheld\/envelopes\?limit=\d+$/);
       pull.answer({ envelopes: [job(id, { outcomeVisible: true })], hasMore });
       const acknowledgement = await next();
       assert.deepEqual(acknowledgement.json.items, [{ sender: "a", messageId: id }]);

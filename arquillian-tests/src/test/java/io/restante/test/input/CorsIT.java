@@ -43,7 +43,7 @@ class CorsIT {
       assertThat(allowed.header("Access-Control-Allow-Credentials")).isEmpty();
       assertThat(error.header("Access-Control-Allow-Origin")).hasValue(SHOP);
       assertThat(error.header("Access-Control-Expose-Headers").orElseThrow())
-          .contains("ETag", "WWW-Authenticate");
+          .contains("Date", "ETag", "WWW-Authenticate");
       preflight(page.with("Origin", SHOP + ".example.org")).expect(403);
     }
   }

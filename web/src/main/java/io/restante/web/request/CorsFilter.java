@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 @Priority(0)
 public class CorsFilter implements ContainerRequestFilter {
   private static final String EXPOSED =
-      "ETag, Retry-After, X-Request-Id, Idempotency-Replayed, Link, Restante-Has-More, WWW-Authenticate";
+      "Date, ETag, Retry-After, X-Request-Id, Idempotency-Replayed, Link, Restante-Has-More, WWW-Authenticate";
 
   /** The list of names that a browser sends. Its names vary with the attributes of a CloudEvent. */
   private static final Pattern NAMES = Pattern.compile("[\\w, -]{1,8192}");
