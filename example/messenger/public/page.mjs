@@ -18,6 +18,7 @@ let texts;
 /** @type {Set<string | undefined>} the ids of the messages that have met a full mailbox */
 const delayedByFullMailbox = new Set();
 let connected = false;
+let receiving = true;
 
 addEventListener("hashchange", () => location.reload());
 const current = store.accounts().find(({ name }) => `#${name}` === location.hash);
@@ -69,20 +70,28 @@ async function chat(account) {
   element("chat").hidden = element("erase").hidden = false;
   const lastOwn = texts.messages().filter(({ sender }) => !sender).at(-1);
   input("to").value = store.recipient(account) ?? lastOwn?.peer ?? "";
+  input("text").value = store.draft(account);
   showStatus("Connecting");
   showMessages(account);
 
+  input("text").oninput = () => {
+    store.saveDraft(account, input("text").value);
+    if (nameIn("to")) store.saveRecipient(account, nameIn("to"));
+  };
   onSubmit("compose", () => {
     store.saveRecipient(account, nameIn("to"));
     const stored = texts.send(nameIn("to"), input("text").value);
-    input("text").value = "";
+    store.saveDraft(account, (input("text").value = ""));
     element("messages").scrollTop = element("messages").scrollHeight;
     return stored;
   });
   onSubmit("erase", () => erase(device, account));
   // A replaced tab keeps sending, and shows what the other tab has sent.
   texts.run().catch(showError);
-  addEventListener("storage", () => showMessages(account));
+  addEventListener("storage", () => {
+    showMessages(account);
+    texts.adopt().catch(showError);
+  });
 
   try {
     const end = await device.receive((envelope) => receive(account, envelope), {
@@ -95,9 +104,11 @@ async function chat(account) {
     element("replaced").hidden = end !== "REPLACED";
   } catch (error) {
     device.close();
+    element("compose").hidden = true;
     throw error;
   } finally {
-    element("compose").hidden = element("waiting").hidden = true;
+    receiving = false;
+    element("waiting").hidden = true;
     showStatus("Offline");
   }
 }
@@ -246,7 +257,7 @@ function showMessages(account) {
   const messages = new Map(texts.messages().map((message) => [store.keyOf(account, message), message]));
   const waiting = [...messages.values()].filter(({ state }) => state === "sending");
   const full = new Set(waiting.filter(({ messageId }) => delayedByFullMailbox.has(messageId)).map(({ peer }) => peer));
-  element("waiting").hidden = connected || waiting.length === 0 || element("compose").hidden;
+  element("waiting").hidden = connected || waiting.length === 0 || !receiving;
   [...list.children].filter(({ id }) => !messages.has(id)).forEach((item) => item.remove());
   let next = list.firstChild;
   for (const [id, message] of messages) {

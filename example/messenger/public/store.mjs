@@ -66,8 +66,26 @@ export function saveRecipient(account, name) {
   sessionStorage.setItem(`messenger/to/${account.principalId}`, name);
 }
 
+/**
+ * Returns the text that this tab has typed and not sent.
+ *
+ * @param {Account} account
+ */
+export function draft(account) {
+  return sessionStorage.getItem(`messenger/draft/${account.principalId}`) ?? "";
+}
+
+/**
+ * @param {Account} account
+ * @param {string} text
+ */
+export function saveDraft(account, text) {
+  sessionStorage.setItem(`messenger/draft/${account.principalId}`, text);
+}
+
 /** @param {Account} account */
 export function forget(account) {
+  sessionStorage.removeItem(`messenger/draft/${account.principalId}`);
   sessionStorage.removeItem(`messenger/to/${account.principalId}`);
   endSignUp(account.name);
   messages(account).forEach((message) => localStorage.removeItem(keyOf(account, message)));

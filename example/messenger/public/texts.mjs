@@ -10,6 +10,8 @@ import * as store from "./store.mjs";
 
 /** The limit that sign-up.mjs gives each mailbox. */
 const MAX_BODY_BYTES = 4_096;
+/** A tab moves its own texts into the outbox within this time, unless it is closed. */
+const ADOPTION_MILLIS = 1_000;
 
 export class Texts {
   #account;
@@ -18,6 +20,8 @@ export class Texts {
   /** @type {StoredSubmit[]} */
   #submits = [];
   #handOver = Promise.resolve();
+  /** @type {Promise<void> | undefined} */
+  #adoption;
 
   /**
    * @param {Device} device
@@ -38,18 +42,29 @@ export class Texts {
     this.#submits = await this.#outbox.list();
   }
 
+  /** Takes over the texts that another tab has typed, in case this tab is closed before the outbox has them. */
+  adopt() {
+    return (this.#adoption ??= new Promise((resolve) => setTimeout(resolve, ADOPTION_MILLIS)).then(() => {
+      this.#adoption = undefined;
+      return this.#moveToOutbox();
+    }));
+  }
+
   /** Sends until the device is closed. */
   run() {
     return this.#outbox.run({ onChange: (submits) => this.#show(submits) });
   }
 
-  /** @returns {Message[]} the history, and then the texts in the outbox */
+  /** @returns {Message[]} the history with the failed texts in their places, and then the texts that wait */
   messages() {
     const history = store.messages(this.#account);
     const sent = new Set(history.filter(({ state }) => state === "sent").map(({ messageId }) => messageId));
     const unsent = this.#submits.filter(({ messageId }) => !sent.has(messageId)).map(toMessage);
     const isTyped = (/** @type {Message} */ { state }) => state === "sending";
-    return [...history.filter((message) => !isTyped(message)), ...unsent, ...history.filter(isTyped)];
+    /** @type {Message[]} */
+    const ended = history.filter((message) => !isTyped(message));
+    for (const failed of unsent.filter((message) => !isTyped(message))) ended.splice(placeOf(failed, ended), 0, failed);
+    return [...ended, ...unsent.filter(isTyped), ...history.filter(isTyped)];
   }
 
   /**
@@ -119,6 +134,19 @@ export class Texts {
 function toMessage({ messageId, mailbox, storedAt, rejection, text }) {
   const message = { messageId, peer: mailbox, text: JSON.parse(text()).text, at: storedAt };
   return rejection ? { ...message, state: "failed", failure: reasonOf(rejection) } : { ...message, state: "sending" };
+}
+
+/**
+ * Returns the index at which a text was typed. Received messages have the time of the server, so they only decide
+ * between two own texts.
+ *
+ * @param {Message} text
+ * @param {Message[]} messages
+ */
+function placeOf(text, messages) {
+  let place = messages.map(({ sender, at }) => !sender && at <= text.at).lastIndexOf(true) + 1;
+  while (place < messages.length && messages[place].at <= text.at) place++;
+  return place;
 }
 
 /** @param {{code: string, detail: string}} failure */

@@ -379,6 +379,78 @@ class MessengerIT {
   }
 
   @Test
+  void failedTextKeepsItsPlace() {
+    tokenOf(DOMAIN, "present");
+    MessengerTab nina = tab().signUp("nina").send("present", "1").has("sent", "1");
+    nina.send("absent", "2").has("failed", "2");
+
+    nina.send("present", "3").has("sent", "1", "3");
+
+    assertThat(nina.page().locator("article p").allTextContents()).containsExactly("1", "2", "3");
+  }
+
+  @Test
+  void textOfATabThatClosesBeforeItsOutboxHasItIsSentByAnotherTab() {
+    tokenOf(DOMAIN, "of-closed-tab");
+    MessengerTab staying = tab().signUp("otto");
+    MessengerTab closing = tab().continueAs("otto").hasStatus("Online");
+    closing
+        .page()
+        .evaluate(
+            """
+            async () => {
+              const { IndexedDbStore } = await import("/client/js/indexeddb-store.mjs");
+              IndexedDbStore.prototype.add = () => new Promise(() => {});
+            }""");
+
+    closing.send("of-closed-tab", "1").has("sending", "1").page().close();
+
+    staying.has("sent", "1");
+    assertThat(textsIn("of-closed-tab")).containsExactly("1");
+  }
+
+  @Test
+  void draftSurvivesAChangeOfTheReceivingTab() {
+    MessengerTab first = tab().signUp("paula");
+    first.page().locator("#text").fill("Half a");
+
+    tab().continueAs("paula").hasStatus("Online");
+
+    first.shows("now open in another tab").hasStatus("Offline");
+    assertThat(first.page().locator("#text").isVisible()).isTrue();
+    first.reload().hasStatus("Online");
+    assertThat(first.page().locator("#text").inputValue()).isEqualTo("Half a");
+    first.send("paula", "Half a text").has("sent", "Half a text").reload().hasStatus("Online");
+    assertThat(first.page().locator("#text").inputValue()).isEmpty();
+  }
+
+  @Test
+  void storeOpensAClosedIndexedDbAgain() {
+    Object ids =
+        tab()
+            .page()
+            .evaluate(
+                """
+                async () => {
+                  const { IndexedDbStore } = await import("/client/js/indexeddb-store.mjs");
+                  const { transaction } = IDBDatabase.prototype;
+                  let used;
+                  IDBDatabase.prototype.transaction = function (...all) {
+                    used = this;
+                    return transaction.apply(this, all);
+                  };
+                  const store = new IndexedDbStore("closed");
+                  const limits = { maxSubmits: 9, maxBytes: 9 };
+                  await store.add({ id: "1", bytes: 1 }, limits);
+                  used.close();
+                  await store.add({ id: "2", bytes: 1 }, limits);
+                  return (await store.list()).map(({ id }) => id).join();
+                }""");
+
+    assertThat(ids).isEqualTo("1,2");
+  }
+
+  @Test
   void connectionsToIndexedDbShareTheLimitsOfTheOutbox() {
     Object outcomes =
         tab()
