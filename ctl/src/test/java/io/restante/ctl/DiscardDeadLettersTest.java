@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class DiscardDeadLettersTest extends StubbedNodeCase {
   private static final String DISCARD = "dead-letters discard orders --all --yes";
-  private static final JsonObject COMMITTED = JsonObject.of("replayed", false);
+  private static final JsonObject COMMITTED =
+      JsonObject.of("replayed", false).with("alreadyProcessed", false);
 
   @Test
   void cancelsAHundredDeadLettersWithOneCommand() {

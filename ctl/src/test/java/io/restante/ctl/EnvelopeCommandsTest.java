@@ -132,7 +132,7 @@ class EnvelopeCommandsTest extends StubbedNodeCase {
   @ParameterizedTest
   @CsvSource({"outcomes", "queues/outcomes"})
   void sendNamesTheQueueForReportsAndTheKey(String queue) {
-    answers.add(JsonObject.of("state", "PENDING"));
+    answers.add(JsonObject.of("messageId", "v2").with("state", "PENDING"));
 
     assertThat(
             restantectl("send mailboxes/d-17 go --id v2 --replace-key job --report-to " + queue, 0))
@@ -144,7 +144,7 @@ class EnvelopeCommandsTest extends StubbedNodeCase {
   @ParameterizedTest
   @CsvSource({"EXPIRED, It has expired.", "REPLACED, A later envelope has replaced it."})
   void repeatedSendSaysThatTheEnvelopeIsGone(String state, String sentence) {
-    answers.add(JsonObject.of("duplicate", true).with("state", state));
+    answers.add(JsonObject.of("messageId", "v1").with("duplicate", true).with("state", state));
 
     assertThat(restantectl("send mailboxes/d-17 go --id v1", 0))
         .isEqualTo("v1 was sent to mailbox shop/d-17 before. " + sentence + "\n");

@@ -239,7 +239,8 @@ public final class RestanteClient implements AutoCloseable {
     }
 
     /**
-     * Sets the time for a whole call, with its retries. A long poll has its wait in addition.
+     * Sets the time for a whole call, with its retries. A long poll has its wait in addition. An
+     * answer may take longer while its bytes arrive, and a large request up to four times as long.
      * Default: 30 seconds.
      */
     public Builder timeout(Duration limit) {

@@ -28,6 +28,15 @@ final class CallTime {
     return deadline - spare + spare / endpointsLeft;
   }
 
+  /**
+   * Returns the deadline of an attempt whose upload may need this time. Only the last endpoint gets
+   * it, so that a large request does not delay a failover.
+   */
+  long endOfAttempt(long now, Duration upload) {
+    long left = endOfAttempt(now) - now;
+    return now + (endpointsLeft == 1 ? Math.max(left, upload.toNanos()) : left);
+  }
+
   /** Notes that an endpoint has not answered. The next one may hold a long poll just as long. */
   void timedOut() {
     if (endpointsLeft > 1) {

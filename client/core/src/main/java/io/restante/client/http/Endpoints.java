@@ -16,12 +16,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -54,6 +56,17 @@ public final class Endpoints {
   private final HttpClient http;
   private final AtomicInteger current = new AtomicInteger();
   private volatile boolean hasSucceeded;
+  private volatile ServerTime serverTime;
+
+  /**
+   * The time of an attempt.
+   *
+   * @param deadline by {@link System#nanoTime}. The body of the answer can move it
+   * @param silence the longest pause in a body that has moved the deadline
+   */
+  record Limit(long deadline, Duration silence) {}
+
+  private record Answer(HttpResponse<String> http, Duration download) {}
 
   public Endpoints(List<String> urls, Supplier<String> token, HttpClient http) {
     this.urls = List.copyOf(urls);
@@ -66,11 +79,11 @@ public final class Endpoints {
   }
 
   /**
-   * Makes one attempt, which ends at the deadline of {@link System#nanoTime}.
+   * Makes one attempt.
    *
    * @param stream takes an answer with server-sent events; or null
    */
-  Response send(Request request, String key, long deadline, EventStream stream)
+  Response send(Request request, String key, Limit limit, EventStream stream)
       throws InterruptedException {
     int used = current.get();
     HttpRequest attempt =
@@ -78,10 +91,13 @@ public final class Endpoints {
             .toHttp(urls.get(used), key)
             .header("Authorization", authorization())
             .setHeader("User-Agent", USER_AGENT)
-            .timeout(until(deadline))
+            .timeout(until(limit.deadline()))
             .build();
+    long askedNanos = System.nanoTime();
+    long askedMillis = System.currentTimeMillis();
     try {
-      Response response = read(request, exchange(attempt, key, deadline, stream), key);
+      Response response = read(request, exchange(attempt, key, limit, stream), key);
+      response.date().ifPresent(date -> serverTime = new ServerTime(date, askedNanos, askedMillis));
       hasSucceeded = true;
       return response;
     } catch (RestanteClientException failure) {
@@ -102,21 +118,31 @@ public final class Endpoints {
         && urls.stream().noneMatch(url -> url.endsWith(USUAL_PATH));
   }
 
+  /** See {@link Transport#mayHavePassed}. */
+  boolean mayHavePassed(Instant time) {
+    ServerTime known = serverTime;
+    return !time.isAfter(known == null ? Instant.now() : known.latest());
+  }
+
   static JsonObject problem(String code, String detail) {
     return JsonObject.of("code", code).with("detail", detail).with("retryable", true);
   }
 
-  private HttpResponse<String> exchange(
-      HttpRequest attempt, String key, long deadline, EventStream stream)
+  private Answer exchange(HttpRequest attempt, String key, Limit limit, EventStream stream)
       throws InterruptedException {
     String node = attempt.uri().getAuthority();
+    AtomicLong headersAt = new AtomicLong();
     try {
-      return http.send(
-          attempt,
-          head ->
-              stream != null && EventStream.isAnnouncedBy(head)
-                  ? stream
-                  : new BoundedBody(until(deadline)));
+      HttpResponse<String> answer =
+          http.send(
+              attempt,
+              head -> {
+                headersAt.set(System.nanoTime());
+                return stream != null && EventStream.isAnnouncedBy(head)
+                    ? stream
+                    : new BoundedBody(limit.deadline(), limit.silence());
+              });
+      return new Answer(answer, Duration.ofNanos(System.nanoTime() - headersAt.get()));
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw new TransientFailureException(
           problem("CONNECT_FAILED", node + " accepts no connection."), e);
@@ -127,7 +153,7 @@ public final class Endpoints {
               "The TLS handshake with " + node + " has failed. Check the certificates."),
           e);
     } catch (IOException e) {
-      boolean late = e instanceof HttpTimeoutException || System.nanoTime() - deadline >= 0;
+      boolean late = e instanceof HttpTimeoutException || System.nanoTime() - limit.deadline() >= 0;
       throw new UnknownOutcomeException(
           late
               ? problem(TIMEOUT, node + " has not answered in time.")
@@ -137,7 +163,8 @@ public final class Endpoints {
     }
   }
 
-  private Response read(Request request, HttpResponse<String> answer, String key) {
+  private Response read(Request request, Answer received, String key) {
+    HttpResponse<String> answer = received.http();
     int status = answer.statusCode();
     // Only an erasure answers 202 without a body. For other requests, that would be a proxy.
     boolean isErasure =
@@ -145,7 +172,13 @@ public final class Endpoints {
     Optional<JsonObject> body =
         status == 204 || isErasure ? Optional.of(JsonObject.EMPTY) : parse(answer.body());
     if (request.isSuccess(status) && body.isPresent()) {
-      return new Response(status, answer.headers(), body.get());
+      if (!ExpectedFields.areIn(body.get(), request.route())) {
+        throw new UnknownOutcomeException(
+            problem("BAD_RESPONSE", "The answer is not from Restante. Check the proxies."),
+            key,
+            null);
+      }
+      return new Response(status, answer.headers(), body.get(), received.download());
     }
     Long retryAfter =
         answer

@@ -62,6 +62,11 @@ final class EventStream implements HttpResponse.BodySubscriber<String>, AutoClos
     return Optional.ofNullable(lastCompleteId);
   }
 
+  /** Returns true if the bytes so far end inside an event. */
+  boolean isInsideEvent() {
+    return line.size() > 0 || data != null;
+  }
+
   @Override
   public void onSubscribe(Flow.Subscription offered) {
     if (!subscription.complete(offered)) {

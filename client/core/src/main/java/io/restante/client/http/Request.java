@@ -26,6 +26,7 @@ public final class Request {
   private final StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
   private final Map<String, String> headers = new HashMap<>();
   private JsonObject body;
+  private byte[] encodedBody;
   private KeyPlace keyPlace;
   private Duration wait = Duration.ZERO;
   private Duration timeout;
@@ -98,6 +99,7 @@ public final class Request {
 
   public Request body(JsonObject json) {
     body = json;
+    encodedBody = null;
     return this;
   }
 
@@ -143,7 +145,15 @@ public final class Request {
   }
 
   CallTime time(long began, Duration ofClient, int endpoints) {
-    return new CallTime(began, Objects.requireNonNullElse(timeout, ofClient), wait, endpoints);
+    return new CallTime(began, timeoutOr(ofClient), wait, endpoints);
+  }
+
+  Duration timeoutOr(Duration ofClient) {
+    return Objects.requireNonNullElse(timeout, ofClient);
+  }
+
+  int bodyBytes() {
+    return body == null ? 0 : encodedBody().length;
   }
 
   /** Returns the request id that the caller has chosen, or else the given key. */
@@ -163,9 +173,19 @@ public final class Request {
     if (body == null) {
       return http.method(method, HttpRequest.BodyPublishers.noBody());
     }
-    JsonObject sent = keyPlace == KeyPlace.REQUEST_ID ? body.with("requestId", key) : body;
+    byte[] sent =
+        keyPlace == KeyPlace.REQUEST_ID
+            ? body.with("requestId", key).toString().getBytes(UTF_8)
+            : encodedBody();
     return http.header("Content-Type", "application/json")
-        .method(method, HttpRequest.BodyPublishers.ofString(sent.toString()));
+        .method(method, HttpRequest.BodyPublishers.ofByteArray(sent));
+  }
+
+  private byte[] encodedBody() {
+    if (encodedBody == null) {
+      encodedBody = body.toString().getBytes(UTF_8);
+    }
+    return encodedBody;
   }
 
   /** Without a name, or with dots that a proxy resolves, a path would be that of another route. */

@@ -8,6 +8,7 @@ import io.restante.client.json.JsonObject;
 import io.restante.client.monitor.Listeners;
 import io.restante.error.ErrorCode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,6 +31,7 @@ public final class Transport implements AutoCloseable {
   private final Duration timeout;
   private final Listeners listeners;
   private final RetryBudget budget;
+  private final Uplink uplink;
   private final AsyncCalls async;
   private final Supplier<String> keys;
   private final boolean retries;
@@ -39,6 +41,7 @@ public final class Transport implements AutoCloseable {
     this.timeout = timeout;
     this.listeners = listeners;
     this.budget = new RetryBudget();
+    this.uplink = new Uplink();
     this.async = new AsyncCalls();
     this.keys = Transport::randomKey;
     this.retries = true;
@@ -49,6 +52,7 @@ public final class Transport implements AutoCloseable {
     this.timeout = shared.timeout;
     this.listeners = shared.listeners;
     this.budget = shared.budget;
+    this.uplink = shared.uplink;
     this.async = shared.async;
     this.keys = keys;
     this.retries = retries;
@@ -118,14 +122,26 @@ public final class Transport implements AutoCloseable {
   /** Does the same as {@link #stream}, with the name of each event. The default is "message". */
   public Optional<String> streamWithNames(
       Request request, BiPredicate<String, JsonObject> handler) {
-    Call call = new Call(request);
-    try (EventStream stream = new EventStream(handler)) {
-      call.stream = stream;
-      call.run();
-      return stream.read(async::isClosed);
-    } catch (InterruptedException e) {
-      throw call.interrupted(e);
-    }
+    return read(request, new EventStream(handler));
+  }
+
+  /** Does the same as {@link #streamWithNames}. Returns true if the stream ends inside an event. */
+  public boolean streamUntilCut(Request request, BiPredicate<String, JsonObject> handler) {
+    EventStream stream = new EventStream(handler);
+    read(request, stream);
+    return stream.isInsideEvent();
+  }
+
+  /**
+   * Returns true if the clock of the server may have reached this time. If no answer has shown that
+   * clock, the clock of this machine decides. Sends no request.
+   */
+  public boolean mayHavePassed(Instant time) {
+    return endpoints.mayHavePassed(time);
+  }
+
+  public boolean isClosed() {
+    return async.isClosed();
   }
 
   /** Returns the key for a call that derives several request ids from it. */
@@ -142,6 +158,17 @@ public final class Transport implements AutoCloseable {
   @Override
   public void close() {
     async.close();
+  }
+
+  private Optional<String> read(Request request, EventStream stream) {
+    Call call = new Call(request);
+    try (stream) {
+      call.stream = stream;
+      call.run();
+      return stream.read(async::isClosed);
+    } catch (InterruptedException e) {
+      throw call.interrupted(e);
+    }
   }
 
   private static String randomKey() {
@@ -201,17 +228,31 @@ public final class Transport implements AutoCloseable {
     private Response attempts() throws InterruptedException {
       while (true) {
         try {
-          return endpoints.send(request, key, time.endOfAttempt(System.nanoTime()), stream);
+          return attempt();
         } catch (RestanteClientException failure) {
           mayBeDone |= failure instanceof UnknownOutcomeException && !request.isRead();
           if (failure.codeName().equals(Endpoints.TIMEOUT)) {
             time.timedOut();
+            uplink.timedOut(request.bodyBytes());
           }
           Duration delay = delayAfter(failure).orElseThrow(() -> failure);
           listeners.report(listener -> listener.requestRetried(request.route(), failure));
           TimeUnit.NANOSECONDS.sleep(delay.toNanos());
         }
       }
+    }
+
+    private Response attempt() throws InterruptedException {
+      int bytes = request.bodyBytes();
+      Duration limit = request.timeoutOr(timeout);
+      Duration upload =
+          retries ? Uplink.timeOfCall(bytes, limit) : uplink.timeInBackground(bytes, limit);
+      long now = System.nanoTime();
+      Response response =
+          endpoints.send(
+              request, key, new Endpoints.Limit(time.endOfAttempt(now, upload), limit), stream);
+      uplink.answered(bytes, limit, Duration.ofNanos(System.nanoTime() - now));
+      return response;
     }
 
     /** Returns nothing if the call ends with this failure. */

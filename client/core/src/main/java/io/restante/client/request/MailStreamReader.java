@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 final class MailStreamReader {
   private final Predicate<PendingEnvelope> handler;
   private MailStreamEnd end = MailStreamEnd.DISCONNECTED;
+  private boolean started;
+  private boolean delivered;
 
   MailStreamReader(Predicate<PendingEnvelope> handler) {
     this.handler = handler;
@@ -16,6 +18,7 @@ final class MailStreamReader {
 
   /** Returns false after the last event. */
   boolean accept(String name, JsonObject data) {
+    started = true;
     return switch (name) {
       case "message" -> acceptEnvelope(data);
       case "end" -> acceptEnd(data);
@@ -31,7 +34,16 @@ final class MailStreamReader {
     return end;
   }
 
+  boolean hasStarted() {
+    return started;
+  }
+
+  boolean hasDelivered() {
+    return delivered;
+  }
+
   private boolean acceptEnvelope(JsonObject data) {
+    delivered = true;
     boolean wantsMore = handler.test(ItemJson.envelope(data));
     if (!wantsMore) {
       end = MailStreamEnd.STOPPED;

@@ -82,6 +82,19 @@ public final class MailboxRequests {
     return transport.sendAsync(pullRequest(query, wait), answer -> page(answer, query));
   }
 
+  /**
+   * Returns true if an envelope has expired since it was pulled. Only the server decides this, so a
+   * wrong clock drops nothing. Sends a request only if the time to live may have passed.
+   */
+  public boolean hasExpired(MailboxAddress mailbox, PendingEnvelope envelope) {
+    if (envelope.expiresAt() == null || !transport.mayHavePassed(envelope.expiresAt())) {
+      return false;
+    }
+    PullQuery again = new PullQuery(mailbox, envelope.sequence() - 1, 1, null);
+    return pull(again, Duration.ZERO).envelopes().stream()
+        .noneMatch(pending -> pending.identity().equals(envelope.identity()));
+  }
+
   /** Commits up to 100 envelopes. Returns a result for each. */
   public List<AcknowledgeResult> acknowledge(
       MailboxAddress mailbox, List<EnvelopeIdentity> identities) {
@@ -322,15 +335,13 @@ public final class MailboxRequests {
    * recognize it by its sender and message id. Acknowledge each envelope after it is handled. If
    * the node cannot read the mailbox, this throws the exception of a pull.
    *
+   * <p>If a proxy holds the stream back, the call uses long polls for five minutes instead.
+   *
    * @param replace whether to end the principal's older streams of this mailbox on the same node
    */
   public MailStreamEnd stream(
       MailboxAddress mailbox, boolean replace, Predicate<PendingEnvelope> handler) {
-    MailStreamReader reader = new MailStreamReader(handler);
-    transport.streamWithNames(
-        path(mailbox).below("/events").get().query("content", true).query("replace", replace),
-        reader::accept);
-    return reader.end();
+    return new MailStream(transport, mailbox, handler).run(replace);
   }
 
   private static List<PendingEnvelope> drained(JsonObject answer) {

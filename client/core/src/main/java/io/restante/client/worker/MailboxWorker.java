@@ -5,6 +5,8 @@ import io.restante.client.concurrent.Deadline;
 import io.restante.client.concurrent.HandlerThreads;
 import io.restante.client.concurrent.Loop;
 import io.restante.client.error.RequestRejectedException;
+import io.restante.client.error.TransientFailureException;
+import io.restante.client.http.TransferSize;
 import io.restante.client.monitor.HandlerOutcome;
 import io.restante.client.request.MailboxRequests;
 import io.restante.client.worker.MailboxBacklog.Decision;
@@ -12,6 +14,7 @@ import io.restante.client.worker.MailboxBacklog.Entry;
 import io.restante.error.ErrorCode;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.EnvelopeKind;
+import io.restante.mailbox.EnvelopePage;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
@@ -31,11 +34,15 @@ final class MailboxWorker extends Worker {
   private static final int FAILURES_BEFORE_ASKING = 10;
   private static final Duration NO_HANDLER_DELAY = Duration.ofSeconds(1);
 
+  /** No handler begins before a page has arrived, and the link may be slow. */
+  private static final int FIRST_PAGE = 4;
+
   private final MailboxWorkerBuilder.Settings settings;
   private final MailboxAddress mailbox;
   private final MailboxRequests requests;
   private final MailboxBacklog backlog;
   private final HandlerThreads handlers;
+  private final TransferSize pageSize = new TransferSize(FIRST_PAGE, PullQuery.MAX_LIMIT);
   private final Cancellation running = new Cancellation();
   private final Loop dispatching;
   private final Loop finalizing;
@@ -57,8 +64,7 @@ final class MailboxWorker extends Worker {
   void startThreads() {
     finalizing.start(this::sendDecisions);
     dispatching.start(this::dispatch);
-    polling.start(
-        () -> pull(backlog.awaitRoom(), PullQuery.MAX_LIMIT, pollWait()).forEach(backlog::add));
+    polling.start(this::pullPage);
   }
 
   @Override
@@ -88,8 +94,26 @@ final class MailboxWorker extends Worker {
     }
   }
 
-  private List<PendingEnvelope> pull(long after, int limit, Duration wait) {
-    return requests.pull(new PullQuery(mailbox, after, limit, null), wait).envelopes();
+  private void pullPage() throws InterruptedException {
+    long after = backlog.awaitRoom();
+    long began = System.nanoTime();
+    try {
+      EnvelopePage page = pull(after, pageSize.next(), pollWait());
+      // The time of a last page can be that of its long poll.
+      if (page.hasMore()) {
+        pageSize.transferred(page.envelopes().size(), Duration.ofNanos(System.nanoTime() - began));
+      }
+      page.envelopes().forEach(backlog::add);
+    } catch (TransientFailureException failure) {
+      if (failure.code() == null) {
+        pageSize.failed();
+      }
+      throw failure;
+    }
+  }
+
+  private EnvelopePage pull(long after, int limit, Duration wait) {
+    return requests.pull(new PullQuery(mailbox, after, limit, null), wait);
   }
 
   private void dispatch() throws InterruptedException {
@@ -109,9 +133,10 @@ final class MailboxWorker extends Worker {
   /** Returns nothing if the envelope is not pending any more. */
   private Optional<PendingEnvelope> envelopeOf(Entry entry) {
     if (entry.envelope() != null) {
-      return Optional.of(entry.envelope());
+      return Optional.of(entry.envelope())
+          .filter(envelope -> !requests.hasExpired(mailbox, envelope));
     }
-    return pull(entry.sequence() - 1, 1, Duration.ZERO).stream()
+    return pull(entry.sequence() - 1, 1, Duration.ZERO).envelopes().stream()
         .filter(envelope -> envelope.sequence() == entry.sequence())
         .findFirst();
   }

@@ -4,6 +4,7 @@ import io.restante.client.concurrent.Deadline;
 import io.restante.client.error.RequestRejectedException;
 import io.restante.client.error.UnknownOutcomeException;
 import io.restante.client.http.Response;
+import io.restante.client.http.TransferSize;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
 import io.restante.client.request.DeliveryRoutes;
@@ -42,6 +43,9 @@ final class Receiver {
   /** Null for all messages. */
   private final String selector;
 
+  /** The leases of a receive run during its download, so a slow link gets fewer messages. */
+  private final TransferSize messages = new TransferSize(Leases.BATCH, Leases.BATCH);
+
   private String cursor;
 
   /** Rises for one receive if the next message is larger. */
@@ -74,9 +78,9 @@ final class Receiver {
     if (unanswered != null) {
       return send(unanswered, wait, List.of());
     }
+    int limit = Math.min(leases.awaitRoom(), messages.next());
     ReceiveRequest request =
-        new ReceiveRequest(
-                UUID.randomUUID().toString(), leases.awaitRoom(), maxBytes, leaseDuration)
+        new ReceiveRequest(UUID.randomUUID().toString(), limit, maxBytes, leaseDuration)
             .withSelector(selector)
             .withCursor(cursor);
     askedNanos = System.nanoTime();
@@ -140,12 +144,13 @@ final class Receiver {
       return List.of();
     }
     unanswered = null;
+    messages.transferred(deliveries.size(), answer.download());
     if (leaseDuration == null) {
       Long shortened = body.number("leaseSeconds");
       leases.length(
           shortened == null ? ReceiveRequest.DEFAULT_LEASE : Duration.ofSeconds(shortened));
     }
-    Optional<Instant> date = answer.date();
+    Optional<Instant> date = answer.date().map(headers -> headers.plus(answer.download()));
     return deliveries.stream()
         .map(
             delivery ->
