@@ -9,6 +9,7 @@ import static io.restante.test.client.outbox.Outboxes.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.client.RestanteClient;
 import io.restante.client.database.DatabaseException;
 import io.restante.client.error.RestanteClientException;
@@ -16,21 +17,25 @@ import io.restante.client.monitor.ClientListener;
 import io.restante.client.outbox.OnRejected;
 import io.restante.client.outbox.Outbox;
 import io.restante.client.outbox.OutboxItem;
+import io.restante.mailbox.Submission;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.test.harness.TestServer;
 import io.restante.test.harness.Together;
 import io.restante.test.mailbox.ReportedJobs;
 import io.restante.test.mailbox.RestMailbox;
+import io.restante.test.proxy.DeadEndpoint;
 import io.restante.test.proxy.Fault;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import io.restante.topic.OutgoingEvent;
 import io.restante.topic.TopicAddress;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -194,6 +199,72 @@ abstract class OutboxContract extends UpgradeContract {
 
     assertThat(database.column("SELECT id FROM restante_outbox")).isEmpty();
     jobs.requireReplacement("old", "new");
+  }
+
+  @Test
+  void theWaitInTheOutboxCountsAgainstTheTimeToLive() throws Exception {
+    RestMailbox mailbox = domain.mailbox(Map.of("retention", "TIMED"));
+    storeOffline(living(mailbox, "short", 60), living(mailbox, "long", 600));
+    database.execute(
+        "UPDATE restante_outbox SET stored_at = stored_at - 70000,"
+            + " stored_uptime = stored_uptime - 70000");
+
+    Outbox outbox = outbox().start();
+    awaitTransfers(outbox);
+
+    assertThat(awaitFailure(outbox, REJECTED, "EXPIRED").itemId()).isEqualTo("short");
+    assertThat(mailbox.pendingIds()).containsExactly("long");
+    assertThat(secondsToLive(mailbox)).isBetween(400L, 530L);
+  }
+
+  @Test
+  void aShortenedTimeToLiveThatTheServerRefusesIsSentWhole() throws Exception {
+    RestMailbox mailbox = domain.mailbox(Map.of("retention", "TIMED"));
+    storeOffline(living(mailbox, "long", 600));
+    database.execute(
+        "UPDATE restante_outbox SET stored_at = stored_at - 70000,"
+            + " stored_uptime = stored_uptime - 70000");
+    String problem = "{\"code\":\"VALIDATION_FAILED\",\"retryable\":false}";
+    Fault refusal = Fault.answer(200, "{\"items\":[{\"problem\":" + problem + "}]}");
+    proxy.always(
+        request -> (request.body().contains(":600") ? Fault.NONE : refusal).apply(request));
+
+    awaitTransfers(outbox().start());
+
+    assertThat(secondsToLive(mailbox)).isEqualTo(600);
+  }
+
+  @Test
+  void aJumpOfTheClockThatTheUptimeDoesNotShowExpiresNothing() throws Exception {
+    RestMailbox mailbox = domain.mailbox(Map.of("retention", "TIMED"));
+    storeOffline(living(mailbox, "job", 600));
+    // Only SQLite has the clock of a device, and stores the uptime.
+    database.execute("UPDATE restante_outbox SET stored_at = 0 WHERE stored_uptime IS NOT NULL");
+
+    awaitTransfers(outbox().start());
+
+    assertThat(mailbox.pendingIds()).containsExactly("job");
+  }
+
+  private void storeOffline(Submission... envelopes) throws Exception {
+    try (DeadEndpoint refusing = DeadEndpoint.refusing();
+        RestanteClient cutOff = clientOf(URI.create(refusing.url()));
+        Outbox offline = database.outbox(cutOff).start()) {
+      List.of(envelopes).forEach(offline::send);
+    }
+    database.execute("UPDATE restante_outbox SET next_attempt = 0");
+  }
+
+  private static Submission living(RestMailbox mailbox, String id, long ttlSeconds) {
+    return new Submission(address(mailbox), id, new byte[1], 1, null, ttlSeconds, null);
+  }
+
+  private static long secondsToLive(RestMailbox mailbox) {
+    JsonNode envelope = mailbox.pullAll(10).getFirst();
+    return Duration.between(
+            Instant.parse(envelope.path("acceptedAt").asText()),
+            Instant.parse(envelope.path("expiresAt").asText()))
+        .toSeconds();
   }
 
   @Test
@@ -380,12 +451,17 @@ abstract class OutboxContract extends UpgradeContract {
     outbox().start().close();
     database.execute("DELETE FROM restante_schema");
     database.execute("DELETE FROM restante_schema_addition");
+    if (product().equals("sqlite")) {
+      // SQLite adds a column and records its script in one transaction.
+      database.execute("ALTER TABLE restante_outbox DROP COLUMN stored_at");
+      database.execute("ALTER TABLE restante_outbox DROP COLUMN stored_uptime");
+    }
     assertThatThrownBy(() -> outbox().migrate(false).start())
         .hasMessageEndingWith("Run its migrations.");
     outbox().start().close();
     outbox().migrate(false).start().close();
 
-    database.execute("INSERT INTO restante_schema VALUES (3)");
+    database.execute("INSERT INTO restante_schema VALUES (4)");
     assertThatThrownBy(() -> outbox().start()).hasMessageEndingWith("Upgrade the client.");
   }
 }

@@ -51,7 +51,11 @@ abstract class UpgradeContract extends OutboxCase {
   private static final Migrations LATER =
       new Migrations(
           UpgradeContract.class,
-          List.of("V1__create_outbox.sql", "V2__add_identity.sql", "V3__add_note.sql"));
+          List.of(
+              "V1__create_outbox.sql",
+              "V2__add_identity.sql",
+              "V3__add_stored_time.sql",
+              "V4__add_note.sql"));
 
   @TempDir private Path dumps;
 
@@ -113,7 +117,7 @@ abstract class UpgradeContract extends OutboxCase {
     awaitTransfers(outbox);
     assertThat(plain.drain()).containsExactly("present");
 
-    database.execute("INSERT INTO restante_schema VALUES (4)");
+    database.execute("INSERT INTO restante_schema VALUES (5)");
     try (Database later = database.open()) {
       assertThatThrownBy(() -> LATER.check(later)).hasMessageEndingWith("Upgrade the client.");
     }

@@ -16,8 +16,10 @@ import io.restante.topic.TopicAddress;
  *
  * @param bytes the size of {@code json} in a request
  * @param acknowledgeTo the name of the target that gets the {@code ACK} envelope, or null
+ * @param hasTtl whether the item has a time to live, which counts from now
  */
-record NewItem(Target target, String itemId, String json, int bytes, String acknowledgeTo) {
+record NewItem(
+    Target target, String itemId, String json, int bytes, String acknowledgeTo, boolean hasTtl) {
   /** The largest envelope of the server fits, with its body in Base64. */
   private static final int MAX_BYTES = 6 * 1024 * 1024;
 
@@ -59,6 +61,7 @@ record NewItem(Target target, String itemId, String json, int bytes, String ackn
 
   private static NewItem of(Target target, String itemId, JsonObject item, String acknowledgeTo) {
     String json = item.toString();
-    return new NewItem(target, itemId, json, json.getBytes(UTF_8).length, acknowledgeTo);
+    return new NewItem(
+        target, itemId, json, json.getBytes(UTF_8).length, acknowledgeTo, item.has("ttlSeconds"));
   }
 }

@@ -15,7 +15,9 @@ import java.util.function.Supplier;
 /** The settings of an outbox. All processes that share its tables need the same ones. */
 public final class OutboxBuilder {
   private static final Migrations SCHEMA =
-      new Migrations(Outbox.class, List.of("V1__create_outbox.sql", "V2__add_identity.sql"));
+      new Migrations(
+          Outbox.class,
+          List.of("V1__create_outbox.sql", "V2__add_identity.sql", "V3__add_stored_time.sql"));
 
   private final Supplier<Database> databases;
   private final Transport transport;

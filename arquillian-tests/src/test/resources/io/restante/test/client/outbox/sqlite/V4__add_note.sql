@@ -3,4 +3,4 @@ CREATE TABLE IF NOT EXISTS restante_note (id INTEGER PRIMARY KEY);
 INSERT INTO restante_note (id) VALUES (1);
 
 CREATE TABLE IF NOT EXISTS restante_schema_addition (version INTEGER PRIMARY KEY);
-INSERT INTO restante_schema_addition (version) VALUES (3) ON CONFLICT DO NOTHING;
+INSERT INTO restante_schema_addition (version) VALUES (4) ON CONFLICT DO NOTHING;
