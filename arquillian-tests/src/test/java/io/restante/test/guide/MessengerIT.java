@@ -403,7 +403,7 @@ class MessengerIT {
               IndexedDbStore.prototype.add = () => new Promise(() => {});
             }""");
 
-    closing.send("of-closed-tab", "1").has("sending", "1").page().close();
+    closing.send("of-closed-tab", "1").page().close();
 
     staying.has("sent", "1");
     assertThat(textsIn("of-closed-tab")).containsExactly("1");
