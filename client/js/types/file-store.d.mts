@@ -29,4 +29,5 @@ export declare class FileStore {
      * @returns {Promise<() => void>}
      */
     watch(listener: () => void): Promise<() => void>;
+    uptime(): number;
 }

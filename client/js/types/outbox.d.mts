@@ -21,6 +21,14 @@ export type Entry = {
     request: SubmitRequest;
     storedAt: string;
     /**
+     * of the store at `storedAt`, if the submit has a time to live
+     */
+    uptime?: number;
+    /**
+     * the latest possible time of the server at `storedAt`, if it has one and that is known
+     */
+    serverTime?: number;
+    /**
      * its share of `maxBytes`
      */
     bytes: number;
@@ -28,6 +36,9 @@ export type Entry = {
 };
 export type StoredEntry = Entry & {
     key: string;
+};
+export type ListedEntry = StoredEntry & {
+    earlierVersions: string[];
 };
 export type Store = {
     /**
@@ -47,6 +58,10 @@ export type Store = {
      * the returned function is called
      */
     watch: (listener: () => void) => Promise<() => void>;
+    /**
+     * the milliseconds since the machine has started
+     */
+    uptime?: () => number;
 };
 export type StoredFields = {
     /**
@@ -115,10 +130,13 @@ export type SyncResult = {
  * @property {string} mailbox
  * @property {SubmitRequest} request
  * @property {string} storedAt
+ * @property {number} [uptime] of the store at `storedAt`, if the submit has a time to live
+ * @property {number} [serverTime] the latest possible time of the server at `storedAt`, if it has one and that is known
  * @property {number} bytes its share of `maxBytes`
  * @property {Rejection} [rejection]
  *
  * @typedef {Entry & {key: string}} StoredEntry
+ * @typedef {StoredEntry & {earlierVersions: string[]}} ListedEntry has the keys of the entries that it replaces
  *
  * @typedef {object} Store Each write is atomic, and durable when its promise resolves.
  * @property {(entry: Entry, limits: Limits) => Promise<StoredEntry | undefined>} add appends in the order of the
@@ -129,6 +147,7 @@ export type SyncResult = {
  * @property {(key: string) => Promise<void>} delete
  * @property {(listener: () => void) => Promise<() => void>} watch reports the writes of all users of the store, until
  *   the returned function is called
+ * @property {() => number} [uptime] the milliseconds since the machine has started
  *
  * @typedef {object} StoredFields
  * @property {string} key identifies the submit for `delete`
@@ -168,12 +187,16 @@ export declare class Outbox {
      * message id for this mailbox already, it stores nothing.
      *
      * @param {string} mailbox
-     * @param {string | Uint8Array | ArrayBuffer} body a string is sent as UTF-8
+     * @param {string | Uint8Array | ArrayBuffer} body a string is sent as text in UTF-8
      * @param {SubmitFields} [fields]
      * @returns {Promise<StoredSubmit>}
      */
     submit(mailbox: string, body: string | Uint8Array | ArrayBuffer, fields?: SubmitFields): Promise<StoredSubmit>;
-    /** @returns {Promise<StoredSubmit[]>} the waiting and the rejected submits, oldest first */
+    /**
+     * Leaves out a rejected submit if a later one has its `replaceKey`, because a retry would replace the later version.
+     *
+     * @returns {Promise<StoredSubmit[]>} the waiting and the rejected submits, oldest first
+     */
     list(): Promise<StoredSubmit[]>;
     /**
      * Deletes a submit. If it was waiting, an earlier attempt may have stored it in its mailbox.

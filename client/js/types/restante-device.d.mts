@@ -1,5 +1,6 @@
+export type FieldRule = [rule: string, isValid: (value: unknown) => boolean];
 declare const DEFAULT_TIMES: {
-    /** The time limit of one request, and of one call of the token function. */
+    /** The longest wait for a response, for its next bytes, and for the token function. A large upload gets more. */
     requestMillis: number;
     /** A stream that is silent for this time is broken. The default is three heartbeats of the server. */
     silenceMillis: number;
@@ -36,8 +37,14 @@ export type SubmitFields = {
      * random by default. To repeat a submit after a restart, store your own id first
      */
     messageId?: string;
+    /**
+     * `text/plain` by default if the body is a string
+     */
     contentType?: string;
     protocolVersion?: number;
+    /**
+     * counts from the call, so it includes the time in which the submit waits
+     */
     ttlSeconds?: number;
     acknowledgeTo?: string;
     wake?: boolean;
@@ -68,7 +75,9 @@ export type Envelope = {
     sender: string;
     messageId: string;
     kind: "MESSAGE" | "ACK";
+    sequence: number;
     acceptedAt: string;
+    expiresAt?: string;
     contentType?: string;
     protocolVersion: number;
     /**
@@ -95,12 +104,35 @@ export type StreamEvent = {
     name: string;
     data: string;
 };
+export type ReceiveEvents = {
+    onConnection: (connected: boolean) => void;
+    onProgress: () => void;
+};
 export type Problem = {
     code: string;
     detail: string;
     retryable?: boolean;
     retryAfterSeconds?: number;
     requestId?: string;
+};
+export type Call = {
+    path: string;
+    /**
+     * a field that each successful response of Restante has
+     */
+    expected: string;
+    /**
+     * makes the request a POST
+     */
+    json?: object;
+    /**
+     * the time for which the server may hold a long poll
+     */
+    waitSeconds?: number;
+    /**
+     * whether the request is made although the device is closed
+     */
+    afterClose?: boolean;
 };
 /**
  * @typedef {object} DeviceOptions
@@ -115,9 +147,9 @@ export type Problem = {
  *
  * @typedef {object} SubmitFields
  * @property {string} [messageId] random by default. To repeat a submit after a restart, store your own id first
- * @property {string} [contentType]
+ * @property {string} [contentType] `text/plain` by default if the body is a string
  * @property {number} [protocolVersion]
- * @property {number} [ttlSeconds]
+ * @property {number} [ttlSeconds] counts from the call, so it includes the time in which the submit waits
  * @property {string} [acknowledgeTo]
  * @property {boolean} [wake]
  * @property {string} [reportTo] a queue that gets the outcome of the envelope
@@ -135,7 +167,9 @@ export type Problem = {
  * @property {string} sender the id of the sender's principal. Restante sets it, so a sender cannot forge it
  * @property {string} messageId
  * @property {"MESSAGE" | "ACK"} kind
+ * @property {number} sequence
  * @property {string} acceptedAt
+ * @property {string} [expiresAt]
  * @property {string} [contentType]
  * @property {number} protocolVersion
  * @property {boolean} [outcomeVisible] true if the sender can learn the outcome, also the reason of a discard
@@ -149,8 +183,16 @@ export type Problem = {
  * @typedef {SubmitFields & {messageId: string, body: string}} SubmitRequest its body is base64
  * @typedef {(envelope: Envelope) => unknown} Handler
  * @typedef {{name: string, data: string}} StreamEvent
+ * @typedef {{onConnection: (connected: boolean) => void, onProgress: () => void}} ReceiveEvents
  * @typedef {{code: string, detail: string, retryable?: boolean, retryAfterSeconds?: number, requestId?: string}}
  *   Problem
+ *
+ * @typedef {object} Call
+ * @property {string} path
+ * @property {string} expected a field that each successful response of Restante has
+ * @property {object} [json] makes the request a POST
+ * @property {number} [waitSeconds] the time for which the server may hold a long poll
+ * @property {boolean} [afterClose] whether the request is made although the device is closed
  */
 /** The key of the parts of a device that outbox.mjs uses. They can change in each release. */
 export declare const FOR_OUTBOX: unique symbol;
@@ -183,14 +225,15 @@ export declare class Device {
      * behind it fail with `NOT_SENT`. Other mailboxes are not affected.
      *
      * @param {string} mailbox
-     * @param {string | Uint8Array | ArrayBuffer} body a string is sent as UTF-8
+     * @param {string | Uint8Array | ArrayBuffer} body a string is sent as text in UTF-8
      * @param {SubmitFields} [fields]
      * @returns {Promise<Accepted>}
      */
     submit(mailbox: string, body: string | Uint8Array | ArrayBuffer, fields?: SubmitFields): Promise<Accepted>;
     /**
      * Calls the handler for each envelope, one at a time and in order, and acknowledges the envelope afterwards.
-     * Reconnects after each failure that may pass, and rejects after any other.
+     * Reconnects after each failure that may pass, and rejects after any other. Uses long polls if its streams do not get
+     * through. An envelope that expires before its turn is skipped.
      *
      * If the handler throws, it gets the same envelope again after a pause, and later envelopes wait. So return, and do
      * not throw, for an envelope that you can never process.
@@ -229,8 +272,15 @@ export declare class Device {
         toRequest: typeof toRequest;
         withBody: typeof withBody;
         isClosed: () => boolean;
-        /** @type {(mailbox: string, request: SubmitRequest) => Promise<Accepted>} */
-        submitOnce: (mailbox: string, request: SubmitRequest) => Promise<Accepted>;
+        /** @type {(mailbox: string, request: SubmitRequest, ageMillis: number) => Promise<Accepted>} */
+        submitOnce: (mailbox: string, request: SubmitRequest, ageMillis: number) => Promise<Accepted>;
+        /** @type {() => {earliest: number, latest: number} | undefined} */
+        serverTime: () => {
+            earliest: number;
+            latest: number;
+        } | undefined;
+        /** @type {() => Promise<unknown>} */
+        readServerTime: () => Promise<unknown>;
         /** @type {(handler: Handler, deadline: number) => Promise<boolean>} */
         pull: (handler: Handler, deadline: number) => Promise<boolean>;
         /** @type {(error: RestanteError, earlierFailures: number) => Promise<void>} */
@@ -247,6 +297,8 @@ export declare class EventParser {
      * @returns {StreamEvent[]} the events that this chunk completes
      */
     parse(chunk: Uint8Array): StreamEvent[];
+    /** Returns true if the chunks so far end inside an event. */
+    isInsideEvent(): boolean;
 }
 /**
  * Decodes the base64 of a body.
@@ -262,9 +314,12 @@ declare function withBody<T extends {
     text: () => string;
 };
 /**
+ * Refuses what each server would refuse, because an outbox would learn of it only when it sends.
+ *
+ * @param {string} mailbox
  * @param {string | Uint8Array | ArrayBuffer} body
  * @param {SubmitFields} fields
  * @returns {SubmitRequest}
  */
-declare function toRequest(body: string | Uint8Array | ArrayBuffer, fields: SubmitFields): SubmitRequest;
+declare function toRequest(mailbox: string, body: string | Uint8Array | ArrayBuffer, fields: SubmitFields): SubmitRequest;
 export {};
