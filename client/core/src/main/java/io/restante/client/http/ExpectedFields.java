@@ -33,8 +33,11 @@ final class ExpectedFields {
   private ExpectedFields() {}
 
   static boolean areIn(JsonObject answer, String route) {
-    boolean isSettlement = route.startsWith("POST") && route.contains("/deliveries/");
-    String field = isSettlement ? "items" : BY_ROUTE.get(route);
+    if (route.startsWith("POST") && route.contains("/deliveries/")) {
+      // A group can also settle a whole page.
+      return answer.has("items") || answer.has("settled");
+    }
+    String field = BY_ROUTE.get(route);
     return field == null || answer.has(field);
   }
 }
