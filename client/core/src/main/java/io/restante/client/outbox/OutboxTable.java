@@ -1,6 +1,7 @@
 package io.restante.client.outbox;
 
 import io.restante.client.database.Database;
+import io.restante.client.database.Dialect;
 import io.restante.client.database.Sql;
 import io.restante.mailbox.PendingEnvelope;
 import java.sql.ResultSet;
@@ -16,19 +17,23 @@ import java.util.stream.Stream;
  * uncommitted rows of the application.
  */
 record OutboxTable(Database database) {
-  private static final String INSERT =
-      "INSERT INTO restante_outbox (target, item_id, bytes, acknowledge_to, item) ";
-
   /** Locks only the new row. */
   static void insert(Sql sql, NewItem item) throws SQLException {
-    sql.update(INSERT + "VALUES (?, ?, ?, ?, ?)", values(item).toArray());
+    sql.update(statement(sql, item, "VALUES (%s)"), values(item).toArray());
   }
 
   /** Stores the item and returns true if the clauses of a query find their one row. */
   static boolean insertIf(Sql sql, NewItem item, String fromAndWhere, Object... parameters)
       throws SQLException {
     Object[] all = Stream.concat(values(item), Stream.of(parameters)).toArray();
-    return sql.update(INSERT + "SELECT ?, ?, ?, ?, ? " + fromAndWhere, all) == 1;
+    return sql.update(statement(sql, item, "SELECT %s ") + fromAndWhere, all) == 1;
+  }
+
+  private static String statement(Sql sql, NewItem item, String source) throws SQLException {
+    String times = item.hasTtl() ? TimeToLive.values(Dialect.of(sql.connection())) : "";
+    return "INSERT INTO restante_outbox (target, item_id, bytes, acknowledge_to, item%s) %s"
+        .formatted(
+            item.hasTtl() ? TimeToLive.COLUMNS : "", source.formatted("?, ?, ?, ?, ?" + times));
   }
 
   private static Stream<Object> values(NewItem item) {

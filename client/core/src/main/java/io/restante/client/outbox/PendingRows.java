@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  */
 record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
   private static final int BATCH_ITEMS = 100;
-  private static final int BATCH_BYTES = 4 * 1024 * 1024;
 
   private static final String FENCED =
       " AND state = 'PENDING' AND ? = (SELECT fence FROM restante_sender)";
@@ -50,7 +49,11 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
       NOT EXISTS (
         SELECT 1 FROM restante_outbox r WHERE r.state = 'REJECTED' AND r.target = o.target)""";
 
-  record Row(long id, String itemId, String json, int attempts, int earlyAcks) {}
+  record Row(long id, String itemId, String json, int attempts, int earlyAcks, Duration age) {
+    Row withoutAge() {
+      return new Row(id, itemId, json, attempts, earlyAcks, Duration.ZERO);
+    }
+  }
 
   /**
    * A row that the server has stored.
@@ -73,17 +76,18 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
   }
 
   /** Returns the lowest rows of the target that fit into one request. The first always fits. */
-  List<Row> lowest(Target target) {
+  List<Row> lowest(Target target, int bytes) {
     String batch =
         """
         WITH lowest AS (
           SELECT id, bytes FROM restante_outbox
           WHERE state = 'PENDING' AND target = ? ORDER BY id LIMIT ?),
         sized AS (SELECT id, SUM(bytes) OVER (ORDER BY id) AS total FROM lowest)
-        SELECT o.id, item_id, item, attempts, early_acks FROM sized CROSS JOIN restante_outbox o
-        WHERE o.id = sized.id AND (total <= ? OR total = o.bytes) ORDER BY sized.id""";
+        SELECT o.id, item_id, item, attempts, early_acks, %s FROM sized CROSS JOIN restante_outbox o
+        WHERE o.id = sized.id AND (total <= ? OR total = o.bytes) ORDER BY sized.id"""
+            .formatted(TimeToLive.selected(dialect));
     return database.autoCommit(
-        sql -> sql.list(batch, PendingRows::row, target.name(), BATCH_ITEMS, BATCH_BYTES));
+        sql -> sql.list(batch, PendingRows::row, target.name(), BATCH_ITEMS, bytes));
   }
 
   /** Deletes the rows or makes them {@code SENT}. A crash leaves them all pending. */
@@ -147,6 +151,7 @@ record PendingRows(Database database, Dialect dialect, OnRejected onRejected) {
         row.getString("item_id"),
         row.getString("item"),
         row.getInt("attempts"),
-        row.getInt("early_acks"));
+        row.getInt("early_acks"),
+        TimeToLive.age(row));
   }
 }

@@ -4,6 +4,7 @@ import io.restante.client.error.RequestRejectedException;
 import io.restante.client.error.RestanteClientException;
 import io.restante.client.http.Backoff;
 import io.restante.client.http.Request;
+import io.restante.client.http.TransferSize;
 import io.restante.client.http.Transport;
 import io.restante.client.json.JsonObject;
 import io.restante.client.monitor.Listeners;
@@ -11,6 +12,7 @@ import io.restante.client.monitor.LogNames;
 import io.restante.client.outbox.PendingRows.Row;
 import io.restante.client.outbox.PendingRows.Stored;
 import io.restante.client.request.ItemResult;
+import io.restante.error.ErrorCode;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
@@ -23,35 +25,57 @@ import java.util.stream.IntStream;
  * Sends the lowest rows of a target and records the answer. After a crash between the two, the rows
  * are sent again, and the server recognizes them.
  */
-record Transfer(PendingRows rows, Transport transport, Listeners listeners, Backoff retries) {
+record Transfer(
+    PendingRows rows,
+    Transport transport,
+    Listeners listeners,
+    Backoff retries,
+    TransferSize size) {
   private static final System.Logger LOG = System.getLogger(Transfer.class.getName());
 
   /** One item can cause these failures of a whole request. */
   private static final Set<String> CAUSED_BY_CONTENT =
       Set.of("VALIDATION_FAILED", "PAYLOAD_TOO_LARGE", "HTTP_413");
 
+  /** The first batch is small, because the link may be slow. */
+  Transfer(PendingRows rows, Transport transport, Listeners listeners, Backoff retries) {
+    this(rows, transport, listeners, retries, new TransferSize(32 << 10, 4 << 20));
+  }
+
   void run(Target target, long fence) {
     // The server refuses a request that has the same envelope twice.
     Set<String> ids = new HashSet<>();
-    List<Row> batch = rows.lowest(target).stream().takeWhile(row -> ids.add(row.itemId())).toList();
+    List<Row> lowest = rows.lowest(target, size.next());
+    List<Row> batch =
+        lowest.stream()
+            .takeWhile(row -> ids.add(row.itemId()) && !TimeToLive.hasPassed(row.json(), row.age()))
+            .toList();
     if (!batch.isEmpty()) {
       send(target, batch, fence);
+    } else if (!lowest.isEmpty()) {
+      reject(target, lowest.getFirst(), TimeToLive.expired(), fence);
     }
   }
 
   private void send(Target target, List<Row> batch, long fence) {
     Request request =
-        target.batch(batch.stream().map(row -> JsonObject.parse(row.json())).toList());
+        target.batch(
+            batch.stream().map(row -> TimeToLive.shortened(row.json(), row.age())).toList());
     try {
-      recordResults(
-          target,
-          batch,
-          transport.send(request, ItemResult.ofBatch(Transfer::awaitedAcknowledger)),
-          fence);
+      long began = System.nanoTime();
+      List<ItemResult<String>> results =
+          transport.send(request, ItemResult.ofBatch(Transfer::awaitedAcknowledger));
+      size.transferred(
+          batch.stream().mapToLong(row -> row.json().length()).sum(),
+          Duration.ofNanos(System.nanoTime() - began));
+      recordResults(target, batch, results, fence);
     } catch (RestanteClientException failure) {
       if (Thread.currentThread().isInterrupted()) {
         // The outbox is closing, and the next sender need not wait.
         return;
+      }
+      if (failure.codeName().matches("TIMEOUT|CONNECTION_FAILED")) {
+        size.failed();
       }
       boolean causedByContent = CAUSED_BY_CONTENT.contains(failure.codeName());
       if (causedByContent && batch.size() > 1) {
@@ -75,7 +99,10 @@ record Transfer(PendingRows rows, Transport transport, Listeners listeners, Back
         fence);
     if (stored < batch.size()) {
       RestanteClientException failure = results.get(stored).failure();
-      if (failure instanceof RequestRejectedException) {
+      if (failure.code() == ErrorCode.VALIDATION_FAILED && !batch.get(stored).age().isZero()) {
+        // The server may have a higher minimum than the shortened time to live.
+        send(target, List.of(batch.get(stored).withoutAge()), fence);
+      } else if (failure instanceof RequestRejectedException) {
         reject(target, batch.get(stored), failure, fence);
       } else {
         postpone(target, batch.get(stored), failure, fence);
