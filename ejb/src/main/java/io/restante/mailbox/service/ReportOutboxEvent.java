@@ -13,6 +13,9 @@ import jakarta.json.JsonReader;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.Locale;
 
 /**
  * The report of an outcome as an event of the outbox. The event has the whole report, so it does
@@ -33,6 +36,10 @@ public record ReportOutboxEvent(
   private static final String OUTCOME = "outcome";
   private static final String REASON = "reason";
   private static final String TIME = "time";
+
+  /** The format of REST. {@link Instant#toString} would omit the fraction at a full second. */
+  private static final DateTimeFormatter MILLISECONDS =
+      new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
   /** The static methods of {@code Json} would search for the provider in each call. */
   private static final JsonProvider JSON = JsonProvider.provider();
@@ -75,6 +82,6 @@ public record ReportOutboxEvent(
     if (report.reason() != null) {
       fields.add(REASON, report.reason().name());
     }
-    return fields.add(TIME, report.time().toString());
+    return fields.add(TIME, MILLISECONDS.format(report.time()));
   }
 }

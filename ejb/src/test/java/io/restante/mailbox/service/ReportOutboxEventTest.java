@@ -50,4 +50,13 @@ class ReportOutboxEventTest {
                 new DueOutboxEvent(1, intent.type(), intent.subjectId(), intent.detail())))
         .isEqualTo(event);
   }
+
+  @Test
+  void timeHasMillisecondsAlsoAtAFullSecond() {
+    Instant time = Instant.parse("2027-01-06T08:15:13Z");
+    OutcomeReport report = new OutcomeReport("d", "m", EnvelopeOutcome.EXPIRED, null, time);
+
+    assertThat(new ReportOutboxEvent(3, "p", 5, report).payload())
+        .contains("\"2027-01-06T08:15:13.000Z\"");
+  }
 }
