@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
@@ -33,8 +34,7 @@ import org.jose4j.lang.UnresolvableKeyException;
 
 /**
  * Verifies tokens of the identity provider: signature, algorithm, issuer, audience, type, subject
- * and times. The reason for a refusal is neither logged nor returned, because it contains parts of
- * the token.
+ * and times. It logs each {@link JwtRefusal}.
  */
 @ApplicationScoped
 public class JwtVerifier {
@@ -55,6 +55,7 @@ public class JwtVerifier {
   private LiveConfig<JwtConfig> config;
   private Clock clock;
   private LongSupplier nanos;
+  private Consumer<JwtRefusal> refusals;
   private volatile SigningKeys keys;
 
   /** For the container. */
@@ -62,13 +63,15 @@ public class JwtVerifier {
 
   @Inject
   public JwtVerifier(SettingsReader settings, @ForExpiry Clock clock, Ticker ticker) {
-    this(settings, clock, ticker::nanos);
+    this(settings, clock, ticker::nanos, JwtRefusal::log);
   }
 
-  JwtVerifier(SettingsReader settings, Clock clock, LongSupplier nanos) {
+  JwtVerifier(
+      SettingsReader settings, Clock clock, LongSupplier nanos, Consumer<JwtRefusal> refusals) {
     this.config = new LiveConfig<>(() -> JwtConfig.read(settings), nanos);
     this.clock = clock;
     this.nanos = nanos;
+    this.refusals = refusals;
   }
 
   /**
@@ -83,19 +86,27 @@ public class JwtVerifier {
   /** Does {@link #verify}, but also returns the subject of a token that has only expired. */
   Optional<VerifiedSubject> verifyExceptExpiry(String token) {
     JwtConfig provider = config.get();
-    if (provider.issuer().isEmpty()
-        || token.length() > MAX_LENGTH
-        || !FORM.matcher(token).matches()) {
+    if (!FORM.matcher(token).matches()) {
       return Optional.empty();
+    }
+    if (provider.issuer().isEmpty()) {
+      return refuse(JwtRefusal.NO_PROVIDER);
+    }
+    if (token.length() > MAX_LENGTH) {
+      return refuse(JwtRefusal.TOO_LONG);
     }
     try {
-      JwtContext signed = process(provider, token);
-      return isAccessToken(provider, signed)
-          ? verified(provider, signed.getJwtClaims())
-          : Optional.empty();
-    } catch (InvalidJwtException | MalformedClaimException e) {
-      return Optional.empty();
+      return ofAccessToken(provider, process(provider, token));
+    } catch (InvalidJwtException e) {
+      return refuse(JwtRefusal.of(e));
+    } catch (MalformedClaimException e) {
+      return refuse(JwtRefusal.MALFORMED);
     }
+  }
+
+  private Optional<VerifiedSubject> refuse(JwtRefusal reason) {
+    refusals.accept(reason);
+    return Optional.empty();
   }
 
   /** The settings and the keys on which a verification depends. */
@@ -157,11 +168,24 @@ public class JwtVerifier {
   }
 
   /** RFC 9068 puts the type of an access token into the header, and Keycloak into the claims. */
-  private static boolean isAccessToken(JwtConfig provider, JwtContext token) {
+  private Optional<VerifiedSubject> ofAccessToken(JwtConfig provider, JwtContext token)
+      throws MalformedClaimException {
     Object header = token.getJoseObjects().get(0).getObjectHeader("typ");
     JwtClaims claims = token.getJwtClaims();
-    return (provider.acceptsType(header) || provider.acceptsType(claims.getClaimValue("typ")))
-        && new TokenPurpose(header, claims).isAccess();
+    if (!provider.acceptsType(header) && !provider.acceptsType(claims.getClaimValue("typ"))) {
+      return refuse(JwtRefusal.TYPE);
+    }
+    if (!new TokenPurpose(header, claims).isAccess()) {
+      return refuse(JwtRefusal.PURPOSE);
+    }
+    Optional<VerifiedSubject> subject = verified(provider, claims);
+    if (subject.isEmpty()) {
+      return refuse(JwtRefusal.SUBJECT);
+    }
+    if (!subject.get().isValidAt(clock.instant())) {
+      refusals.accept(JwtRefusal.EXPIRED);
+    }
+    return subject;
   }
 
   private static Key key(SigningKeys known, JsonWebSignature jws, List<JsonWebStructure> outer)

@@ -1,5 +1,7 @@
 package io.restante.access.jwt;
 
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
@@ -54,18 +56,29 @@ record TokenPurpose(Object header, JwtClaims claims) {
 
   /**
    * Dex gives both kinds of tokens the same claims, with {@code at_hash}. Only its {@code sub}
-   * shows the provider: a Protobuf message with the two strings user and connector, in Base64.
+   * shows the provider: a Protobuf message with the strings user and connector, in Base64. The
+   * token of a client has no connector.
    */
   private boolean isOfDex() {
     try {
-      byte[] sub = Base64.getUrlDecoder().decode(claims.getClaimValueAsString("sub"));
-      int connector = sub.length > 2 && sub[0] == 0x0a && sub[1] > 0 ? 2 + sub[1] : sub.length;
-      return connector + 1 < sub.length
-          && sub[connector] == 0x12
-          && connector + 2 + sub[connector + 1] == sub.length;
-    } catch (IllegalArgumentException notBase64) {
+      ByteBuffer sub =
+          ByteBuffer.wrap(Base64.getUrlDecoder().decode(claims.getClaimValueAsString("sub")));
+      return skipString(sub, 0x0a)
+          && (!sub.hasRemaining() || (skipString(sub, 0x12) && !sub.hasRemaining()));
+    } catch (IllegalArgumentException | BufferUnderflowException otherForm) {
       return false;
     }
+  }
+
+  /** Returns true if a string with this tag was next. From 128 on, its length has two bytes. */
+  private static boolean skipString(ByteBuffer message, int tag) {
+    if (message.get() != tag) {
+      return false;
+    }
+    int first = message.get();
+    int length = first >= 0 ? first : (first & 0x7f) | ((message.get() & 0xff) << 7);
+    message.position(message.position() + length);
+    return length > 0;
   }
 
   private boolean hasAny(String... names) {

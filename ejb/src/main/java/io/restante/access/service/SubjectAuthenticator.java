@@ -1,6 +1,7 @@
 package io.restante.access.service;
 
 import io.restante.access.Caller;
+import io.restante.access.jwt.JwtRefusal;
 import io.restante.access.jwt.VerifiedSubject;
 import io.restante.platform.config.WarningOnce;
 import io.restante.platform.database.TransactionRetry;
@@ -22,7 +23,11 @@ class SubjectAuthenticator {
       policies.forgetSubject(token.subject());
       owner = policies.withSubject(token.subject());
     }
-    if (owner.isEmpty() || token.issuer().equals(owner.get().issuer())) {
+    if (owner.isEmpty()) {
+      JwtRefusal.NO_PRINCIPAL.log();
+      return Optional.empty();
+    }
+    if (token.issuer().equals(owner.get().issuer())) {
       return owner.map(SubjectOwner::caller);
     }
     WarningOnce.log(

@@ -21,8 +21,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -47,6 +49,7 @@ class JwtVerifierTest {
   @TempDir private Path directory;
 
   private final Map<String, String> settings = new HashMap<>();
+  private final List<JwtRefusal> refusals = new CopyOnWriteArrayList<>();
   private final AtomicLong nanos = new AtomicLong();
   private final Provider provider = new Provider(NOW);
   private final PublicJsonWebKey rsa = provider.add("rsa-1", RSA);
@@ -209,8 +212,53 @@ class JwtVerifierTest {
     String claims = "\"at_hash\":\"h\",\"nonce\":\"n\"";
 
     assertThat(verifier().verify(tokenWith(null, "CgRhbm5hEgRsZGFw", claims))).isPresent();
-    assertThat(verifier().verify(tokenWith(null, "CgRhbm5h", claims))).isEmpty();
+    assertThat(verifier().verify(tokenWith(null, "CgRhbm5h", claims))).as("client").isPresent();
+    String longUser = "CoIB" + "YWFh".repeat(43) + "YRIBeA";
+    assertThat(verifier().verify(tokenWith(null, longUser, claims))).isPresent();
+    assertThat(verifier().verify(tokenWith(null, "CgVhbm5h", claims))).isEmpty();
+    assertThat(verifier().verify(tokenWith(null, "CgRhbm5hEg", claims))).isEmpty();
     assertThat(verifier().verify(tokenWith(null, "auth0|7", claims))).isEmpty();
+  }
+
+  @Test
+  void eachRefusalOfAJwtReportsItsReason() {
+    JwtClaims valid = provider.claims("anna");
+    assertThat(accepts(claims -> {})).isTrue();
+    assertThat(verifier().verify("no JWT")).isEmpty();
+    assertThat(refusals).isEmpty();
+
+    accepts(claims -> claims.setIssuer("another"));
+    accepts(claims -> claims.setAudience("others"));
+    accepts(claims -> claims.setNotBefore(provider.at(31)));
+    accepts(claims -> claims.setExpirationTime(provider.at(-31)));
+    accepts(claims -> claims.unsetClaim("exp"));
+    accepts(claims -> claims.setSubject(" "));
+    accepts(claims -> claims.setClaim("token_use", "id"));
+    accepts(claims -> claims.setClaim("groups", "g".repeat(20_000)));
+    verifier().verify(Provider.sign(rsa, "RS512", valid));
+    verifier().verify(Provider.sign(STRANGER, "RS256", valid));
+    verifier().verify(Provider.sign(new Provider(NOW).addEcKey("other"), "ES256", valid));
+    settings.put("restante.jwt.type", "at+jwt");
+    accepts(claims -> {});
+    settings.clear();
+    accepts(claims -> {});
+
+    assertThat(refusals)
+        .map(JwtRefusal::name)
+        .containsExactly(
+            "ISSUER",
+            "AUDIENCE",
+            "NOT_YET_VALID",
+            "EXPIRED",
+            "MALFORMED",
+            "SUBJECT",
+            "PURPOSE",
+            "TOO_LONG",
+            "ALGORITHM",
+            "SIGNATURE",
+            "KEY",
+            "TYPE",
+            "NO_PROVIDER");
   }
 
   private String tokenWith(String type, String subject, String claims) {
@@ -642,7 +690,7 @@ class JwtVerifierTest {
 
   private JwtVerifier verifier() {
     return new JwtVerifier(
-        MapConfig.settings(settings), Clock.fixed(NOW, ZoneOffset.UTC), nanos::get);
+        MapConfig.settings(settings), Clock.fixed(NOW, ZoneOffset.UTC), nanos::get, refusals::add);
   }
 
   private void pass(Duration time) {
