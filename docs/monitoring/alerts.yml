@@ -91,6 +91,21 @@ groups:
           summary: "More than one request in a second is refused with {{ $labels.code }}."
           description: Check the callers, their tokens and the limits.
           runbook: on-call.md#symptoms
+      - alert: RestanteStreamsNearLimit
+        expr: restante_streams_open / restante_streams_maximum >= 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The node {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its event streams."
+          description: Add a node, or raise the limit.
+          runbook: configuration.md#many-devices
+      - alert: RestanteStreamsRefused
+        expr: increase(restante_streams_refused_total{limit="node"}[15m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The node {{ $labels.instance }} refuses event streams, because it has reached its limit."
+          description: Add a node, or raise the limit.
+          runbook: configuration.md#many-devices
       - alert: RestanteWebhooksFail
         expr: |
           sum by (job) (rate(restante_webhook_calls_total{outcome!="success"}[15m]))

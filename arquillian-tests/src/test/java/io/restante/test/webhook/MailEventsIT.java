@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.LiveSettings;
+import io.restante.test.harness.Metrics;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
@@ -187,6 +188,15 @@ class MailEventsIT {
 
     Refusals.require(
         domain.receiver().client().get(mailbox.path() + "/events"), 429, "RESOURCE_EXHAUSTED");
+    String overview = "/domains/" + domain.domain() + "/overview";
+    assertThat(domain.admin().get(overview).json().path("findings").findValuesAsText("reason"))
+        .contains("STREAMS_REFUSED");
+    assertThat(Metrics.of("restante_streams_refused_total\\{[^}]*limit=\"node\"[^}]*}"))
+        .isPositive();
+    assertThat(Metrics.of("restante_streams_maximum")).isOne();
+
+    settings.set("restante.stream.maximum", "100").apply();
+    assertThat(domain.admin().get(overview).text()).doesNotContain("STREAMS_REFUSED");
   }
 
   @Test

@@ -17,11 +17,30 @@ import org.jboss.logging.Logger;
 record ConnectionCapacity(long listener, long openFiles) {
   private static final Logger LOG = Logger.getLogger(ConnectionCapacity.class);
 
+  private static final long MAX_STREAMS = 100_000;
+
+  /** The {@code max-connections} that Restante's scripts give a listener. */
+  private static final long USUAL_LISTENER = 10_000;
+
+  /** A plain stream needs 14 KiB of heap. The rest is for a JWT and TLS. */
+  private static final long STREAM_BYTES = 32 << 10;
+
   /** Asks XNIO, because the management model cannot be read while the server boots. */
   static ConnectionCapacity ofServer() {
     return new ConnectionCapacity(
         lowest("org.xnio:worker=\"default\",address=*,*", "ConnectionLimitHighWater"),
         lowest(ManagementFactory.OPERATING_SYSTEM_MXBEAN_NAME, "MaxFileDescriptorCount"));
+  }
+
+  /** With HTTP/1.1, a device has a second connection for its requests. A fifth stays for others. */
+  static long streamsOf(long connections) {
+    return Math.clamp(Math.min(connections, Integer.MAX_VALUE) * 2 / 5, 1, MAX_STREAMS);
+  }
+
+  /** Returns how many event streams these limits and an eighth of a heap allow. */
+  long affordableStreams(long heapBytes) {
+    long connections = Math.min(listener == Long.MAX_VALUE ? USUAL_LISTENER : listener, openFiles);
+    return Math.min(streamsOf(connections), heapBytes / 8 / STREAM_BYTES);
   }
 
   /**

@@ -15,10 +15,12 @@ import java.time.Duration;
  */
 public record StreamConfig(
     Duration heartbeat, Duration writeTimeout, int perPrincipal, int perNode) {
-  static StreamConfig read(SettingsReader settings) {
+  /**
+   * @param affordable the default of {@link #perNode} without {@code restante.max-connections}
+   */
+  static StreamConfig read(SettingsReader settings, long affordable) {
     long connections = maxConnections(settings);
-    // With HTTP/1.1, a device has a second connection for its requests. A fifth stays for others.
-    long streams = connections == 0 ? 1_000 : connections * 2 / 5;
+    long streams = connections == 0 ? affordable : ConnectionCapacity.streamsOf(connections);
     return new StreamConfig(
         settings.duration(
             "restante.stream.heartbeat",

@@ -25,4 +25,21 @@ class ConnectionCapacityTest {
         .asString()
         .contains(text);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10000, 65536, 1024, 4000",
+    "10000, 65536, 512, 2048",
+    "10000, 4096, 1024, 1638",
+    "30000, 65536, 4096, 12000",
+    "9223372036854775807, 9223372036854775807, 4096, 4000",
+    "2147483647, 1048576, 65536, 100000"
+  })
+  void defaultOfStreamsFollowsTheTightestLimitAndCausesNoWarning(
+      long listener, long files, long heapMebibytes, int streams) {
+    ConnectionCapacity capacity = new ConnectionCapacity(listener, files);
+
+    assertThat(capacity.affordableStreams(heapMebibytes << 20)).isEqualTo(streams);
+    assertThat(capacity.contradictions(0, streams)).isEmpty();
+  }
 }

@@ -1,9 +1,11 @@
 package io.restante.web.stream;
 
 import io.restante.engine.notification.StreamClient;
+import io.restante.engine.notification.StreamConfig;
 import io.restante.engine.notification.StreamEnd;
 import io.restante.engine.notification.StreamLimits;
 import io.restante.engine.notification.StreamMetrics;
+import io.restante.error.RestanteException;
 import io.restante.web.connection.SlowClients;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.ClientPresence;
@@ -92,12 +94,26 @@ final class EventStream implements OpenStreams.Member {
     this.client = new StreamClient(services.authentication().tokenCheck(http));
   }
 
+  private void takePlace(boolean replaces) {
+    StreamConfig limits = services.limits().config();
+    try {
+      services.open().add(this, replaces, limits);
+    } catch (RestanteException full) {
+      if (services.open().isAtLimit(key().principalId(), limits)) {
+        services.metrics().refusedByPrincipal();
+      } else {
+        services.limits().noteFullNode();
+      }
+      throw full;
+    }
+  }
+
   /** Takes a place within the limits, and begins the response. */
   void start(Subscription wanted) {
     readTokenExpiry();
     request.getResponse().setBufferSize(BUFFER_BYTES);
     SlowClients.closeBodyOfGet();
-    services.open().add(this, wanted.replaces(), services.limits().config());
+    takePlace(wanted.replaces());
     services.metrics().opened();
     request.getResponse().setContentType(MediaType.SERVER_SENT_EVENTS);
     endIfFails(

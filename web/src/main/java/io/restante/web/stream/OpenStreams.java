@@ -77,6 +77,10 @@ final class OpenStreams<S extends OpenStreams.Member> {
     replaced.forEach(older -> older.end(StreamEnd.REPLACED));
   }
 
+  synchronized boolean isAtLimit(String principalId, StreamConfig limits) {
+    return ofPrincipal(principalId).size() >= limits.perPrincipal();
+  }
+
   synchronized void remove(S stream) {
     if (all.remove(stream)) {
       removeFrom(byPrincipal, stream.key().principalId(), stream);
