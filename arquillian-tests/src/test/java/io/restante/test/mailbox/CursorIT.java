@@ -2,6 +2,7 @@ package io.restante.test.mailbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.restante.test.encryption.StoredBodies;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.TestServer;
@@ -37,6 +38,22 @@ class CursorIT {
   void cursorCanBeUsedSeveralTimes() {
     for (int i = 0; i < 3; i++) {
       assertThat(RestMailbox.ids(pull(mailbox, cursor))).containsExactly("m2", "m3");
+    }
+  }
+
+  @Test
+  void cursorBeginsAgainAfterEachReleaseFromQuarantine() {
+    for (int release = 0; release < 2; release++) {
+      StoredBodies.of(mailbox).flip(1, 20);
+      mailbox.quarantine(1).expect(200);
+      String behind = mailbox.pull("limit=1").expect(200).text("nextCursor");
+      StoredBodies.of(mailbox).flipQuarantined(1, 20);
+
+      mailbox.release(1).expect(204);
+
+      Reply again = mailbox.pull("limit=2&cursor=" + behind);
+      assertThat(RestMailbox.ids(again)).containsExactly("m1", "m2");
+      assertThat(RestMailbox.ids(pull(mailbox, again.text("nextCursor")))).containsExactly("m3");
     }
   }
 

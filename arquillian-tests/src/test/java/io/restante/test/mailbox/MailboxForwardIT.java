@@ -11,6 +11,7 @@ import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.harness.Reply;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
+import io.restante.test.request.Rows;
 import io.restante.test.route.QueueCalls;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,7 +179,9 @@ class MailboxForwardIT {
   void envelopesWaitForAFullQueueAndTheOverviewSaysWhy() {
     RestQueue queue = forwardTo(Map.of("maxStoredMessages", 2));
 
-    mailbox.as(ann).submitAll(numbered("r", 4));
+    queue.enqueueAll(List.of("m0", "m1"));
+    mailbox.as(ann).submit("r0").expect(201);
+    mailbox.as(bob).submit("r1").expect(201);
 
     awaitFailing("RESOURCE_EXHAUSTED");
     String base = "/domains/" + domain.domain();
@@ -203,8 +206,76 @@ class MailboxForwardIT {
                 .json()
                 .findValuesAsText("resource"))
         .contains(mailbox.resource());
-    assertThat(ids(take(queue, 4))).isEqualTo(numbered("r", 4));
+    assertThat(ids(take(queue, 4))).containsExactly("", "", "r0", "r1");
     awaitFailing("");
+  }
+
+  @Test
+  @Tag("thorough")
+  void shareAlsoBoundsTheMessagesAndDeadLettersOfASenderInTheQueue() {
+    mailbox.put(Map.of("retention", "UNTIL_FINALIZED", "maxPendingCountPerSender", 3)).expect(200);
+    mailbox.as(ann).submitAll(numbered("bad", 3));
+    RestQueue queue = forwardTo(Map.of("maxStoredMessages", 6, "maxAttempts", 1));
+    awaitStored(queue, 3);
+    List<RestQueue.Given> failed = queue.deliveriesOf(queue.receive(Map.of("maxMessages", 3)));
+    failed.forEach(message -> queue.result("nack", message));
+
+    mailbox.as(ann).submitAll(numbered("a", 3));
+    mailbox.as(bob).submit("free").expect(201);
+
+    assertThat(ids(take(queue, 1))).containsExactly("free");
+    awaitFailing("SHARE_EXHAUSTED");
+    assertThat(mailbox.as(ann).submit("a3").code()).isEqualTo("MAILBOX_FULL");
+    queue.act("cancel", failed.getFirst().id()).expect(200);
+    awaitStored(queue, 3);
+    assertThat(mailbox.pendingIds()).containsExactly("a1", "a2");
+    assertThat(ids(take(queue, 3))).isEqualTo(numbered("a", 3));
+    awaitFailing("");
+  }
+
+  @Test
+  @Tag("thorough")
+  void senderWithoutAShareGetsATenthOfTheQueue() {
+    mailbox.as(ann).submitAll(numbered("a", 21));
+    mailbox.as(bob).submit("free").expect(201);
+
+    RestQueue queue = forwardTo(Map.of("maxStoredMessages", 20));
+
+    awaitStored(queue, 3);
+    assertThat(ids(take(queue, 3))).startsWith("a0", "a1", "free");
+  }
+
+  @Test
+  void senderWithoutAShareCannotFillAMailboxWhoseEnvelopesWait() {
+    mailbox.put(Map.of("retention", "UNTIL_FINALIZED", "maxPendingCount", 20)).expect(200);
+    forwardTo(Map.of()).delete(false).expect(204);
+    mailbox.as(ann).submitAll(numbered("a", 10));
+
+    assertThat(mailbox.as(ann).submit("a10").code()).isEqualTo("MAILBOX_FULL");
+    mailbox.as(ann).submit("a9").expect(200);
+    mailbox.as(bob).submitAll(numbered("b", 2));
+    assertThat(mailbox.as(bob).submit("b2").code()).isEqualTo("MAILBOX_FULL");
+  }
+
+  @Test
+  @Tag("slow")
+  void sendersOfFinishedMessagesAreDeleted() {
+    RestQueue queue = forwardTo(Map.of());
+    mailbox.as(ann).submit("finished").expect(201);
+    take(queue, 1);
+    mailbox.as(bob).submit("waiting").expect(201);
+    awaitStored(queue, 1);
+    String rows = "SELECT sender FROM forwarded_message WHERE sender IN (?, ?)";
+
+    await()
+        .atMost(LIMIT)
+        .until(() -> Rows.texts(rows, ann.id(), bob.id()), List.of(bob.id())::equals);
+    queue.delete(true).expect(204);
+    await().atMost(LIMIT).until(() -> Rows.texts(rows, ann.id(), bob.id()).isEmpty());
+  }
+
+  private static void awaitStored(RestQueue queue, long messages) {
+    await().atMost(Duration.ofSeconds(15)).until(() -> queue.counter("storedMessages") == messages);
   }
 
   @Test

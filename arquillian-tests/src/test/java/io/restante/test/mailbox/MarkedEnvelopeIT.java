@@ -17,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code acknowledgements: OUTCOME} marks the envelopes that are submitted afterwards. */
 class MarkedEnvelopeIT {
@@ -57,6 +59,43 @@ class MarkedEnvelopeIT {
     assertThat(changing.as(sender).submit("after").expect(200).json().has("state")).isFalse();
     assertThat(changing.as(sender).submit("marked").expect(200).text("state"))
         .isEqualTo("FINALIZED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NONE, OUTCOME, '', ''",
+    "NONE, FINALIZED, '', ''",
+    "FINALIZED, NONE, FINALIZED, PENDING"
+  })
+  void stateOfADuplicateFollowsTheSettingAtItsFirstSubmit(
+      String first, String later, String ofRead, String ofUnread) {
+    RestMailbox changing = domain.mailbox(Map.of("acknowledgements", first));
+    changing.as(sender).submitAll(List.of("read", "unread"));
+    changing.acknowledge(sender.id(), "read");
+
+    changing.put(Map.of("acknowledgements", later)).expect(200);
+
+    assertThat(changing.as(sender).submit("read").expect(200).json().path("state").asText())
+        .isEqualTo(ofRead);
+    assertThat(changing.as(sender).submit("unread").expect(200).json().path("state").asText())
+        .isEqualTo(ofUnread);
+  }
+
+  @Test
+  void duplicateIsRecognizedAlthoughItsEnvelopeWouldNowBeRefused() {
+    RestQueue reports = RestQueue.in(domain, Map.of());
+    Map<String, ?> fields = Map.of("reportTo", reports.name(), "replaceKey", "job");
+    mailbox.as(sender).submit("m", BODY, fields).expect(201);
+
+    mailbox.put(Map.of("acknowledgements", "NONE", "maxEnvelopeBytes", 1)).expect(200);
+    mailbox.as(sender).submit("m", BODY, fields).expect(200);
+    assertThat(mailbox.as(sender).submit("new", BODY, fields).code())
+        .isEqualTo("ENVELOPE_TOO_LARGE");
+
+    reports.delete(false).expect(204);
+    mailbox.as(sender).submit("m", BODY, fields).expect(200);
+    assertThat(mailbox.as(sender).submit("new", BODY, fields).expect(400).text("detail"))
+        .startsWith("reportTo");
   }
 
   @Test

@@ -197,7 +197,7 @@ class MonitoringIT {
     filling.drain();
     failing.act("redrive", "1").expect(200);
     failing.drain();
-    target.put(Map.of("maxStoredMessages", 10)).expect(200);
+    target.put(Map.of("maxStoredMessages", 100)).expect(200);
     pushed.caller().delete(pushed.path() + "/push").expect(204);
     pushed.drain();
     awaitAlertsOfNode("alertname='RestantePushFailing'", 0);

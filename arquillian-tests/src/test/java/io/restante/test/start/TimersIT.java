@@ -51,6 +51,7 @@ class TimersIT {
       delete the correlation ids of finished messages, 5/10
       delete finished redrives, 4/10
       redrive dead letters, *
+      delete the senders of finished messages, 7/10
       forward envelopes, *
       forward messages, *
       push messages, *

@@ -11,6 +11,7 @@ import io.restante.test.harness.TestServer;
 import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.request.Refusals;
 import io.restante.test.route.ScheduleCalls;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,25 @@ class DelayedWebhookIT extends WakeUpCase {
     pass(140);
 
     awaitEvents(OPEN, 0);
+    assertThat(gateway.calls()).hasSize(1);
+  }
+
+  @Test
+  void delayOfAReplacedEnvelopeGoesOn() {
+    mailbox.put(Map.of("acknowledgements", "OUTCOME")).expect(200);
+    Map<String, ?> job = Map.of("replaceKey", "job");
+    mailbox.submit("v1", BODY, job).expect(201);
+    pass(100);
+    mailbox.submit("other").expect(201);
+    mailbox.submit("v2", BODY, job).expect(201);
+    pass(100);
+    mailbox.submit("v3", BODY, job).expect(201);
+    assertThat(gateway.calls()).isEmpty();
+
+    pass(100);
+
+    await().atMost(Duration.ofSeconds(15)).until(() -> gateway.calls().size() == 1);
+    passDelay();
     assertThat(gateway.calls()).hasSize(1);
   }
 

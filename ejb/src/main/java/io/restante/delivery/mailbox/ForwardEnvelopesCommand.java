@@ -9,6 +9,7 @@ import io.restante.engine.resource.ResourceId;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
 import io.restante.error.RestanteException;
+import io.restante.mailbox.service.ForwardedMessage;
 import io.restante.mailbox.service.LockedMailboxes;
 import io.restante.mailbox.store.EnvelopeHead;
 import io.restante.platform.dispatch.DispatchGate;
@@ -33,8 +34,18 @@ import java.util.stream.Stream;
 record ForwardEnvelopesCommand(long mailboxId, List<Item> items)
     implements Command<ForwardEnvelopesCommand.Outcome> {
 
-  /** An envelope, and the command that sends its message or the reason why there is none. */
-  record Item(EnvelopeHead envelope, RequestDecision<ItemsCommand<EnqueueReceipt>> send) {}
+  /** An envelope, and the send of its message or the reason why there is none. */
+  record Item(EnvelopeHead envelope, RequestDecision<Send> send) {}
+
+  /** The command that sends one message, with the id and the size of this message. */
+  record Send(ItemsCommand<EnqueueReceipt> command, String messageId, int bytes) {
+
+    ForwardedMessage from(EnvelopeHead envelope) {
+      long queueId = command.resources().iterator().next().id();
+      return new ForwardedMessage(
+          envelope.mailboxId(), queueId, envelope.sender(), messageId, bytes);
+    }
+  }
 
   /**
    * @param stuck the senders with an envelope that the queue never takes as it is, and the reason
@@ -95,9 +106,9 @@ record ForwardEnvelopesCommand(long mailboxId, List<Item> items)
         continue;
       }
       RestanteException refusal =
-          item.send().then(send -> send.execute(work).getFirst().require()).refusal();
+          item.send().then(send -> send.command().execute(work).getFirst().require()).refusal();
       if (refusal == null) {
-        mailboxes.commit(envelope);
+        mailboxes.commitForwarded(envelope, item.send().result().from(envelope));
         forwarded++;
       } else if (concernsOneEnvelope(refusal, item)) {
         stuck.put(envelope.sender(), refusal.code());
@@ -117,6 +128,6 @@ record ForwardEnvelopesCommand(long mailboxId, List<Item> items)
     return items.stream()
         .map(Item::send)
         .filter(send -> send.refusal() == null)
-        .map(RequestDecision::result);
+        .map(send -> send.result().command());
   }
 }

@@ -147,9 +147,14 @@ class ForwardRounds {
 
     private ForwardScan scanOf(MailboxForward forward) {
       ForwardScan scan = scans.get(forward.mailboxId());
-      return scan != null && scan.continues(forward.revision(), System.nanoTime())
-          ? scan
-          : new ForwardScan(forward.revision());
+      long now = System.nanoTime();
+      if (scan == null || !scan.continues(forward.revision(), now)) {
+        return new ForwardScan(forward.revision());
+      }
+      List<String> waiting = scan.takeSendersToCheck(now);
+      return !waiting.isEmpty() && transactions.hasFreedShare(forward, waiting)
+          ? new ForwardScan(forward.revision())
+          : scan;
     }
 
     private void runCommands() {
@@ -171,7 +176,7 @@ class ForwardRounds {
     }
 
     private void end(MailboxForward forward, ForwardScan scan, ForwardPage page, Outcome outcome) {
-      ErrorCode failure = scan.after(page, outcome, System.nanoTime());
+      String failure = scan.after(page, outcome, System.nanoTime());
       scans.compute(forward.mailboxId(), (_, _) -> scan.isNew() ? null : scan);
       forwarded.increment(outcome.forwarded());
       if (outcome.refusal() == null && page.hasMore()) {
@@ -187,9 +192,7 @@ class ForwardRounds {
     private boolean isNews(Result result) {
       Failing shown = result.forward().state().failing();
       Instant accepted = result.forward().state().lastAcceptedAt();
-      return !Objects.equals(
-              shown == null ? null : shown.code(),
-              result.failure() == null ? null : result.failure().name())
+      return !Objects.equals(shown == null ? null : shown.code(), result.failure())
           || (result.hasAccepted()
               && (accepted == null
                   || accepted.plus(ACCEPTED_AT_PRECISION).isBefore(clock.instant())));

@@ -1,7 +1,6 @@
 package io.restante.delivery.mailbox;
 
 import io.restante.access.Caller;
-import io.restante.error.ErrorCode;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.service.SequenceRange;
 import io.restante.platform.database.JsonList;
@@ -94,7 +93,7 @@ class MailboxForwardStore {
    *
    * @param failure null if no envelope is known to wait
    */
-  record Result(MailboxForward forward, boolean hasAccepted, ErrorCode failure) {}
+  record Result(MailboxForward forward, boolean hasAccepted, String failure) {}
 
   /** Returns those of the forwards that exist. */
   List<MailboxForward> read(Collection<Long> mailboxIds) {
@@ -139,7 +138,7 @@ class MailboxForwardStore {
         result.forward().mailboxId(),
         result.forward().revision(),
         result.hasAccepted(),
-        result.failure() == null ? null : result.failure().name(),
+        result.failure(),
         now);
   }
 

@@ -1,6 +1,7 @@
 package io.restante.delivery.mailbox;
 
 import io.restante.mailbox.service.ForwardedMailboxes;
+import io.restante.mailbox.service.ForwardedMessage;
 import io.restante.platform.dispatch.DispatchGate;
 import io.restante.platform.job.CoalescingTask;
 import io.restante.platform.job.MaintenanceTask;
@@ -41,6 +42,7 @@ class MailboxForwarder implements ForwardedMailboxes {
   private final SequencedSet<Long> due = new LinkedHashSet<>();
 
   @Inject private MailboxForwardStore store;
+  @Inject private ForwardedMessageStore messages;
   @Inject private MailboxForwardTransactions transactions;
   @Inject private ForwardRounds rounds;
   @Inject private DispatchGate gate;
@@ -74,6 +76,11 @@ class MailboxForwarder implements ForwardedMailboxes {
   @Override
   public Map<Long, Integer> payloadLimits(Collection<Long> mailboxIds) {
     return store.payloadLimits(mailboxIds);
+  }
+
+  @Override
+  public void record(Collection<ForwardedMessage> forwarded) {
+    messages.insert(forwarded);
   }
 
   @Override

@@ -61,6 +61,19 @@ class WakeUpFilter implements OutboxFilter {
                 webhook.wakeWhenNearlyFull()
                     ? mailboxes.oldestIfNearlyFull(served.mailbox(), now)
                     : Optional.empty())
-        .map(accepted -> accepted.plusSeconds(webhook.delaySeconds()));
+        .map(accepted -> endOfDelay(served, accepted, now));
+  }
+
+  /** A replacement continues the delay. Otherwise frequent ones would put the call off for ever. */
+  private Instant endOfDelay(ServedMailbox served, Instant accepted, Instant now) {
+    int delay = served.webhook().delaySeconds();
+    Instant since =
+        accepted.plusSeconds(delay).isAfter(now)
+            ? mailboxes
+                .oldestReplaced(served.mailbox(), now)
+                .filter(accepted::isAfter)
+                .orElse(accepted)
+            : accepted;
+    return since.plusSeconds(delay);
   }
 }

@@ -47,9 +47,7 @@ public class CursorCodec {
    * @param list the name of the list, for instance {@code main/mailboxes/bob/quarantine}
    */
   public String encrypt(String list, long position) {
-    byte[] plain =
-        ByteBuffer.allocate(BYTES).put(VERSION).putLong(clock.millis()).putLong(position).array();
-    return keys.encryptToText(plain, purpose(list));
+    return encryptInGeneration(list, 0, position);
   }
 
   /**
@@ -64,6 +62,33 @@ public class CursorCodec {
   /** Returns the position in a cursor, which may be one of format 1. Only its routes need this. */
   public long decrypt(String list, String cursor, Caller reader) {
     return position(plain(list, cursor, reader));
+  }
+
+  /**
+   * Returns a cursor of a list in which an item can appear behind its readers.
+   *
+   * @param generation rises with each such item. Read it before the page. With 0, the result is
+   *     that of {@link #encrypt}
+   */
+  public String encryptInGeneration(String list, long generation, long position) {
+    ByteBuffer plain = ByteBuffer.allocate(generation == 0 ? BYTES : BYTES + Long.BYTES);
+    plain.put(VERSION).putLong(clock.millis()).putLong(position);
+    if (generation != 0) {
+      plain.putLong(generation);
+    }
+    return keys.encryptToText(plain.array(), purpose(list));
+  }
+
+  /**
+   * Returns the position in a cursor, or 0 if the cursor is of an earlier generation.
+   *
+   * @throws RestanteException CURSOR_INVALID or CURSOR_EXPIRED
+   */
+  public long decryptInGeneration(String list, long generation, String cursor) {
+    ByteBuffer plain =
+        requireValid(plain(list, cursor), bytes -> bytes.length >= BYTES && bytes[0] == VERSION);
+    long position = plain.getLong();
+    return (plain.hasRemaining() ? plain.getLong() : 0) < generation ? 0 : position;
   }
 
   /** Returns a cursor whose position is a text. */

@@ -120,11 +120,9 @@ public class EnvelopeCommands {
   }
 
   <T> CompletionStage<T> readAsync(
-      Caller caller, MailboxAddress mailbox, LongFunction<CompletionStage<T>> read) {
+      Caller caller, MailboxAddress mailbox, Function<MailboxEntry, CompletionStage<T>> read) {
     return directory.withEntryAsync(
-        mailbox,
-        () -> receiverEntry(caller, mailbox, directory::require),
-        entry -> read.apply(entry.id()));
+        mailbox, () -> receiverEntry(caller, mailbox, directory::require), read);
   }
 
   private MailboxEntry receiverEntry(
@@ -179,19 +177,13 @@ public class EnvelopeCommands {
                 targets.acknowledgeTo,
                 new MailboxAddress(domain, submission.acknowledgeTo()),
                 mailbox -> acknowledgeTo(caller, mailbox));
-    if (acknowledgeTo.refusal() != null) {
-      return SubmitCommand.Item.refused(acknowledgeTo.refusal());
-    }
     RequestDecision<Long> reportTo =
-        submission.reportTo() == null
+        submission.reportTo() == null || acknowledgeTo.refusal() != null
             ? RequestDecision.of(null)
             : once(
                 targets.reportTo,
                 new QueueAddress(domain, submission.reportTo()),
                 queue -> reportTo(caller, queue));
-    if (reportTo.refusal() != null) {
-      return SubmitCommand.Item.refused(reportTo.refusal());
-    }
     MailboxEntry mailbox = target.result();
     return new SubmitCommand.Item(
         mailbox.id(),
@@ -199,7 +191,7 @@ public class EnvelopeCommands {
         encryption.store(caller.principalId(), submission, mailbox),
         acknowledgeTo.result(),
         reportTo.result(),
-        null);
+        acknowledgeTo.refusal() != null ? acknowledgeTo.refusal() : reportTo.refusal());
   }
 
   private static <A, T> RequestDecision<T> once(

@@ -25,12 +25,14 @@ import io.restante.mailbox.PendingEnvelope;
 import io.restante.mailbox.PullQuery;
 import io.restante.mailbox.Submission;
 import io.restante.mailbox.SubmitReceipt;
+import io.restante.mailbox.store.MailboxEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jboss.logging.MDC;
 
@@ -163,11 +165,11 @@ public class EnvelopeService {
   }
 
   /**
-   * Checks a receiver, and runs its read with the id of the mailbox. If that mailbox was deleted,
-   * looks the name up again, and repeats the read.
+   * Checks a receiver, and runs its read with the entry of the mailbox. If that mailbox was
+   * deleted, looks the name up again, and repeats the read.
    */
   public <T> CompletionStage<T> asReceiver(
-      Caller caller, MailboxAddress mailbox, LongFunction<CompletionStage<T>> read) {
+      Caller caller, MailboxAddress mailbox, Function<MailboxEntry, CompletionStage<T>> read) {
     return commands.readAsync(caller, mailbox, read);
   }
 

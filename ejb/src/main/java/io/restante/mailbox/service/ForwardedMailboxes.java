@@ -3,7 +3,7 @@ package io.restante.mailbox.service;
 import java.util.Collection;
 import java.util.Map;
 
-/** What a submit needs of the forwards of mailboxes. The layer of deliveries implements it. */
+/** What the commands need of the forwards of mailboxes. The layer of deliveries implements it. */
 public interface ForwardedMailboxes {
 
   /**
@@ -11,6 +11,9 @@ public interface ForwardedMailboxes {
    * in the caller's transaction, without locks.
    */
   Map<Long, Integer> payloadLimits(Collection<Long> mailboxIds);
+
+  /** Stores the senders of new messages in the caller's transaction, which has stored them. */
+  void record(Collection<ForwardedMessage> forwarded);
 
   /** Starts the forward of a mailbox that has new envelopes. Does not block. */
   void wake(long mailboxId);

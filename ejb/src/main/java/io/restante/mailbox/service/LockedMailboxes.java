@@ -85,6 +85,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
   private final List<EnvelopeHead> toDeleteFromQuarantine = new ArrayList<>();
   private final Map<Identity, Tombstone> newTombstones = new LinkedHashMap<>();
   private final Set<Identity> forgotten = new LinkedHashSet<>();
+  private final List<ForwardedMessage> forwarded = new ArrayList<>();
   private RestanteException contradiction;
 
   LockedMailboxes(MailboxStores stores, UnitOfWork work) {
@@ -274,6 +275,12 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     finalizeWith(envelope, Tombstone.committed(envelope, time().laterTime()));
   }
 
+  /** Does the same for an envelope whose message this transaction stores in a queue. */
+  public void commitForwarded(EnvelopeHead envelope, ForwardedMessage message) {
+    commit(envelope);
+    forwarded.add(message);
+  }
+
   Optional<EnvelopeHead> quarantined(Identity identity) {
     return Optional.ofNullable(quarantined.get(identity));
   }
@@ -395,9 +402,12 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
 
   /** Does the same for an envelope whose request may be a broadcast: see {@link WakeUpIntents}. */
   EnvelopeHead accept(Mailbox mailbox, EnvelopeDraft draft, boolean isBroadcast) {
-    draft.replaceKey(mailbox.id()).flatMap(replaceKeys::holder).ifPresent(this::replace);
+    Optional<Identity> holder = draft.replaceKey(mailbox.id()).flatMap(replaceKeys::holder);
+    EnvelopeHead replaced = holder.flatMap(this::pending).orElse(null);
+    holder.ifPresent(this::replace);
     wakeUps.add(mailbox, draft, isBroadcast);
-    StoredEnvelope envelope = mailbox.accept(draft, time().laterTime(), config().maxTtl());
+    StoredEnvelope envelope =
+        mailbox.accept(draft, time().laterTime(), config().maxTtl(), replaced);
     EnvelopeHead head = envelope.head();
     accepted.put(head.identity(), envelope);
     heads.put(head.identity(), head);
@@ -555,6 +565,7 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     savepoint.keep(toDeleteFromQuarantine);
     savepoint.keep(newTombstones);
     savepoint.keep(forgotten);
+    savepoint.keep(forwarded);
     RestanteException earlier = contradiction;
     savepoint.onRollback(() -> contradiction = earlier);
   }
@@ -571,6 +582,10 @@ public final class LockedMailboxes implements UnitOfWorkParticipant {
     forgotten.clear();
     stores.envelopes().insertTombstones(newTombstones.values());
     newTombstones.clear();
+    if (!forwarded.isEmpty()) {
+      stores.forwards().record(forwarded);
+      forwarded.clear();
+    }
     List<Mailbox> modified = changed.stream().map(mailboxes::get).toList();
     modified.stream().filter(Mailbox::needsFirstSequence).forEach(this::updateFirstSequence);
     stores.mailboxes().saveCounters(modified);

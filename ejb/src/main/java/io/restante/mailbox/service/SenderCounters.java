@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Tracks how much of its quota each sender uses in the locked mailboxes of a transaction. For a
- * mailbox without a quota per sender (a share), nothing is read or written.
+ * mailbox without a quota per sender (a share), nothing is written, and only a {@linkplain
+ * Mailbox#isCrowded crowded} one is read.
  */
 final class SenderCounters {
   private final SenderStore store;
@@ -27,6 +28,11 @@ final class SenderCounters {
 
   private final Map<SenderKey, MailboxSpace> stored = new HashMap<>();
   private final Map<SenderKey, MailboxSpace> changes = new HashMap<>();
+
+  /** The stored and the new envelopes of senders in forwarded mailboxes without a share. */
+  private final Map<SenderKey, MailboxSpace> counted = new HashMap<>();
+
+  private final Map<SenderKey, MailboxSpace> added = new HashMap<>();
 
   SenderCounters(SenderStore store) {
     this.store = store;
@@ -58,13 +64,25 @@ final class SenderCounters {
   /** Returns true if a declared sender may take more room. */
   boolean hasRoom(Mailbox mailbox, String sender, MailboxSpace more) {
     if (!mailbox.hasShare()) {
-      return true;
+      return !mailbox.isCrowded() || hasRoomInCrowded(mailbox, sender, more);
     }
     MessageVolume reserved = mailbox.reservations().ofKey(sender);
     return mailbox.isWithinShare(
         taken(new SenderKey(mailbox.id(), sender))
             .plus(new MailboxSpace(reserved.messages(), reserved.bytes()))
             .plus(more));
+  }
+
+  private boolean hasRoomInCrowded(Mailbox mailbox, String sender, MailboxSpace more) {
+    MailboxSpace limit = mailbox.shareIfCrowded();
+    SenderKey key = new SenderKey(mailbox.id(), sender);
+    MailboxSpace taken =
+        counted
+            .computeIfAbsent(key, _ -> store.count(key, limit.envelopes() + 1))
+            .plus(added.getOrDefault(key, MailboxSpace.NONE));
+    MailboxSpace wanted = taken.plus(more);
+    return taken.envelopes() == 0
+        || (wanted.envelopes() <= limit.envelopes() && wanted.bytes() <= limit.bytes());
   }
 
   /** Returns true if the room of one more envelope brings a sender near its share. */
@@ -79,7 +97,11 @@ final class SenderCounters {
   }
 
   void add(Mailbox mailbox, EnvelopeHead envelope) {
-    change(mailbox, envelope, new MailboxSpace(1, envelope.bodyBytes()));
+    MailboxSpace room = new MailboxSpace(1, envelope.bodyBytes());
+    change(mailbox, envelope, room);
+    if (mailbox.isForwarded() && !mailbox.hasShare()) {
+      added.merge(new SenderKey(mailbox.id(), envelope.sender()), room, MailboxSpace::plus);
+    }
   }
 
   void subtract(Mailbox mailbox, EnvelopeHead envelope) {
@@ -88,6 +110,7 @@ final class SenderCounters {
 
   void addToSavepoint(UnitOfWorkSavepoint savepoint) {
     savepoint.keep(changes);
+    savepoint.keep(added);
   }
 
   /**

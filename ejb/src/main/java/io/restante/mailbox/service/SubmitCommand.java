@@ -45,7 +45,8 @@ record SubmitCommand(
    * @param body the body as it will be stored, or null if the envelope is refused
    * @param acknowledgeTo the id of the mailbox that receives the acknowledgement, or null
    * @param reportTo the id of the queue that receives the report, or null
-   * @param refusal why the envelope was refused before the transaction, or null
+   * @param refusal why the envelope was refused before the transaction, or null. With a submission,
+   *     the refusal holds only if the envelope is no duplicate
    */
   record Item(
       long mailboxId,
@@ -63,7 +64,7 @@ record SubmitCommand(
     }
 
     private boolean isUndecided() {
-      return refusal == null;
+      return submission != null;
     }
 
     private long bytes() {
@@ -186,12 +187,9 @@ record SubmitCommand(
     return mailboxes.accept(mailbox, draft, isBroadcast);
   }
 
-  /**
-   * Checks the settings of the mailbox. Returns the receipt of an earlier submit, if there was one.
-   */
+  /** Returns the receipt of an earlier submit, also if the envelope would be refused now. */
   Optional<SubmitReceipt> duplicate(LockedMailboxes mailboxes, Item item) {
     Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
-    mailbox.requireAcceptable(item.submission(), mailboxes.config());
     Identity identity = identity(item);
     Optional<EnvelopeHead> pending =
         mailboxes.pending(identity).or(() -> mailboxes.quarantined(identity));
@@ -209,9 +207,13 @@ record SubmitCommand(
     return Optional.empty();
   }
 
-  /** Returns a new envelope. The caller checks whether the mailbox has room for it. */
+  /** Returns a new envelope, if the settings allow it. The caller checks the room. */
   EnvelopeDraft draft(LockedMailboxes mailboxes, Item item) {
     Mailbox mailbox = mailboxes.mailbox(item.mailboxId());
+    if (item.refusal() != null) {
+      throw item.refusal();
+    }
+    mailbox.requireAcceptable(item.submission(), mailboxes.config());
     if (mailboxes.acknowledgeTo().isDeleted(item.acknowledgeTo())) {
       throw new RestanteException(
           ErrorCode.UNAVAILABLE,
@@ -250,7 +252,7 @@ record SubmitCommand(
         head.acceptedAt(),
         head.expiresAt(),
         duplicate,
-        head.outcomeVisible() || mailbox.sendsAcknowledgements()
+        head.outcomeVisible() || mailbox.showsState(head.stateVisible())
             ? SubmitReceipt.State.PENDING
             : null,
         acknowledger(mailbox, head.sender(), head.acknowledgeTo()));
@@ -269,7 +271,7 @@ record SubmitCommand(
   /** FINALIZED ends the retries of a sender, so only the recipient's decision may show it. */
   private static SubmitReceipt.State state(Mailbox mailbox, Tombstone tombstone) {
     if (tombstone.outcome() == null) {
-      return mailbox.sendsAcknowledgements() ? SubmitReceipt.State.FINALIZED : null;
+      return mailbox.showsState(tombstone.stateVisible()) ? SubmitReceipt.State.FINALIZED : null;
     }
     return switch (tombstone.outcome()) {
       case ACKNOWLEDGED, DISCARDED -> SubmitReceipt.State.FINALIZED;

@@ -3,7 +3,6 @@ package io.restante.mailbox.store;
 import io.restante.mailbox.EnvelopeKind;
 import io.restante.mailbox.Submission;
 import io.restante.platform.keys.KeyedDigest;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -69,23 +68,5 @@ public record EnvelopeDraft(
 
   public Optional<ReplaceKey> replaceKey(long mailboxId) {
     return ReplaceKey.of(mailboxId, sender, tracking);
-  }
-
-  EnvelopeHead toHead(long mailboxId, long sequence, Instant acceptedAt, Instant expiresAt) {
-    return new EnvelopeHead(
-        mailboxId,
-        sequence,
-        sender,
-        messageId,
-        kind,
-        body.digest().toBytes(),
-        body.length(),
-        protocolVersion,
-        contentType,
-        acceptedAt,
-        expiresAt,
-        body.encryptionKey(),
-        acknowledgeTo,
-        tracking);
   }
 }

@@ -13,6 +13,10 @@ import java.util.Optional;
  * @param encryptionKey the id of the key of its body, or null if the body is not encrypted
  * @param acknowledgeTo the id of the mailbox that receives the acknowledgement, or null
  * @param tracking null if the sender cannot learn the outcome
+ * @param stateVisible whether the mailbox sent acknowledgements at the submit. Null if an earlier
+ *     release has stored the envelope
+ * @param waitingSince when the first of the envelopes was accepted that this one has replaced, or
+ *     null
  */
 public record EnvelopeHead(
     long mailboxId,
@@ -28,7 +32,9 @@ public record EnvelopeHead(
     Instant expiresAt,
     Long encryptionKey,
     Long acknowledgeTo,
-    OutcomeTracking tracking) {
+    OutcomeTracking tracking,
+    Boolean stateVisible,
+    Instant waitingSince) {
   public Identity identity() {
     return new Identity(mailboxId, sender, messageId);
   }

@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -295,6 +296,15 @@ public class Mailbox {
     return acknowledgements != Acknowledgements.NONE;
   }
 
+  /**
+   * Returns true if a sender may learn whether an envelope is finalized.
+   *
+   * @param atSubmit see {@link EnvelopeHead#stateVisible}
+   */
+  public boolean showsState(Boolean atSubmit) {
+    return atSubmit == null ? sendsAcknowledgements() : atSubmit;
+  }
+
   /** Returns true if the senders of new envelopes can learn their outcomes. */
   public boolean showsOutcomes() {
     return acknowledgements == Acknowledgements.OUTCOME;
@@ -379,6 +389,19 @@ public class Mailbox {
     return maxPendingCountPerSender != null || maxPendingBytesPerSender != null;
   }
 
+  /**
+   * Returns true if the mailbox has a forward, and is half full. The envelopes of a sender can wait
+   * there for good. So without a share, {@link #shareIfCrowded} keeps the other half for others.
+   */
+  public boolean isCrowded() {
+    return forwarded
+        && (2 * pendingCount >= maxPendingCount || 2 * pendingBytes >= maxPendingBytes);
+  }
+
+  public MailboxSpace shareIfCrowded() {
+    return new MailboxSpace(maxPendingCount / 10, maxPendingBytes / 10);
+  }
+
   /** Returns true if one sender may take this room. */
   public boolean isWithinShare(MailboxSpace taken) {
     return (maxPendingCountPerSender == null || taken.envelopes() <= maxPendingCountPerSender)
@@ -409,12 +432,33 @@ public class Mailbox {
   /**
    * Creates an envelope with the next sequence. The caller has checked that the mailbox allows it
    * and has room.
+   *
+   * @param replaced the pending envelope whose place the new one takes, or null
    */
-  public StoredEnvelope accept(EnvelopeDraft draft, Instant now, Duration maxTtl) {
+  public StoredEnvelope accept(
+      EnvelopeDraft draft, Instant now, Duration maxTtl, EnvelopeHead replaced) {
     Instant acceptedAt =
         lastAcceptedAt != null && lastAcceptedAt.isAfter(now) ? lastAcceptedAt : now;
     EnvelopeHead head =
-        draft.toHead(id, nextSequence, acceptedAt, expiry(draft, acceptedAt, maxTtl));
+        new EnvelopeHead(
+            id,
+            nextSequence,
+            draft.sender(),
+            draft.messageId(),
+            draft.kind(),
+            draft.body().digest().toBytes(),
+            draft.body().length(),
+            draft.protocolVersion(),
+            draft.contentType(),
+            acceptedAt,
+            expiry(draft, acceptedAt, maxTtl),
+            draft.body().encryptionKey(),
+            draft.acknowledgeTo(),
+            draft.tracking(),
+            sendsAcknowledgements(),
+            replaced == null
+                ? null
+                : Objects.requireNonNullElse(replaced.waitingSince(), replaced.acceptedAt()));
     nextSequence++;
     lastAcceptedAt = acceptedAt;
     pendingCount++;

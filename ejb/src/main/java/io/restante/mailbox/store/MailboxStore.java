@@ -60,7 +60,7 @@ public class MailboxStore {
   private static final SqlStatement ENTRIES =
       new SqlStatement(
           """
-          SELECT d.name, m.name, m.id, m.encrypted
+          SELECT d.name, m.name, m.id, m.encrypted, m.released_count
           FROM JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT PATH '$')) k
           STRAIGHT_JOIN mailbox m FORCE INDEX (PRIMARY) ON m.id = k.id
           STRAIGHT_JOIN domain d FORCE INDEX (PRIMARY) ON d.id = m.domain_id
@@ -69,7 +69,8 @@ public class MailboxStore {
   private static final SqlStatement NAMED_ENTRIES =
       new SqlStatement(
           """
-          SELECT d.name, m.name, m.id, m.encrypted FROM JSON_TABLE(?, '$[*]' COLUMNS (
+          SELECT d.name, m.name, m.id, m.encrypted, m.released_count
+          FROM JSON_TABLE(?, '$[*]' COLUMNS (
               domain VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[0]',
               name VARCHAR(128) CHARACTER SET ascii COLLATE ascii_nopad_bin PATH '$[1]')) k
             STRAIGHT_JOIN domain d FORCE INDEX (domain_name) ON d.name = k.domain
@@ -180,7 +181,7 @@ public class MailboxStore {
             row ->
                 Map.entry(
                     new MailboxAddress(row.text(), row.text()),
-                    new MailboxEntry(row.number(), row.flag())),
+                    new MailboxEntry(row.number(), row.flag(), row.number())),
             keys)
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

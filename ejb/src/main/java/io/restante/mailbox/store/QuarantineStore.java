@@ -52,6 +52,8 @@ public class QuarantineStore {
   private static final SqlStatement ADD_TO_COUNTER =
       new SqlStatement("UPDATE mailbox SET quarantined_count = quarantined_count + ? WHERE id = ?");
 
+  private static final SqlStatement COUNT_RELEASE =
+      new SqlStatement("UPDATE mailbox SET released_count = released_count + 1 WHERE id = ?");
   private static final SqlStatement LIST =
       new SqlStatement(
           "SELECT sequence, sender, message_id, accepted_at, expires_at, body_bytes,"
@@ -105,6 +107,7 @@ public class QuarantineStore {
     confirmKey(EnvelopeTable.PENDING, envelope);
     RELEASE.execute(entities, envelope.mailboxId(), envelope.sequence());
     remove(List.of(envelope));
+    COUNT_RELEASE.execute(entities, envelope.mailboxId());
   }
 
   /** Deletes envelopes, and subtracts them from the counters of their mailboxes. */

@@ -63,6 +63,13 @@ public class SenderStore {
       new SqlStatement(
           "SELECT COALESCE(MAX(pending_count), 0), COALESCE(MAX(pending_bytes), 0)"
               + " FROM mailbox_sender WHERE mailbox_id = ?");
+  private static final SqlStatement COUNT =
+      new SqlStatement(
+          """
+          SELECT COUNT(*), COALESCE(SUM(s.body_bytes), 0) FROM (
+            SELECT e.body_bytes FROM envelope e FORCE INDEX (envelope_identity)
+              WHERE e.mailbox_id = ? AND e.sender = ? LIMIT ?) s
+          """);
   private static final SqlStatement DELETE_ALL =
       new SqlStatement("DELETE FROM mailbox_sender WHERE mailbox_id = ?");
   private static final SqlStatement COUNT_ALL =
@@ -89,6 +96,18 @@ public class SenderStore {
           .forEach(row -> counters.put(row.getKey(), row.getValue()));
     }
     return counters;
+  }
+
+  /** Counts up to {@code limit} envelopes of a sender, in a mailbox that has no counters. */
+  public MailboxSpace count(SenderKey key, long limit) {
+    return COUNT
+        .list(
+            entities,
+            row -> new MailboxSpace(row.number(), row.number()),
+            key.mailboxId(),
+            key.sender(),
+            limit)
+        .getFirst();
   }
 
   /** Returns the most envelopes and the most bytes that a sender has, read without a lock. */

@@ -82,6 +82,12 @@ public class StoredEnvelope {
   @Column(name = "replace_key")
   private String replaceKey;
 
+  @Column(name = "state_visible")
+  private Boolean stateVisible;
+
+  @Column(name = "waiting_since")
+  private Instant waitingSince;
+
   @Immutable
   @Column(name = "body")
   private byte[] body;
@@ -111,6 +117,8 @@ public class StoredEnvelope {
     this.outcomeVisible = head.outcomeVisible();
     this.reportTo = head.reportTo();
     this.replaceKey = head.replaceKey().map(ReplaceKey::text).orElse(null);
+    this.stateVisible = head.stateVisible();
+    this.waitingSince = head.waitingSince();
     this.body = body;
   }
 
@@ -144,7 +152,9 @@ public class StoredEnvelope {
         expiresAt,
         encryptionKey,
         acknowledgeTo,
-        outcomeVisible ? new OutcomeTracking(reportTo, replaceKey) : null);
+        outcomeVisible ? new OutcomeTracking(reportTo, replaceKey) : null,
+        stateVisible,
+        waitingSince);
   }
 
   /** Returns the body as it is stored, or null if it was not read because of its size. */

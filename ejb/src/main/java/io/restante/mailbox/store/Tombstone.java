@@ -58,6 +58,9 @@ public class Tombstone {
   @Column(name = "outcome")
   private Integer outcome;
 
+  @Column(name = "state_visible")
+  private Boolean stateVisible;
+
   protected Tombstone() {}
 
   private Tombstone(
@@ -71,6 +74,7 @@ public class Tombstone {
     this.finalization = reason == null ? COMMITTED : DISCARDED;
     this.discardReason = reason == null ? null : reason.code();
     this.outcome = envelope.outcomeVisible() ? StoredOutcome.codeOf(outcome) : null;
+    this.stateVisible = envelope.stateVisible();
     this.finalizedAt = now;
   }
 
@@ -116,6 +120,11 @@ public class Tombstone {
   /** Returns the id of the mailbox that receives the acknowledgement, or null. */
   public Long acknowledgeTo() {
     return acknowledgeTo;
+  }
+
+  /** Returns {@link EnvelopeHead#stateVisible}. */
+  public Boolean stateVisible() {
+    return stateVisible;
   }
 
   /** Returns the outcome, or null if the envelope was not marked. */

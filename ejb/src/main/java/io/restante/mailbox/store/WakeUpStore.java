@@ -65,6 +65,14 @@ public class WakeUpStore {
       new SqlStatement(OLDEST.formatted("AND e.wake AND e.kind = 0"));
   private static final SqlStatement OLDEST_OF_ALL = new SqlStatement(OLDEST.formatted(""));
 
+  private static final SqlStatement OLDEST_REPLACED =
+      new SqlStatement(
+          """
+          SELECT e.waiting_since FROM envelope e FORCE INDEX (PRIMARY)
+            WHERE e.mailbox_id = ? AND e.sequence >= ? AND e.sequence <= ?
+              AND e.waiting_since IS NOT NULL AND (e.expires_at IS NULL OR e.expires_at > ?)
+            ORDER BY e.waiting_since LIMIT 1
+          """);
   private static final SqlStatement WAKING_WHEN_NEARLY_FULL =
       new SqlStatement(
           """
@@ -158,6 +166,14 @@ public class WakeUpStore {
   public Optional<Instant> oldestIfNearlyFull(MailboxSnapshot mailbox, Instant now) {
     return oldest(OLDEST_OF_ALL, mailbox, now)
         .filter(any -> mailboxes.read(mailbox.id()).filter(this::isNearlyFull).isPresent());
+  }
+
+  /**
+   * Returns the time of acceptance of the oldest envelope in whose place one waits that has had no
+   * call. This reads all envelopes without a call.
+   */
+  public Optional<Instant> oldestReplaced(MailboxSnapshot mailbox, Instant now) {
+    return oldest(OLDEST_REPLACED, mailbox, now);
   }
 
   /** Returns those of the mailboxes whose webhook has {@code wakeWhenNearlyFull}. */

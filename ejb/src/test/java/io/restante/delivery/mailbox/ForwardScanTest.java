@@ -6,6 +6,7 @@ import io.restante.delivery.mailbox.ForwardEnvelopesCommand.Outcome;
 import io.restante.error.ErrorCode;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ForwardScanTest {
@@ -18,7 +19,9 @@ class ForwardScanTest {
 
   @Test
   void keepsNothingWhileAllEnvelopesAreForwarded() {
-    assertThat(scan.after(new ForwardPage(200, 200, true), new Outcome(200, Map.of(), null), 0))
+    assertThat(
+            scan.after(
+                new ForwardPage(200, 200, true, Set.of()), new Outcome(200, Map.of(), null), 0))
         .isNull();
 
     assertThat(scan.isNew()).isTrue();
@@ -27,7 +30,7 @@ class ForwardScanTest {
 
   @Test
   void passesAStuckSenderUntilItHasReachedTheEndAndPaused() {
-    scan.after(new ForwardPage(200, 200, true), STUCK, 0);
+    scan.after(new ForwardPage(200, 200, true, Set.of()), STUCK, 0);
 
     assertThat(scan.position()).isEqualTo(200);
     assertThat(scan.passes("ann")).isTrue();
@@ -36,7 +39,7 @@ class ForwardScanTest {
     assertThat(scan.continues(2, 0)).isFalse();
 
     assertThat(scan.after(ForwardPage.EMPTY, Outcome.NOTHING, 100 * SECOND))
-        .isEqualTo(ErrorCode.STORAGE_DAMAGED);
+        .isEqualTo("STORAGE_DAMAGED");
 
     assertThat(scan.position()).isEqualTo(200);
     assertThat(scan.continues(1, 100 * SECOND)).isTrue();
@@ -45,9 +48,9 @@ class ForwardScanTest {
 
   @Test
   void readsARefusedPageAgain() {
-    scan.after(new ForwardPage(200, 200, true), STUCK, 0);
+    scan.after(new ForwardPage(200, 200, true, Set.of()), STUCK, 0);
 
-    scan.after(new ForwardPage(400, 200, true), FULL, 0);
+    scan.after(new ForwardPage(400, 200, true, Set.of()), FULL, 0);
 
     assertThat(scan.position()).isEqualTo(200);
   }
@@ -64,5 +67,27 @@ class ForwardScanTest {
 
     assertThat(scan.pauses(7 * SECOND)).isTrue();
     assertThat(scan.pauses(8 * SECOND)).isFalse();
+  }
+
+  @Test
+  void passesASenderAtItsShareAndChecksItDuringALongPause() {
+    ForwardPage large = new ForwardPage(60_000, 60_000, true, Set.of("ann"));
+
+    assertThat(scan.after(large, Outcome.NOTHING, 0)).isEqualTo("SHARE_EXHAUSTED");
+    assertThat(scan.passes("ann")).isTrue();
+    assertThat(scan.isNew()).isFalse();
+    assertThat(scan.takeSendersToCheck(SECOND)).as("before the end of the mailbox").isEmpty();
+
+    scan.after(ForwardPage.EMPTY, Outcome.NOTHING, SECOND);
+    assertThat(scan.continues(1, 30 * SECOND)).isTrue();
+    assertThat(scan.takeSendersToCheck(2 * SECOND)).containsExactly("ann");
+    assertThat(scan.takeSendersToCheck(2 * SECOND)).isEmpty();
+    assertThat(scan.takeSendersToCheck(3 * SECOND)).containsExactly("ann");
+  }
+
+  @Test
+  void showsAStuckEnvelopeBeforeAShare() {
+    assertThat(scan.after(new ForwardPage(200, 200, true, Set.of("bob")), STUCK, 0))
+        .isEqualTo("STORAGE_DAMAGED");
   }
 }

@@ -147,13 +147,28 @@ class EnvelopeEncryptionTest {
   }
 
   private StoredBody store(byte[] body, boolean encrypted) {
-    return encryption.store("s", Submission.of(BOB, "m", body), new MailboxEntry(1, encrypted));
+    return encryption.store("s", Submission.of(BOB, "m", body), new MailboxEntry(1, encrypted, 0));
   }
 
   private static StoredEnvelope envelope(String sender, String messageId, StoredBody stored) {
-    EnvelopeDraft draft =
-        new EnvelopeDraft(
-            sender, messageId, EnvelopeKind.MESSAGE, stored, 1, null, null, null, true, null);
-    return new StoredEnvelope(draft.toHead(1, 1, Instant.EPOCH, null), stored.bytes(), true);
+    EnvelopeHead head =
+        new EnvelopeHead(
+            1,
+            1,
+            sender,
+            messageId,
+            EnvelopeKind.MESSAGE,
+            stored.digest().toBytes(),
+            stored.length(),
+            1,
+            null,
+            Instant.EPOCH,
+            null,
+            stored.encryptionKey(),
+            null,
+            null,
+            null,
+            null);
+    return new StoredEnvelope(head, stored.bytes(), true);
   }
 }

@@ -40,6 +40,8 @@ class MailboxContentEraserTest {
         null,
         null,
         null,
+        null,
+        null,
         null);
   }
 }

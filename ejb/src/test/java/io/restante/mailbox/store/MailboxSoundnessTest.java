@@ -90,7 +90,8 @@ class MailboxSoundnessTest {
                 null,
                 null),
             NOW,
-            Duration.ofDays(30))
+            Duration.ofDays(30),
+            null)
         .head();
   }
 }

@@ -67,11 +67,12 @@ class MailboxTest {
         mailbox(
             new MailboxSettings(
                 Retention.TIMED, 60L, 2, 1_024, 1_024, Acknowledgements.NONE, true, null, null));
-    mailbox.accept(draft(submission("a", null, 1_000, 1)), NOW, MAX_TTL);
+    mailbox.accept(draft(submission("a", null, 1_000, 1)), NOW, MAX_TTL, null);
 
     assertThat(mailbox.hasRoomFor(1, 24)).isTrue();
     assertThat(mailbox.hasRoomFor(1, 25)).isFalse();
-    EnvelopeHead second = mailbox.accept(draft(submission("b", null, 0, 1)), NOW, MAX_TTL).head();
+    EnvelopeHead second =
+        mailbox.accept(draft(submission("b", null, 0, 1)), NOW, MAX_TTL, null).head();
     assertThat(mailbox.hasRoomFor(1, 0)).isFalse();
     mailbox.release(second);
     assertThat(mailbox.hasRoomFor(1, 0)).isTrue();
@@ -146,7 +147,7 @@ class MailboxTest {
   }
 
   private static EnvelopeHead accept(Mailbox mailbox, String id, Long ttl, Instant now) {
-    return mailbox.accept(draft(submission(id, ttl, 1, 1)), now, MAX_TTL).head();
+    return mailbox.accept(draft(submission(id, ttl, 1, 1)), now, MAX_TTL, null).head();
   }
 
   private static MailboxSettings untilFinalized() {

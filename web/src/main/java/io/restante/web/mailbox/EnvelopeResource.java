@@ -97,17 +97,24 @@ public class EnvelopeResource {
     return envelopes.asReceiver(
         caller,
         address,
-        mailboxId -> {
-          String list = caller.principalId() + " " + list(address, mailboxId);
-          PullQuery query =
-              new PullQuery(address, position(list, cursor, after), limit(limit), sender);
+        mailbox -> {
+          String list = caller.principalId() + " " + list(address, mailbox.id());
+          // A released envelope keeps its sequence, so a cursor from before a release begins again.
+          long position =
+              cursor == null
+                  ? sequence(after)
+                  : cursors.decryptInGeneration(list, mailbox.releases(), cursor);
+          PullQuery query = new PullQuery(address, position, limit(limit), sender);
           Duration wait =
               Duration.ofSeconds(
                   QueryNumbers.parse("waitSeconds", waitSeconds, 0, 0, MAX_WAIT_SECONDS));
           return envelopes
               .pull(caller, query, wait, token)
               .thenApply(
-                  page -> EnvelopeView.Page.of(page, cursors.encrypt(list, page.position())));
+                  page ->
+                      EnvelopeView.Page.of(
+                          page,
+                          cursors.encryptInGeneration(list, mailbox.releases(), page.position())));
         });
   }
 
@@ -156,9 +163,11 @@ public class EnvelopeResource {
   }
 
   private long position(String list, String cursor, String after) {
-    return cursor == null
-        ? QueryNumbers.parse("after", after, 0, 0, Long.MAX_VALUE)
-        : cursors.decrypt(list, cursor);
+    return cursor == null ? sequence(after) : cursors.decrypt(list, cursor);
+  }
+
+  private static long sequence(String after) {
+    return QueryNumbers.parse("after", after, 0, 0, Long.MAX_VALUE);
   }
 
   private static int limit(String limit) {
