@@ -169,6 +169,11 @@ final class StoredRows {
         statement.execute(
             "INSERT INTO envelope_replaceable VALUES (%d, 's', 'k', 'm')".formatted(mailboxId));
       }
+      if (table.equals("forwarded_message")) {
+        statement.execute(
+            "INSERT INTO forwarded_message VALUES (%d, %d, 's', 'm', 1)"
+                .formatted(mailboxId, queueId));
+      }
       if (table.equals("jwt_issuer")) {
         statement.execute("INSERT IGNORE INTO jwt_issuer VALUES (1, 'test')");
       }

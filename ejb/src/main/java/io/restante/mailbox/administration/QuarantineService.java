@@ -40,8 +40,7 @@ import java.util.function.Consumer;
  *   <li>is neither read nor finalized, and takes no room in the mailbox
  *   <li>keeps its identity, so that a repeated submit is a duplicate
  *   <li>expires and is replaced like any other envelope
- *   <li>returns to its old sequence when it is released. Readers that are beyond this sequence find
- *       it only if they read from the beginning again
+ *   <li>returns to its old sequence when it is released. Cursors and streams then begin again
  * </ul>
  *
  * <p>Order of locks: the row of the mailbox, the rows of the envelope in both tables, audit, and
