@@ -29,6 +29,7 @@ class IdentifierColumnIT {
           "lease_holder.node_name",
           "node.checks",
           "node.consumers",
+          "node.db_server",
           "audit_record.changes",
           "node.name",
           "node.node_identifier",

@@ -7,8 +7,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
-import org.mariadb.jdbc.message.ClientMessage;
-import org.mariadb.jdbc.message.client.QueryPacket;
 
 /**
  * Finds out from the table {@code xa_commit} whether a {@link MarkedCommit} has committed. The row
@@ -22,9 +20,6 @@ final class CommitProbe {
       "INSERT INTO xa_commit (xid, probes) VALUES (?, 1)"
           + " ON DUPLICATE KEY UPDATE probes = probes + 1 RETURNING transactionManagerID IS NOT NULL";
 
-  /** Begins the query of Narayana's recovery. */
-  private static final String RECOVERY_QUERY = "SELECT xid,actionuid from xa_commit ";
-
   private static final Duration FIRST_DELAY = Duration.ofMillis(100);
   private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
@@ -37,17 +32,6 @@ final class CommitProbe {
 
   CommitProbe(Connections connections) {
     this.connections = connections;
-  }
-
-  /**
-   * Lets the query of the recovery wait for each row that is not committed yet. Otherwise the
-   * recovery would roll back the XA resources of a commit that is still in flight.
-   */
-  static ClientMessage lockingIfRecovery(ClientMessage message) {
-    return message instanceof QueryPacket query
-            && SqlText.beginsWith(query.description(), RECOVERY_QUERY)
-        ? new QueryPacket(query.description() + " LOCK IN SHARE MODE")
-        : message;
   }
 
   /**

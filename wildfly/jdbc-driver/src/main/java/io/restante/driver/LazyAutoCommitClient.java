@@ -46,7 +46,7 @@ final class LazyAutoCommitClient extends SharedSessionClient {
     if (owesAutoCommit) {
       switchAutoCommitOn();
     }
-    return super.sendQuery(CommitProbe.lockingIfRecovery(message));
+    return super.sendQuery(RecoveryStatements.lockingIfQuery(message));
   }
 
   /** After a failure, the next statement tries again, because its user expects auto-commit. */

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -117,12 +118,15 @@ final class PooledConnection extends CommitCheckingConnection {
   public PreparedStatement prepareInternal(
       String sql, int generatedKeys, int type, int concurrency, boolean onServer)
       throws SQLException {
-    return isClosed()
-        ? super.prepareInternal(sql, generatedKeys, type, concurrency, onServer)
-        : noted(
-            onServer && !sql.startsWith("/*client prepare*/")
-                ? statements.prepare(sql, generatedKeys, type, concurrency)
-                : statements.prepareOnClient(sql, generatedKeys, type, concurrency));
+    if (isClosed()) {
+      return super.prepareInternal(sql, generatedKeys, type, concurrency, onServer);
+    }
+    // The server would keep a large preparation for each number of keys.
+    Optional<String> deletion = RecoveryStatements.deletionByKey(sql);
+    return noted(
+        onServer && deletion.isEmpty() && !sql.startsWith("/*client prepare*/")
+            ? statements.prepare(sql, generatedKeys, type, concurrency)
+            : statements.prepareOnClient(deletion.orElse(sql), generatedKeys, type, concurrency));
   }
 
   @Override
