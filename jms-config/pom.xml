@@ -56,6 +56,7 @@
                   <version>${version.mariadb.jdbc}</version>
                   <outputDirectory>${project.build.directory}/cli</outputDirectory>
                   <destFileName>mariadb-java-client.jar</destFileName>
+                  <overWrite>true</overWrite>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.restante</groupId>

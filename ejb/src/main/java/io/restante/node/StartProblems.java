@@ -30,6 +30,12 @@ public class StartProblems {
               .formatted(url(), user(), reason)
           + " RESTANTE_DB_PASSWORD. If they are right, run restantectl preflight.";
     }
+    // With this mode, Connector/J's first statement sets the variable to NULL.
+    if (reason.contains("'session_track_system_variables'")) {
+      return ("The database %s cannot be used: %s. Remove EMPTY_STRING_IS_NULL from the sql_mode of"
+              + " the server.")
+          .formatted(url(), reason);
+    }
     return DatabaseErrors.isOfWholeDatabase(failure)
         ? "The database %s cannot be used: %s.".formatted(url(), reason)
         : reason;

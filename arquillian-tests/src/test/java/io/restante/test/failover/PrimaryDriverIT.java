@@ -104,6 +104,15 @@ class PrimaryDriverIT {
     }
   }
 
+  @Test
+  void urlOfTheMetadataHasNoPassword() throws SQLException {
+    try (Connection connection = connect("//" + address(own.database()))) {
+      assertThat(connection.getMetaData().getURL())
+          .contains("/restante")
+          .doesNotContain(own.database().password());
+    }
+  }
+
   /** A new session would lack the locks of the old one, such as that of the migrations. */
   @Test
   void connectionOfAFailoverUrlDoesNotReplaceItsSession() throws IOException, SQLException {

@@ -101,7 +101,7 @@ public final class DatabaseCheck {
       }
       return writes ? Optional.of(settings.identity()) : Optional.empty();
     } catch (SQLException e) {
-      if (hasOthers) {
+      if (hasOthers && !refusesSessionTracking(e)) {
         findings.warn(CHECK, cause(e, one, host));
       } else {
         findings.fail(CHECK, cause(e, one, host));
@@ -122,6 +122,13 @@ public final class DatabaseCheck {
     } catch (SQLException noSuchAccount) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * With {@code EMPTY_STRING_IS_NULL}, Connector/J's first statement sets this variable to NULL.
+   */
+  private static boolean refusesSessionTracking(SQLException e) {
+    return String.valueOf(e.getMessage()).contains("'session_track_system_variables'");
   }
 
   private String cause(SQLException e, Configuration one, String host) {
@@ -147,6 +154,11 @@ public final class DatabaseCheck {
       return ("The database %s does not exist on %s, or the user %s has no"
               + " rights on it. Create it, and grant them.")
           .formatted(one.database(), host, one.user());
+    }
+    if (refusesSessionTracking(e)) {
+      return host
+          + " has a sql_mode with which the JDBC driver cannot connect. Remove EMPTY_STRING_IS_NULL"
+          + " from it, with SET GLOBAL and in MariaDB's configuration file.";
     }
     if (root instanceof UnknownHostException) {
       return "The name of " + host + " is unknown. Check RESTANTE_DB_URL and DNS.";
