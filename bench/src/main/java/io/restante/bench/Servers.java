@@ -89,6 +89,8 @@ public final class Servers implements AutoCloseable {
         .database(database)
         .environment(
             "RESTANTE_DB_URL", database.jdbcUrl() + (urlOptions.isEmpty() ? "" : "?" + urlOptions))
+        // See DatabaseLauncher.
+        .environment("RESTANTE_DB_ACCEPT_UNBUFFERED_LOG", "true")
         .environment("RESTANTE_ADMIN_TOKEN", TOKEN)
         .environment("RESTANTE_AMQP_PORT", Integer.toString(port))
         .environment("RESTANTE_KEYS_FILE", directory.resolve("keys.json").toString())

@@ -21,7 +21,7 @@ class FrozenMigrationsTest {
 
   /** These files change no schema, so each release may have its own. */
   private static final String QUERIES =
-      "db/src/main/resources/db/(older-nodes|flush-remedy|other-galera-server)\\.sql";
+      "db/src/main/resources/db/(older-nodes|flush-remedy|other-galera-server|unbuffered-log)\\.sql";
 
   @Test
   void eachMigrationIsListedAndUnchanged() throws IOException, NoSuchAlgorithmException {

@@ -46,7 +46,7 @@ public class NodeRegistry {
   public record Report(List<String> conflicts, Optional<String> sameIdentifier) {}
 
   /**
-   * Records that this node runs.
+   * Records that this node runs, and on which database server.
    *
    * @param first whether this is the first report since the start, which may find the row of an
    *     earlier run
@@ -71,6 +71,8 @@ public class NodeRegistry {
       }
       row.seen(node, schema.lastMigration(), keys.primaryEncryptionKey(), now);
     }
+    entities.flush();
+    ServerMarks.write(entities, node.name());
     for (String other : withUnknownKeys(now)) {
       conflicts.add(
           ("The node %s encrypts with a key that this node does not have. Give all nodes the same"

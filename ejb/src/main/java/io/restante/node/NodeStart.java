@@ -101,7 +101,7 @@ public class NodeStart {
       return;
     } catch (TimeoutException e) {
       LOG.info("The schema is still being changed. The node starts when this is done.");
-    } catch (OlderNodesException e) {
+    } catch (OlderNodesException | OtherServerException e) {
       LOG.warnf("The node waits to start. %s", e.getMessage());
     } catch (RuntimeException failure) {
       if (!DatabaseErrors.mayPass(failure)) {
@@ -178,6 +178,7 @@ public class NodeStart {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("The start was interrupted.", e);
     }
+    database.requireOneWriter();
     requireAdmission();
     keys.requireAll();
     keys.confirm();

@@ -50,8 +50,7 @@ class OperatorsDatabaseIT {
         OwnServer.builder()
             .databaseUrl(url -> failover(url) + "?sessionVariables=wait_timeout=12345")
             .databaseOption("--log-bin=binlog")
-            .databaseOption(
-                "--sql-mode=ONLY_FULL_GROUP_BY,ANSI_QUOTES,PIPES_AS_CONCAT,EMPTY_STRING_IS_NULL")
+            .databaseOption("--sql-mode=ONLY_FULL_GROUP_BY,ANSI_QUOTES,PIPES_AS_CONCAT")
             .start();
     own.administerDatabase("CREATE TABLE shop.session (settings TEXT)");
     own.administerDatabase(
@@ -134,6 +133,17 @@ class OperatorsDatabaseIT {
     }
     awaitThatAllWritesSucceed();
     await().atMost(TIMEOUT).until(() -> ready().status() == 200);
+  }
+
+  @Test
+  void readsNeedNoFlushBecauseTheBinaryLogHasEachCommit() throws SQLException {
+    String marker = "SELECT COALESCE(SUM(number % 1000000), -1) FROM flush_marker WHERE id = 0";
+    own.admin(0).get("/domains").expect(200);
+    long before = own.queryNumber(marker);
+
+    await().during(Duration.ofSeconds(2)).until(() -> own.admin(0).get("/domains").status() == 200);
+
+    assertThat(own.queryNumber(marker)).isEqualTo(before);
   }
 
   /** A silent connection would be ended after 8 s. This statement waits for a lock of the test. */

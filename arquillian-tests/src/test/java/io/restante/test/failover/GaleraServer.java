@@ -87,8 +87,8 @@ final class GaleraServer implements AutoCloseable {
   }
 
   /** Starts, and gets its data from the cluster. */
-  void join() throws IOException {
-    start();
+  void join(String... options) throws IOException {
+    start(options);
     awaitSynced();
   }
 

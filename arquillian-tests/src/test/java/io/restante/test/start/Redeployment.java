@@ -21,18 +21,22 @@ public final class Redeployment implements AutoCloseable {
 
   private static final String[] EAR = {"deployment", "restante.ear"};
 
-  private final OwnServer own;
+  private final Path log;
   private final Management management;
 
-  private Redeployment(OwnServer own) {
-    this.own = own;
-    this.management = own.management(0);
+  private Redeployment(OwnServer own, int node) {
+    this.log = own.node(node).serverLog();
+    this.management = own.management(node);
     management.execute(operation("undeploy", EAR));
   }
 
   /** Undeploys the EAR until this object is closed. */
   public static Redeployment on(OwnServer own) {
-    return new Redeployment(own);
+    return on(own, 0);
+  }
+
+  public static Redeployment on(OwnServer own, int node) {
+    return new Redeployment(own, node);
   }
 
   /**
@@ -52,7 +56,6 @@ public final class Redeployment implements AutoCloseable {
    * undeploys it and removes the settings.
    */
   public Attempt with(Map<String, String> settings, Runnable whileDeployed) {
-    Path log = own.node(0).serverLog();
     long from = log.toFile().length();
     settings.forEach(this::set);
     try {

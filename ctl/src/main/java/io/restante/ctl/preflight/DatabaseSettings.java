@@ -1,5 +1,6 @@
 package io.restante.ctl.preflight;
 
+import io.restante.client.database.Sql;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,12 +12,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /** Checks the version, the rights, the clock and the settings that the install guide asks for. */
 final class DatabaseSettings {
-  private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\..*MariaDB.*");
   private static final long LARGEST_SKEW_MILLIS = 2_000;
   private static final long SMALLEST_PACKET = 16 << 20;
 
@@ -71,6 +70,7 @@ final class DatabaseSettings {
         "binary log",
         "The binary log is " + format + ".",
         "Set binlog_format to MIXED or ROW.");
+    new LogFilter(new Sql(connection), findings).check(database, hasOtherGaleraServer());
     String characters = value("@@character_set_database");
     findings.recommend(
         characters.equals("utf8mb4"),
@@ -82,13 +82,22 @@ final class DatabaseSettings {
 
   private void version() throws SQLException {
     String version = value("VERSION()");
-    Matcher parts = VERSION.matcher(version);
+    Optional<ServerVersion> parsed =
+        ServerVersion.parse(version).filter(ServerVersion::isSupported);
     findings.require(
-        parts.matches()
-            && Integer.parseInt(parts.group(1)) * 100 + Integer.parseInt(parts.group(2)) >= 1011,
+        parsed.isPresent(),
         "version",
         "The server is " + version + ".",
         "Restante needs MariaDB 10.11 or newer.");
+    parsed
+        .flatMap(ServerVersion::upgradeForBackups)
+        .ifPresent(
+            fixed ->
+                findings.warn(
+                    "backup",
+                    ("With this version, mariadb-backup can fail under load. Upgrade the server and"
+                            + " mariadb-backup to %s or newer.")
+                        .formatted(fixed)));
   }
 
   /** Runs the queries by which a node refuses a database. */
@@ -100,7 +109,7 @@ final class DatabaseSettings {
             .formatted(remedy);
     if (remedy == null) {
       findings.ok("durability", "The database flushes each commit.");
-    } else if (valueOfNodeQuery("other-galera-server.sql").equals("1")) {
+    } else if (hasOtherGaleraServer()) {
       findings.ok("durability", "Another server of the Galera cluster has each commit.");
     } else if (variables.flag("RESTANTE_DB_ACCEPT_DATA_LOSS", false)) {
       findings.warn("durability", loss);
@@ -109,20 +118,26 @@ final class DatabaseSettings {
     }
   }
 
-  /** MariaDB has this variable only on operating systems where it can bypass the page cache. */
   private void crashRecovery() throws SQLException {
-    String buffering =
-        "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_VARIABLES"
-            + " WHERE VARIABLE_NAME = 'INNODB_LOG_FILE_BUFFERING'";
-    for (String state : column(buffering)) {
-      findings.recommend(
-          state.equals("ON"),
-          "crash recovery",
-          "innodb_log_file_buffering is " + state + ".",
-          "MariaDB's recovery after a crash then damages tables more often. Run \"SET GLOBAL"
-              + " innodb_log_file_buffering = ON\", and set the same in MariaDB's configuration"
-              + " file.");
+    String check = "crash recovery";
+    String risk =
+        "MariaDB writes its redo log past the page cache, so its recovery after a crash damages"
+            + " tables much more often. Run \"SET GLOBAL innodb_log_file_buffering = ON\", and add"
+            + " the line \"innodb_log_file_buffering = ON\" under [mariadbd] in its configuration file.";
+    if (valueOfNodeQuery("unbuffered-log.sql").equals("0")) {
+      findings.ok(check, "The redo log needs no other setting.");
+    } else if (variables.flag("RESTANTE_DB_ACCEPT_UNBUFFERED_LOG", false)
+        || variables.flag("RESTANTE_DB_ACCEPT_DATA_LOSS", false)) {
+      findings.warn(check, risk);
+    } else {
+      findings.fail(
+          check,
+          risk + " To accept this risk instead, set RESTANTE_DB_ACCEPT_UNBUFFERED_LOG=true.");
     }
+  }
+
+  private boolean hasOtherGaleraServer() throws SQLException {
+    return valueOfNodeQuery("other-galera-server.sql").equals("1");
   }
 
   private String valueOfNodeQuery(String name) throws SQLException {

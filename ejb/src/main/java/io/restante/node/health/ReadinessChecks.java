@@ -6,6 +6,7 @@ import io.restante.node.NodeReporter;
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.MixedVersions;
 import io.restante.platform.database.StartupGate;
+import io.restante.platform.database.WriteRefusal;
 import io.restante.platform.database.migration.SchemaMigration;
 import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.platform.dispatch.DispatchGate;
@@ -90,9 +91,9 @@ public class ReadinessChecks {
     if (!isWritable) {
       return HealthCheck.down("database", "read-only");
     }
-    Optional<String> remedy = ConnectionPools.writeRefusal();
-    if (remedy.isPresent()) {
-      return HealthCheck.down("database", "commits are not flushed: " + remedy.get());
+    Optional<WriteRefusal> refusal = ConnectionPools.writeRefusal();
+    if (refusal.isPresent()) {
+      return HealthCheck.down("database", refusal.get().state());
     }
     if (batches.isAnyStuck()) {
       return HealthCheck.down("database", "a batch is stuck");

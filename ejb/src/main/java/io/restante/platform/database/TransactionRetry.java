@@ -114,7 +114,7 @@ public class TransactionRetry {
   public static RestanteException unavailable(Throwable failure) {
     String cause =
         DatabaseErrors.causes(failure)
-            .filter(UnflushedCommitsException.class::isInstance)
+            .filter(WriteRefusal.RefusedException.class::isInstance)
             .map(Throwable::getMessage)
             .findFirst()
             .orElse("The database did not accept the request.");

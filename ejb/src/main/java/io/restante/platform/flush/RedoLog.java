@@ -1,6 +1,7 @@
 package io.restante.platform.flush;
 
 import io.restante.platform.database.FlushCheck;
+import io.restante.platform.database.FlushCheck.Server;
 import io.restante.platform.database.pool.ConnectionPools;
 import io.restante.platform.time.Deadline;
 import java.sql.Connection;
@@ -14,6 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Flushes InnoDB's log. It commits a change of row 0 of {@code flush_marker}, and locks only this
  * row. If the database refuses the change, it waits until InnoDB flushes by itself.
+ *
+ * <p>A server needs no flush once a write has shown that another log stores the commits first.
  */
 final class RedoLog {
   /** The bits 24 to 55 of {@code UUID_SHORT()} are the second in which the server has started. */
@@ -38,12 +41,17 @@ final class RedoLog {
 
   private final ServerUptime uptime = new ServerUptime();
 
-  private volatile Settings settings = new Settings(true, Deadline.in(Duration.ZERO));
+  private volatile Settings settings = new Settings(null, Deadline.in(Duration.ZERO));
+
+  private volatile Probe probe = new Probe(null, false);
 
   /** A refused write can make the pool replace its connections, so it is not tried needlessly. */
   private volatile boolean wasRefused;
 
-  private record Settings(boolean showsUnflushed, Deadline expiry) {}
+  private record Settings(Server server, Deadline expiry) {}
+
+  /** Whether the log of a server has stored a commit of Restante before it was visible. */
+  private record Probe(Server server, boolean isLogged) {}
 
   /** The end of the log, and how far it is on disk. */
   private record Progress(long current, long flushed) {}
@@ -51,7 +59,7 @@ final class RedoLog {
   /** Returns true if the database was found to need no flush within the last second. */
   boolean needsNoFlush() {
     Settings known = settings;
-    return !known.showsUnflushed() && !known.expiry().isOver();
+    return !known.expiry().isOver() && !showsUnflushed(known.server());
   }
 
   /**
@@ -62,13 +70,17 @@ final class RedoLog {
   long flush() throws SQLException {
     SQLException refusal;
     try (Connection connection = ConnectionPools.connection()) {
-      if (!showsUnflushed(connection)) {
+      Server server = server(connection);
+      if (!showsUnflushed(server)) {
         return runsSince(connection, READ);
       }
       if (wasRefused && isFlushedWithin(connection, Duration.ZERO)) {
         return runsSince(connection, READ);
       }
       try {
+        if (server.log().isPresent() && !server.equals(probe.server())) {
+          probe(connection);
+        }
         long runsSince = runsSince(connection, WRITE);
         wasRefused = false;
         return runsSince;
@@ -90,12 +102,25 @@ final class RedoLog {
     }
   }
 
-  private boolean showsUnflushed(Connection connection) throws SQLException {
+  private Server server(Connection connection) throws SQLException {
     if (settings.expiry().isOver()) {
       Deadline expiry = Deadline.in(SETTINGS_INTERVAL);
-      settings = new Settings(FlushCheck.showsCommitsBeforeFlush(connection), expiry);
+      settings = new Settings(FlushCheck.server(connection), expiry);
     }
-    return settings.showsUnflushed();
+    return settings.server();
+  }
+
+  /** If InnoDB does not flush its commits, no further commit would help. */
+  private boolean showsUnflushed(Server server) {
+    return server.flushes() && !probe.equals(new Probe(server, true));
+  }
+
+  /** Reads the settings again, because they may be those of the server before a failover. */
+  private void probe(Connection connection) throws SQLException {
+    Server server = FlushCheck.server(connection);
+    probe =
+        new Probe(
+            server, server.log().isPresent() && server.log().get().storesCommitsFirst(connection));
   }
 
   private long runsSince(Connection connection, String sql) throws SQLException {

@@ -1,6 +1,7 @@
 package io.restante.platform.database.pool;
 
 import io.restante.platform.config.ConfigurationException;
+import io.restante.platform.database.WriteRefusal;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.Connection;
@@ -26,7 +27,7 @@ public final class ConnectionPools {
   private static volatile Sources sources;
   private static volatile boolean ownPoolWorks;
   private static volatile Runnable onJoin = () -> {};
-  private static volatile Optional<String> writeRefusal = Optional.empty();
+  private static volatile Optional<WriteRefusal> writeRefusal = Optional.empty();
 
   record Sources(
       DataSource shared, DataSource own, TransactionSynchronizationRegistry transactions) {}
@@ -97,24 +98,20 @@ public final class ConnectionPools {
     sources.transactions().putResource(ConnectionPools.class, true);
   }
 
-  /**
-   * Refuses all writes of Restante from now on, or allows them again.
-   *
-   * @param remedy the statement that makes the database flush its commits, or nothing if it does
-   */
-  public static void refuseWrites(Optional<String> remedy) {
-    writeRefusal = remedy;
+  /** Refuses all writes of Restante from now on. Without a refusal, allows them again. */
+  public static void refuseWrites(Optional<WriteRefusal> refusal) {
+    writeRefusal = refusal;
   }
 
-  /** Returns the remedy while writes are refused. */
-  public static Optional<String> writeRefusal() {
+  /** Returns the reason while writes are refused. */
+  public static Optional<WriteRefusal> writeRefusal() {
     return writeRefusal;
   }
 
   /** Returns a connection for the thread's transaction. The caller must close it. */
   public static Connection connection() throws SQLException {
     Connection handle = ofPool();
-    return writeRefusal.map(remedy -> ReadOnlyConnection.of(handle, remedy)).orElse(handle);
+    return writeRefusal.map(refusal -> ReadOnlyConnection.of(handle, refusal)).orElse(handle);
   }
 
   private static Connection ofPool() throws SQLException {

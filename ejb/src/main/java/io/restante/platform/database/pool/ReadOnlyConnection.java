@@ -1,13 +1,13 @@
 package io.restante.platform.database.pool;
 
-import io.restante.platform.database.UnflushedCommitsException;
+import io.restante.platform.database.WriteRefusal;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.util.regex.Pattern;
 
 /**
- * Refuses Restante's writes on a connection to a database that does not flush. A read-only session
+ * Refuses Restante's writes on a connection because of a {@link WriteRefusal}. A read-only session
  * would also refuse those of an application that shares the connection.
  */
 final class ReadOnlyConnection {
@@ -19,7 +19,7 @@ final class ReadOnlyConnection {
   private ReadOnlyConnection() {}
 
   /** Returns a handle that prepares only queries. Restante prepares each write of a request. */
-  static Connection of(Connection handle, String remedy) {
+  static Connection of(Connection handle, WriteRefusal refusal) {
     return (Connection)
         Proxy.newProxyInstance(
             ReadOnlyConnection.class.getClassLoader(),
@@ -27,7 +27,7 @@ final class ReadOnlyConnection {
             (proxy, method, arguments) -> {
               if (method.getName().equals("prepareStatement")
                   && !CHANGES_NO_ROW.matcher((String) arguments[0]).lookingAt()) {
-                throw new UnflushedCommitsException(remedy);
+                throw new WriteRefusal.RefusedException(refusal);
               }
               try {
                 return method.invoke(handle, arguments);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.restante.platform.database.DatabaseErrors;
 import io.restante.platform.database.TransactionRetry;
+import io.restante.platform.database.WriteRefusal;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,7 +28,7 @@ class ReadOnlyConnectionTest {
                     prepared.add(arguments[0]);
                     return null;
                   }),
-          REMEDY);
+          WriteRefusal.unflushed(REMEDY));
 
   @ParameterizedTest
   @ValueSource(
