@@ -85,17 +85,17 @@ public class DatabaseWatch {
   void requireOneWriter() {
     try (Connection connection = ConnectionPools.connection()) {
       boolean isGalera = FlushCheck.hasOtherGaleraServer(connection);
+      if (isGalera && !acceptsLoss && !CommitLog.GALERA.storesCommitsFirst(connection)) {
+        throw new IllegalStateException(
+            "Galera does not replicate the writes of Restante, so a failover would lose them. Remove"
+                + " binlog_do_db and binlog_ignore_db from MariaDB's configuration, and restart it.");
+      }
       if (isGalera) {
         servers.requireAgreement();
       }
       Optional<String> conflict = servers.compare(ServerMarks.read(connection, node));
       if (conflict.isPresent()) {
         throw new OtherServerException(conflict.get());
-      }
-      if (isGalera && !acceptsLoss && !CommitLog.GALERA.storesCommitsFirst(connection)) {
-        throw new IllegalStateException(
-            "Galera does not replicate the writes of Restante, so a failover would lose them. Remove"
-                + " binlog_do_db and binlog_ignore_db from MariaDB's configuration, and restart it.");
       }
     } catch (SQLException e) {
       throw unchecked(e);
