@@ -35,7 +35,7 @@ class RestrictedDatabaseIT {
       }
       assertThat(Files.readString(own.node(0).serverLog()))
           .contains("Raise max_prepared_stmt_count")
-          .doesNotContain("Error: 1175", "Error: 1064");
+          .doesNotContain("database error 1175", "database error 1064");
     }
   }
 }
