@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A MariaDB whose binary log has only another schema, and which starts with its default for the
- * redo log. One that starts with buffering cannot switch it off.
+ * redo log. Only a restart switches the buffering off again.
  */
 @OnOwnServer
 class DatabaseLogsIT {
@@ -86,9 +86,12 @@ class DatabaseLogsIT {
         Files.readString(own.database().log()).contains("File system buffers for log disabled"),
         "MariaDB cannot bypass the page cache on this file system");
     assertThat(ctl.ok("preflight --no-ports")).containsPattern("OK +crash recovery");
-    own.administerDatabase("SET GLOBAL innodb_log_file_buffering = OFF");
+    own.database().restart();
 
-    await().during(Duration.ofSeconds(2)).until(() -> createDomain() == 201);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .during(Duration.ofSeconds(2))
+        .until(() -> createDomain() == 201);
 
     try (Redeployment ear = Redeployment.on(own)) {
       try {
