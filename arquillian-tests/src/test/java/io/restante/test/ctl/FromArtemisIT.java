@@ -119,6 +119,25 @@ class FromArtemisIT {
   }
 
   @Test
+  void messagesOfOneGroupRunOneAfterAnother() throws IOException {
+    Files.writeString(
+        directory.resolve("server.xml"),
+        stock("standalone-full.xml")
+            .replace(
+                "<jms-queue name=\"DLQ\"", "<jms-queue name=\"orders\"/><jms-queue name=\"DLQ\""));
+    Ctl.in(directory).ok("from-artemis server.xml -o restante.yaml");
+    apply();
+    RestQueue orders = RestQueue.named(domain, "orders");
+
+    orders.enqueue("first", Map.of("orderingKey", "group")).expect(201);
+    orders.enqueue("second", Map.of("orderingKey", "group")).expect(201);
+    orders.enqueue("free").expect(201);
+
+    assertThat(orders.receive(Map.of("maxMessages", 3)).json().findValuesAsText("messageId"))
+        .containsExactly("first", "free");
+  }
+
+  @Test
   void failedOrderComesBackFromItsRetryQueue() throws IOException {
     String loop =
         """

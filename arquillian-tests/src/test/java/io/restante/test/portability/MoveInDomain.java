@@ -81,7 +81,9 @@ final class MoveInDomain {
     restantectl(steps.blockWith("restantectl apply"));
     // The remedies of the finding.
     one.admin()
-        .put("/domains/main/queues/invoices", "{\"ordering\":\"STRICT_PER_KEY\"}")
+        .put(
+            "/domains/main/queues/invoices",
+            "{\"ordering\":\"STRICT_PER_KEY\",\"messageGroups\":false}")
         .expect(200);
     one.admin().put("/domains/main/topics/prices/groups/billing", "{\"maxWindow\":1}").expect(200);
     one.admin()

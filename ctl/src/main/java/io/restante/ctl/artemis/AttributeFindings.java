@@ -13,7 +13,7 @@ record AttributeFindings(Expressions values, Report report) {
   private static final String STORES_ALL =
       "Restante stores each message. So a send waits for a commit, and messages survive a restart.";
   private static final String KEEPS_GROUPS =
-      "Restante sets no JMSXGroupID. To keep the order, let the senders set it, and give the queue the ordering STRICT_PER_KEY and messageGroups: true.";
+      "Restante sets no JMSXGroupID. To keep the order, let the senders set it.";
   private static final AttributeRule LEGACY_ENTRIES =
       problem(
           "legacy-entries",

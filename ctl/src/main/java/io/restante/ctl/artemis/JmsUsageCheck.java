@@ -68,10 +68,10 @@ record JmsUsageCheck(ServerConfiguration server) {
               USE,
               "XA(?<=(jakarta|javax)[./]jms[./]XA)(Queue|Topic)?(ConnectionFactory|Connection|Session|JMSContext)",
               "Restante has no XA interfaces, so an injection or a cast fails. Use the interface without XA. It takes part in the transaction."),
-          problem(
+          note(
               USE,
               "JMSXGroupID",
-              "To keep the order of each group, give its queue the ordering STRICT_PER_KEY and messageGroups: true in the definitions."),
+              "Each group has one message in flight, on all nodes together. The definitions have the ordering STRICT_PER_KEY and messageGroups: true for this. Give them to each queue that you create in another way."),
           problem(
               USE,
               "activemq[.](management|notifications)|messaging-activemq(?![-:])|activemq[.]artemis:",

@@ -27,7 +27,7 @@ record MessagingSubsystem(Expressions values, Destinations destinations, Report 
           "queue",
           "A core queue has no definition. Define a queue, or a group if several queues share its address.",
           "grouping-handler",
-          "To keep the order of each JMSXGroupID on all nodes, give its queue the ordering STRICT_PER_KEY and messageGroups: true.",
+          "Remove it. The queues of the definitions keep the order of each JMSXGroupID on all nodes.",
           "incoming-interceptors",
           OF_A_PLUGIN,
           "outgoing-interceptors",

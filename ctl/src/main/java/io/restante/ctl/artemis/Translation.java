@@ -1,27 +1,23 @@
 package io.restante.ctl.artemis;
 
 import io.restante.ctl.artemis.AddressSettings.Value;
-import io.restante.queue.QueuePolicy;
+import io.restante.defaults.JmsPolicies;
 import io.restante.queue.RetryPolicy;
-import io.restante.topic.WhenFull;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * The address settings of one destination, as the fields of a definition.
+ * The address settings of one destination, as the fields of a definition. They override the
+ * settings of a resource that JMS creates.
  *
  * @param queues the addresses of all queues
  */
 record Translation(
     String address, AddressSettings.OfAddress settings, Set<String> queues, Report report) {
-  /** These have the values that the adapter gives to the resources which it creates. */
-  private static final long IN_FLIGHT = 20_000;
-
-  private static final long RETAIN_SECONDS = 600;
-  private static final long USUAL_ATTEMPTS = 10;
-
   /** The quotas of a destination that Artemis would page. */
   private static final long PAGED_MESSAGES = 10_000_000;
 
@@ -35,8 +31,8 @@ record Translation(
    * @param isTarget whether the queue gets dead or expired messages
    */
   Map<String, Object> queue(boolean isTarget) {
-    Map<String, Object> fields = delivery();
-    fields.put("maxInFlightMessages", IN_FLIGHT);
+    Map<String, Object> fields = JmsFields.ofQueue();
+    fields.putAll(delivery());
     fields.putAll(quotas("maxStoredMessages", "maxStoredBytes"));
     Optional<String> expiryQueue = target("expiry-address");
     expiryQueue.ifPresent(name -> fields.put("expiryQueue", name));
@@ -66,9 +62,8 @@ record Translation(
   }
 
   Map<String, Object> topic() {
-    Map<String, Object> fields = quotas("maxEvents", "maxBytes");
-    fields.put("whenFull", WhenFull.DROP_FINISHED.name());
-    fields.put("retainSeconds", RETAIN_SECONDS);
+    Map<String, Object> fields = JmsFields.ofTopic();
+    fields.putAll(quotas("maxEvents", "maxBytes"));
     settings
         .get("expiry-address")
         .filter(value -> !value.text().isEmpty())
@@ -96,8 +91,8 @@ record Translation(
   }
 
   Map<String, Object> group() {
-    Map<String, Object> fields = delivery();
-    fields.put("maxWindow", IN_FLIGHT);
+    Map<String, Object> fields = JmsFields.ofGroup();
+    fields.putAll(delivery());
     fields.put("start", "END");
     return fields;
   }
@@ -106,17 +101,17 @@ record Translation(
    * Returns true if a subscription that the adapter creates would have other attempts or delays.
    */
   boolean hasOwnRetries() {
-    Map<String, Object> fields = delivery();
-    return !fields.get("maxAttempts").equals(USUAL_ATTEMPTS)
-        || !fields.get("retryBaseMillis").equals(0L);
+    Map<String, Object> own = group();
+    Map<String, Object> usual = JmsFields.ofGroup();
+    return Stream.of("maxAttempts", "retryBaseMillis")
+        .anyMatch(field -> !Objects.equals(own.get(field), usual.get(field)));
   }
 
   private Map<String, Object> delivery() {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put(
-        "maxAttempts",
-        settings.get("max-delivery-attempts").map(this::attempts).orElse(USUAL_ATTEMPTS));
-    fields.put("retryBaseMillis", 0L);
+    settings
+        .get("max-delivery-attempts")
+        .ifPresent(value -> fields.put("maxAttempts", attempts(value)));
     positive("redelivery-delay")
         .ifPresent(
             delay -> {
@@ -202,7 +197,8 @@ record Translation(
     fields.put(messages, PAGED_MESSAGES);
     fields.put(bytes, limit.orElse(PAGED_BYTES));
     fields.put(
-        "payloadLimitBytes", Math.min(QueuePolicy.LARGEST_PAYLOAD, limit.orElse(PAGED_BYTES)));
+        "payloadLimitBytes",
+        Math.min(JmsPolicies.QUEUE.payloadLimitBytes(), limit.orElse(PAGED_BYTES)));
     return fields;
   }
 

@@ -219,7 +219,7 @@ class ArchivesTest {
   void longRepetitiveFileIsSearchedToTheEnd(String part) throws IOException {
     write("a.properties", "value=" + part.repeat((1 << 20) / part.length()) + " JMSXGroupID");
 
-    assertFinding("PROBLEM a use of JMSXGroupID");
+    assertFinding("NOTE a use of JMSXGroupID");
   }
 
   @Test

@@ -33,6 +33,32 @@ class FromArtemisTest {
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
   @TempDir Path directory;
 
+  @Test
+  void queueHasThePoliciesOfOneThatJmsCreates() throws IOException {
+    JsonObject queue = queue("");
+
+    assertThat(queue.text("ordering")).isEqualTo("STRICT_PER_KEY");
+    assertThat(queue.flag("messageGroups")).isTrue();
+    assertThat(List.of(queue.number("maxAttempts"), queue.number("retryBaseMillis")))
+        .containsExactly(10L, 0L);
+    assertThat(queue.number("maxInFlightMessages")).isEqualTo(20_000);
+  }
+
+  @Test
+  void groupAndTopicHaveThePoliciesOfThoseThatJmsCreates() {
+    assertThat(JmsFields.ofGroup())
+        .isEqualTo(
+            Map.of(
+                "ordering", "STRICT_PER_KEY",
+                "maxWindow", 20_000L,
+                "maxAttempts", 10L,
+                "retryBaseMillis", 0L));
+    assertThat(JmsFields.ofTopic())
+        .isEqualTo(
+            Map.of(
+                "whenFull", "DROP_FINISHED", "retainSeconds", 600L, "payloadLimitBytes", 1L << 20));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "jms.queue.shop.orders, jms.queue.shop.*",

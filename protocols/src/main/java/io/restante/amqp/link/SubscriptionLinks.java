@@ -1,10 +1,10 @@
 package io.restante.amqp.link;
 
+import io.restante.defaults.JmsPolicies;
 import io.restante.identifier.Address;
 import io.restante.identifier.Identifiers;
 import io.restante.protocol.resource.AmqpAddresses;
 import io.restante.protocol.resource.FeedRequest;
-import io.restante.protocol.resource.JmsPolicies;
 import io.restante.protocol.resource.MessageFeed;
 import io.restante.protocol.resource.SubscriberRegistry;
 import io.restante.protocol.resource.SubscriptionRemover;

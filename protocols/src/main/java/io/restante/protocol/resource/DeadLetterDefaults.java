@@ -3,6 +3,7 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.service.AccessControl;
+import io.restante.defaults.JmsPolicies;
 import io.restante.engine.deadletter.DeadLetterRoute;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.identifier.Address;

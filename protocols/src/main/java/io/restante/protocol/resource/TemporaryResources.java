@@ -2,6 +2,7 @@ package io.restante.protocol.resource;
 
 import io.restante.access.Caller;
 import io.restante.access.service.TemporaryNames;
+import io.restante.defaults.JmsPolicies;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;

@@ -3,6 +3,7 @@ package io.restante.protocol.resource;
 import io.restante.access.Caller;
 import io.restante.access.Capability;
 import io.restante.access.Protection;
+import io.restante.defaults.JmsPolicies;
 import io.restante.engine.body.LargeMessageMemory;
 import io.restante.engine.body.MessageHead;
 import io.restante.engine.pipeline.RequestDecision;

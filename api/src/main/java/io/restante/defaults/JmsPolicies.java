@@ -1,6 +1,5 @@
-package io.restante.protocol.resource;
+package io.restante.defaults;
 
-import io.restante.engine.body.LargeMessageMemory;
 import io.restante.queue.QueueOrdering;
 import io.restante.queue.QueuePolicy;
 import io.restante.queue.RetryJitter;
@@ -12,11 +11,12 @@ import io.restante.topic.WhenFull;
 /**
  * The settings of resources that JMS creates. As in Artemis, a message has ten attempts without a
  * delay, each {@code JMSXGroupID} keeps its order, and a topic keeps what its subscriptions have
- * not finished.
+ * not finished. The definitions of {@code restantectl from-artemis} begin with the same settings.
  */
 public final class JmsPolicies {
 
-  static final int MAX_ATTEMPTS = 10;
+  /** The attempts of a message or an event. */
+  public static final int MAX_ATTEMPTS = 10;
 
   /** Subscribers without a group, and readers over REST, have this time for a finished event. */
   private static final int RETAIN_SECONDS = 600;
@@ -28,6 +28,7 @@ public final class JmsPolicies {
       new RetryPolicy(
           0, RetryPolicy.DEFAULT.maxMillis(), RetryPolicy.DEFAULT.factor(), RetryJitter.NONE);
 
+  /** The policy of a queue. */
   public static final QueuePolicy QUEUE =
       QueuePolicy.builder()
           .maxAttempts(MAX_ATTEMPTS)
@@ -35,9 +36,13 @@ public final class JmsPolicies {
           .retry(IMMEDIATE_RETRY)
           .ordering(QueueOrdering.STRICT_PER_KEY)
           .messageGroups(true)
-          .payloadLimitBytes(LargeMessageMemory.THRESHOLD_BYTES)
+          .payloadLimitBytes(QueuePolicy.LARGEST_PAYLOAD)
           .build();
+
+  /** The settings of a topic. */
   public static final TopicSettings TOPIC = topic(TopicSettings.DEFAULT);
+
+  /** The settings of the group of a subscription. */
   public static final GroupSettings GROUP = group(MAX_IN_FLIGHT, MAX_ATTEMPTS, IMMEDIATE_RETRY);
 
   /** The group of a subscription over AMQP, if its topic lacks the settings for JMS. */
@@ -53,7 +58,7 @@ public final class JmsPolicies {
     return new TopicSettings(
         usual.maxEvents(),
         usual.maxBytes(),
-        LargeMessageMemory.THRESHOLD_BYTES,
+        QueuePolicy.LARGEST_PAYLOAD,
         WhenFull.DROP_FINISHED,
         RETAIN_SECONDS,
         usual.pinSeconds(),
