@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.service.TemporaryNames;
 import io.restante.engine.body.ByteSemaphore;
 import io.restante.engine.body.LargeMessageMemory;
+import io.restante.engine.pipeline.RequestDecision;
 import io.restante.engine.resource.TemporaryResource;
 import io.restante.engine.selector.PublisherIdentity;
 import io.restante.engine.selector.Selector;
@@ -30,6 +31,7 @@ import io.restante.topic.group.administration.NamedSubscription;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -71,6 +73,7 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   static AdapterNode.RunningEngine start(
       EngineServices services, ThreadFactory factory, ArtemisCheck artemis) {
     LocalEngine engine = new LocalEngine(services, factory, artemis);
+    artemis.start(LocalEngine::hasBean, task -> engine.threads.runLater(Duration.ZERO, task));
     engine.repeat(TemporaryResource.RENEWAL_INTERVAL, engine::extendTemporary);
     engine.repeat(ARTEMIS_CHECK_INTERVAL, () -> artemis.check(queuesOfBeans()));
     engine.repeat(RETRY_INTERVAL, engine::endEarlierLeases);
@@ -81,6 +84,7 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
   /** The deliveries that run can still send during the stop. */
   @Override
   public void stop() {
+    artemis.stop();
     threads.stop();
     services.transaction().stop();
     Registry.withdraw(this);
@@ -332,6 +336,16 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
 
   private void extendTemporary() {
     Registry.temporaryResources().forEach(resource -> services.temporary().extend(held(resource)));
+  }
+
+  /** A bean knows its destination before it has opened its source. */
+  private static boolean hasBean(Address resource) {
+    return Registry.beans().stream()
+        .map(BeanState::place)
+        .filter(Objects::nonNull)
+        .map(place -> RequestDecision.from(() -> addressOf(place)).result())
+        .map(source -> source instanceof GroupAddress group ? group.topic() : source)
+        .anyMatch(resource::equals);
   }
 
   private static Set<String> queuesOfBeans() {

@@ -54,7 +54,11 @@ final class EmbeddedBrokers {
   static boolean isOfApplications(Queue queue) {
     return !queue.isTemporary()
         && !queue.isInternalQueue()
-        && !queue.getAddress().toString().startsWith(OWN_PREFIX);
+        && !isOwnAddress(queue.getAddress().toString());
+  }
+
+  static boolean isOwnAddress(String address) {
+    return address.startsWith(OWN_PREFIX);
   }
 
   /** A broker that has stopped since {@link #running} has no post office. */

@@ -194,14 +194,16 @@ class ActivationsIT {
   }
 
   @Test
-  void messagesThatStillGoToArtemisCauseAWarningAndABeanOnArtemisCanPassThemOn() {
+  void messagesThatWereLeftInArtemisCauseAWarningAndABeanOnArtemisCanPassThemOn() {
     ServerLog log = ServerLog.fromNow(own);
     defineInArtemis("java:/jms/queue/legacy");
-    application.bean().deploy();
     String text = application.text("old");
+    try (Application sender = Application.on(own).bean().deploy()) {
+      assertThat(sender.control("/artemis?text=" + text + "&name=" + application.name()))
+          .containsExactly("SENT");
+    }
 
-    assertThat(application.control("/artemis?text=" + text + "&name=" + application.name()))
-        .containsExactly("SENT");
+    application.bean().deploy();
 
     patiently()
         .until(

@@ -27,6 +27,9 @@ public enum ServerClass {
   BROKER_SERVICE(Messaging.MODULE, Messaging.PACKAGE + "ActiveMQServerService"),
   BROKER(Messaging.MODULE, Messaging.PACKAGE + "ActiveMQBrokerImpl"),
   QUEUE_SERVICE(Messaging.MODULE, Messaging.PACKAGE + "jms.JMSQueueService"),
+  BROKER_SESSION(
+      "org.apache.activemq.artemis",
+      "org.apache.activemq.artemis.core.server.impl.ServerSessionImpl"),
   DATASOURCE(
       "org.jboss.as.connector",
       "org.jboss.as.connector.subsystems.datasources.AbstractDataSourceService"),

@@ -10,7 +10,7 @@ enum ServerFeature {
   TIMER_WATCHDOG("Urgent tasks wait while the EJB timers are late."),
   HTTP2_PINGS("Idle event streams over HTTP/2 end after the read-timeout of their listener."),
   ARTEMIS(
-      "Messages that wait in Artemis cause no finding, and cannot be moved. The selector of a queue definition is not noticed."),
+      "Messages that wait in Artemis cause no finding, and cannot be moved. The selector of a queue definition is not noticed, and neither is a send to Artemis for a queue that has moved."),
   PROCESS_STATE(
       "Long polls, streams and AMQP miss a suspension, and applications do not wait for the start of Restante.");
 

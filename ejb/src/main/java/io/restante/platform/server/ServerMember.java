@@ -31,6 +31,7 @@ public enum ServerMember {
   BROKER_DELEGATE(ARTEMIS, ServerClass.BROKER, "getDelegate", 0),
   QUEUE_NAME(ARTEMIS, ServerClass.QUEUE_SERVICE, "queueName"),
   QUEUE_SELECTOR(ARTEMIS, ServerClass.QUEUE_SERVICE, "selectorString"),
+  AUTO_COMMIT_SENDS(ARTEMIS, ServerClass.BROKER_SESSION, "autoCommitSends"),
 
   REGISTRY_KEY(FAST_COMMITS, ServerClass.REGISTRY, "key"),
   PRE_JCA_SYNCS(FAST_COMMITS, ServerClass.SYNCHRONIZATIONS, "preJcaSyncs"),
