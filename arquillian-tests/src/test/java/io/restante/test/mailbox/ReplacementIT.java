@@ -104,6 +104,27 @@ class ReplacementIT {
     assertThat(submit("v2").expect(200).text("state")).isEqualTo("REPLACED");
   }
 
+  @Test
+  void laterItemOfABatchWaitsForARefusedOneWithItsKey() {
+    RestMailbox small =
+        domain.mailbox(Map.of("acknowledgements", "OUTCOME", "maxPendingBytes", 1_024));
+    small.as(sender).submit("fills", new byte[600], Map.of()).expect(201);
+    Map<String, ?> keyed = Map.of("mailbox", small.name(), "replaceKey", "job-1");
+    List<Map<String, Object>> items =
+        List.of(
+            RestMailbox.envelope("v1", new byte[600], keyed),
+            RestMailbox.envelope("v2", new byte[1], keyed),
+            RestMailbox.envelope("other", new byte[1], Map.of("mailbox", small.name())));
+    String path = "/domains/" + domain.domain() + "/envelopes";
+
+    JsonNode first = sender.client().post(path, Map.of("items", items)).expect(200).json();
+    small.acknowledge(sender.id(), "fills");
+    sender.client().post(path, Map.of("items", items)).expect(200);
+
+    assertThat(small.pendingIds()).containsExactly("other", "v2");
+    assertThat(first.findValuesAsText("code")).containsExactly("MAILBOX_FULL", "MAILBOX_FULL");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "maxPendingCount, maxPendingBytes",

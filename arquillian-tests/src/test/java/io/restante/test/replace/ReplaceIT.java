@@ -54,6 +54,26 @@ record ReplaceIT(TestDomain domain, RestQueue queue) {
     assertThat(queue.drain()).containsExactly("m98", "m99");
   }
 
+  @Test
+  void laterItemOfABatchWaitsForARefusedOneWithItsKey() {
+    queue.put(Map.of("maxStoredBytes", 1_000, "payloadLimitBytes", 1_000)).expect(200);
+    queue.enqueue("fills", Map.of("payload", "x".repeat(600))).expect(201);
+    Map<String, ?> batch =
+        Map.of("items", List.of(version("v1", "x".repeat(600)), version("v2", "x")));
+    String path = "/domains/" + domain.domain() + "/messages";
+
+    queue.caller().post(path, batch).expect(200);
+    queue.settle("ack", queue.take()).expect(200);
+    queue.caller().post(path, batch).expect(200);
+
+    assertThat(queue.drain()).containsExactly("v2");
+  }
+
+  private Map<String, ?> version(String id, String payload) {
+    return RestQueue.message(
+        id, Map.of("queue", queue.name(), "replaceKey", "k", "payload", payload));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void ofTwoLeasedMessagesOnlyTheNewerOneReturns(boolean isOlderFirst) {

@@ -117,7 +117,7 @@ public class SendTargets {
           .enqueue(
               caller,
               InboundMessage.all(items, InboundMessage::message),
-              ItemOrder.NONE,
+              ItemOrder.of(false, items, SendTargets::targetOf, SendTargets::replaceKeyOf),
               Optional.empty())
           .thenApply(WriteAnswer::outcome);
     }
@@ -134,9 +134,17 @@ public class SendTargets {
         .submit(
             caller,
             InboundMessage.all(items, InboundMessage::envelope),
-            ItemOrder.NONE,
+            ItemOrder.of(false, items, SendTargets::targetOf, SendTargets::replaceKeyOf),
             Optional.empty())
         .thenApply(WriteAnswer::outcome);
+  }
+
+  private static String targetOf(InboundMessage item) {
+    return AmqpAddresses.of(item.target());
+  }
+
+  private static String replaceKeyOf(InboundMessage item) {
+    return item.envelope() == null ? item.message().replaceKey() : item.envelope().replaceKey();
   }
 
   /**

@@ -28,7 +28,7 @@ public record SubmitBatchRequest(
   }
 
   ItemOrder order() {
-    return ItemOrder.of(ordered, items, SubmitRequest::mailbox);
+    return ItemOrder.of(ordered, items, SubmitRequest::mailbox, SubmitRequest::replaceKey);
   }
 
   /** Returns the message id of an item, or null if it is malformed. */

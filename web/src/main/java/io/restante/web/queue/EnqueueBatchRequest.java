@@ -35,7 +35,7 @@ public record EnqueueBatchRequest(
   }
 
   ItemOrder order() {
-    return ItemOrder.of(ordered, items, EnqueueRequest::queue);
+    return ItemOrder.of(ordered, items, EnqueueRequest::queue, EnqueueRequest::replaceKey);
   }
 
   /** Returns the message id of an item, or null if it is malformed. */

@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
 /** The behavior of an outbox on a database that allows several open write transactions. */
-abstract class ConcurrentWritersContract extends OutboxContract {
+abstract class ConcurrentWritersContract extends ReplaceKeysContract {
   /** Returns the same database, for a user who may only read and write the rows of its tables. */
   abstract ApplicationDatabase withoutDdlRights() throws SQLException;
 

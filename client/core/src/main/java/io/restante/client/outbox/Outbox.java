@@ -115,7 +115,10 @@ public final class Outbox implements AutoCloseable {
     return table.list(state, afterId, limit);
   }
 
-  /** Makes a rejected or sent item pending again. Returns false if there is no such item. */
+  /**
+   * Makes a rejected or sent item pending again. Returns false if there is no such item, or if its
+   * code is {@code REPLACED}: the outbox has sent a later item with its replace key.
+   */
   public boolean retry(long id) {
     return table.retry(id);
   }

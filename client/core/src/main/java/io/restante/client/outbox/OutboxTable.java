@@ -70,8 +70,8 @@ record OutboxTable(Database database) {
     String reset =
         """
         UPDATE restante_outbox SET state = 'PENDING', code = NULL, attempts = 0, next_attempt = 0
-        WHERE id = ? AND state <> 'PENDING'""";
-    return database.autoCommit(sql -> sql.update(reset, id)) == 1;
+        WHERE id = ? AND state <> 'PENDING' AND (code IS NULL OR code <> ?)""";
+    return database.autoCommit(sql -> sql.update(reset, id, ReplacedRows.CODE)) == 1;
   }
 
   boolean delete(long id) {

@@ -58,9 +58,12 @@ record Transfer(
   }
 
   private void send(Target target, List<Row> batch, long fence) {
-    Request request =
-        target.batch(
-            batch.stream().map(row -> TimeToLive.shortened(row.json(), row.age())).toList());
+    List<JsonObject> items =
+        batch.stream().map(row -> TimeToLive.shortened(row.json(), row.age())).toList();
+    if (!new ReplacedRows(rows.database()).markBefore(target, batch, items)) {
+      return;
+    }
+    Request request = target.batch(items);
     try {
       long began = System.nanoTime();
       List<ItemResult<String>> results =
