@@ -12,6 +12,7 @@ import io.restante.queue.QueueAddress;
 import io.restante.queue.ReceiveRequest;
 import io.restante.queue.VerifiedSender;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.RestClient;
 import io.restante.test.harness.TestServer;
 import io.restante.test.topic.RestTopic;
 import java.time.Duration;
@@ -113,9 +114,9 @@ class VerifiedSenderIT {
 
   @Test
   @Tag("slow")
-  void forwardOfAQueueNeitherKeepsNorSetsIt() {
+  void forwardOfAQueueKeepsButNeverSetsIt() {
     RestQueue target = RestQueue.in(domain, Map.of());
-    reports();
+    ForwardedReports reports = reports();
     queue.enqueue("forged", Map.of("headers", FORGED)).expect(201);
 
     domain
@@ -124,8 +125,23 @@ class VerifiedSenderIT {
         .expect(201);
 
     assertThat(List.of(next(target), next(target)))
-        .allSatisfy(VerifiedSenderIT::assertUnverified)
-        .anySatisfy(VerifiedSenderIT::assertOnlyOtherHeader);
+        .satisfiesExactlyInAnyOrder(
+            report -> assertVerified(report, reports), VerifiedSenderIT::assertOnlyOtherHeader);
+  }
+
+  @Test
+  @Tag("slow")
+  void forwardToAnotherDomainKeepsThePrincipalButNotTheNameOfTheDevice() {
+    RestQueue target = RestQueue.in(TestDomain.newDomain(), Map.of());
+    ForwardedReports reports = reports();
+
+    RestClient.admin()
+        .put(queue.path() + "/forward", Map.of("domain", target.domain(), "queue", target.name()))
+        .expect(201);
+
+    JsonNode report = next(target);
+    assertThat(report.path("verifiedSender").asText()).isEqualTo(reports.principalId());
+    assertThat(report.has("verifiedDevice")).isFalse();
   }
 
   @Test

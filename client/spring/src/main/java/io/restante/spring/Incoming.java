@@ -3,6 +3,7 @@ package io.restante.spring;
 import io.restante.client.worker.ReceivedEvent;
 import io.restante.client.worker.ReceivedMessage;
 import io.restante.mailbox.PendingEnvelope;
+import io.restante.queue.VerifiedSender;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -27,16 +28,19 @@ record Incoming(
   static Incoming of(ReceivedMessage message) {
     Map<String, String> headers = message.headers();
     String type = headers.getOrDefault(TYPE, headers.get("amqp.subject"));
-    return new Incoming(
-        message,
-        message::bytes,
-        headers,
+    Map<String, Object> facts =
         facts(
             message.messageId(),
             message.attempt(),
             message.orderingKey(),
             type,
-            message.contentType()));
+            message.contentType());
+    VerifiedSender sender = message.verifiedSender();
+    if (sender != null) {
+      facts.put(RestanteHeaders.VERIFIED_SENDER, sender.principalId());
+      facts.put(RestanteHeaders.VERIFIED_DEVICE, sender.device());
+    }
+    return new Incoming(message, message::bytes, headers, facts);
   }
 
   static Incoming of(ReceivedEvent event) {
@@ -81,6 +85,8 @@ record Incoming(
     facts.put(RestanteHeaders.KEY, key);
     facts.put(RestanteHeaders.TYPE, type);
     facts.put(RestanteHeaders.CONTENT_TYPE, contentType);
+    facts.put(RestanteHeaders.VERIFIED_SENDER, null);
+    facts.put(RestanteHeaders.VERIFIED_DEVICE, null);
     return facts;
   }
 

@@ -20,5 +20,11 @@ public final class RestanteHeaders {
   /** The media type of text or bytes. JSON has none. */
   public static final String CONTENT_TYPE = "restante_contentType";
 
+  /** The id of the principal whose envelope the forward of a mailbox has sent, if there is one. */
+  public static final String VERIFIED_SENDER = "restante_verifiedSender";
+
+  /** The name of that principal's device, if the forward has {@code deviceNames}. */
+  public static final String VERIFIED_DEVICE = "restante_verifiedDevice";
+
   private RestanteHeaders() {}
 }

@@ -153,8 +153,12 @@ class ForwardBatches {
     List<OutgoingMessage> messages = batch.stream().map(source::outgoing).toList();
     String peer = source.forward().target().peer();
     return peer == null
-        ? local.send(source.forward().runsAs(), messages, source.sendLimit())
-        : peers.send(peer, messages, source.sendLimit());
+        ? local.send(
+            source.forward().runsAs(),
+            messages,
+            batch.stream().map(source::verifiedSender).toList(),
+            source.sendLimit())
+        : peers.send(peer, messages, source.entry().protection(), source.sendLimit());
   }
 
   /** Returns why the forward must not move messages now. */

@@ -2,6 +2,7 @@ package io.restante.delivery.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.restante.access.Protection;
 import io.restante.engine.body.AmqpBodies;
 import io.restante.platform.http.BoundedHttpClient;
 import io.restante.platform.http.CallFailedException;
@@ -61,9 +62,9 @@ final class PeerClient {
    * refuses an AMQP encoding, a message that loses nothing without it is sent again as payload and
    * headers. The peer has not stored such a message, so the second result replaces the first.
    */
-  List<SendResult> send(List<OutgoingMessage> messages, Duration limit) {
+  List<SendResult> send(List<OutgoingMessage> messages, Protection ofSource, Duration limit) {
     Deadline deadline = Deadline.in(limit);
-    List<SendResult> results = new ArrayList<>(call(messages, deadline));
+    List<SendResult> results = new ArrayList<>(call(messages, ofSource, deadline));
     List<Integer> again =
         IntStream.range(0, messages.size())
             .filter(i -> results.get(i).isInvalid() && hasNeedlessEncoding(messages.get(i)))
@@ -72,7 +73,7 @@ final class PeerClient {
     if (!again.isEmpty()) {
       List<OutgoingMessage> plain =
           again.stream().map(i -> messages.get(i).toBuilder().amqp(null).build()).toList();
-      Iterator<SendResult> second = call(plain, deadline).iterator();
+      Iterator<SendResult> second = call(plain, ofSource, deadline).iterator();
       again.forEach(i -> results.set(i, second.next()));
     }
     return results;
@@ -82,10 +83,14 @@ final class PeerClient {
     return message.amqp() != null && AmqpBodies.isPlain(message.amqp());
   }
 
-  private List<SendResult> call(List<OutgoingMessage> messages, Deadline deadline) {
+  private List<SendResult> call(
+      List<OutgoingMessage> messages, Protection ofSource, Deadline deadline) {
     try {
       return http.send(
-          null, () -> request(messages), deadline, (answer, abort) -> read(answer, messages));
+          null,
+          () -> request(messages, ofSource),
+          deadline,
+          (answer, abort) -> read(answer, messages));
     } catch (CallFailedException e) {
       String code =
           e.getCause() instanceof SSLPeerUnverifiedException
@@ -102,11 +107,12 @@ final class PeerClient {
     http.close();
   }
 
-  private HttpPost request(List<OutgoingMessage> messages) {
+  private HttpPost request(List<OutgoingMessage> messages, Protection ofSource) {
     HttpPost request =
         new HttpPost(peer.url() + "/domains/" + messages.get(0).queue().domain() + "/messages");
     request.setHeader("Authorization", "Bearer " + peer.token());
-    request.setEntity(new StringEntity(PeerFormat.request(messages), ContentType.APPLICATION_JSON));
+    request.setEntity(
+        new StringEntity(PeerFormat.request(messages, ofSource), ContentType.APPLICATION_JSON));
     return request;
   }
 

@@ -1,5 +1,6 @@
 package io.restante.delivery.transfer;
 
+import io.restante.access.Protection;
 import io.restante.queue.OutgoingMessage;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -27,10 +28,22 @@ final class PeerFormat {
 
   private PeerFormat() {}
 
-  static String request(List<OutgoingMessage> messages) {
+  /**
+   * Returns a batch. The protection is no field of an item, so that a peer which does not know it
+   * refuses the whole request, and the messages wait.
+   */
+  static String request(List<OutgoingMessage> messages, Protection ofSource) {
+    String end = ofSource.isEmpty() ? "]}" : "],\"sourceProtection\":" + json(ofSource) + "}";
     return messages.stream()
         .map(PeerFormat::item)
-        .collect(Collectors.joining(",", "{\"items\":[", "]}"));
+        .collect(Collectors.joining(",", "{\"items\":[", end));
+  }
+
+  private static JsonObject json(Protection protection) {
+    return JSON.createObjectBuilder()
+        .add("fields", JSON.createArrayBuilder(protection.fields()))
+        .add("headers", JSON.createArrayBuilder(protection.headers()))
+        .build();
   }
 
   /** Returns a result for each message. */

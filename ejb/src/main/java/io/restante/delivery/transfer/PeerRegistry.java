@@ -1,5 +1,6 @@
 package io.restante.delivery.transfer;
 
+import io.restante.access.Protection;
 import io.restante.platform.config.LiveConfig;
 import io.restante.platform.config.SettingsReader;
 import io.restante.platform.http.HttpFailure;
@@ -44,10 +45,11 @@ class PeerRegistry {
   }
 
   /** Returns a result for each message, within the time limit. */
-  List<SendResult> send(String name, List<OutgoingMessage> messages, Duration limit) {
+  List<SendResult> send(
+      String name, List<OutgoingMessage> messages, Protection ofSource, Duration limit) {
     PeerClient client = client(name);
     if (client != null) {
-      return client.send(messages, limit);
+      return client.send(messages, ofSource, limit);
     }
     String code =
         config().peers().containsKey(name) ? HttpFailure.TLS_FAILED.name() : "UNKNOWN_PEER";

@@ -5,6 +5,7 @@ import io.restante.identifier.Ids;
 import io.restante.queue.MessageOrigin;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.ReceiveRequest;
+import io.restante.queue.VerifiedSender;
 import io.restante.queue.message.LeasedMessage;
 import io.restante.queue.message.QueueMessage;
 import io.restante.queue.service.ReceiveCommand;
@@ -74,6 +75,17 @@ public record SourceQueue(
         leased.body().amqp(),
         message.subqueue(),
         null);
+  }
+
+  /**
+   * Returns the verified sender for a target in this installation, or null. In another domain, the
+   * name of the device could be that of another device, so only the principal stays.
+   */
+  VerifiedSender verifiedSender(LeasedMessage leased) {
+    VerifiedSender sender = leased.body().verifiedSender();
+    return sender == null || forward.target().domain().equals(entry.address().domain())
+        ? sender
+        : new VerifiedSender(sender.principalId(), null);
   }
 
   Duration lease() {

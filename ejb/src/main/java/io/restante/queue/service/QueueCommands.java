@@ -55,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The factory of commands for queues. It does everything that needs no lock: it checks grants and
@@ -200,6 +201,41 @@ public class QueueCommands {
         ignoredGroups,
         ItemOrder.NONE,
         replay);
+  }
+
+  /**
+   * Returns a command that sends the copies of stored messages.
+   *
+   * @param senders the verified sender of each message, or null. Never pass values from a request
+   */
+  public ItemsCommand<EnqueueReceipt> enqueueCopies(
+      Caller caller, List<OutgoingMessage> messages, List<VerifiedSender> senders) {
+    Map<QueueAddress, RequestDecision<QueueEntry>> targets = new HashMap<>();
+    return new EnqueueCommand(
+        IntStream.range(0, messages.size())
+            .mapToObj(
+                i -> item(caller, RequestDecision.of(messages.get(i)), senders.get(i), targets))
+            .toList(),
+        null,
+        ignoredGroups,
+        ItemOrder.NONE,
+        Optional.empty());
+  }
+
+  /**
+   * Requires that a queue protects the parts that the source of a peer's forward protects. If the
+   * caller may not send to the queue, it learns nothing here, and its messages are refused.
+   *
+   * @throws RestanteException CONFLICT if the queue protects less
+   */
+  public void requireProtects(Caller caller, QueueAddress queue, Protection ofSource) {
+    if (access.allows(caller, Capability.QUEUE_ENQUEUE, queue)
+        && !directory.require(queue).protection().includes(ofSource)) {
+      throw new RestanteException(
+          ErrorCode.CONFLICT,
+          "%s does not protect all fields and headers that the source protects. Protect them first."
+              .formatted(queue.resource()));
+    }
   }
 
   /**

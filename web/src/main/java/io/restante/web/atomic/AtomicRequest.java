@@ -167,7 +167,7 @@ public record AtomicRequest(
         events.isEmpty() ? List.of() : new PublishRequest.Batch(events, false).toEvents(domain),
         messages.isEmpty()
             ? List.of()
-            : new EnqueueBatchRequest(messages, false).toMessages(domain),
+            : new EnqueueBatchRequest(messages, false, null).toMessages(domain),
         envelopes.isEmpty()
             ? List.of()
             : new SubmitBatchRequest(envelopes, false).toSubmissions(domain),

@@ -8,6 +8,7 @@ import io.restante.identifier.Ids;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.web.json.BatchItems;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.request.Items;
 import java.util.Arrays;
 import java.util.List;
@@ -17,11 +18,13 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * The messages to send, up to 100. Each is stored or refused by itself.
  *
  * @param ordered if true, a refused item also refuses all later items of its queue
+ * @param sourceProtection only for forwards: the parts that each target must protect
  */
 @Schema(name = "SendBatchRequest")
 public record EnqueueBatchRequest(
     @JsonDeserialize(using = BatchItems.Deserializer.class) List<EnqueueRequest> items,
-    Boolean ordered) {
+    Boolean ordered,
+    ProtectedParts sourceProtection) {
   /**
    * Returns the message of each item, or the reason why it is refused. If a message is refused,
    * later ones with its ordering key are refused, too.

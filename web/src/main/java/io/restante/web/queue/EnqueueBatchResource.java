@@ -1,5 +1,6 @@
 package io.restante.web.queue;
 
+import io.restante.access.Protection;
 import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.ratelimit.RequestRateLimiter;
 import io.restante.engine.idempotency.ReplayableRequest;
@@ -8,10 +9,13 @@ import io.restante.engine.idempotency.WriteAnswer;
 import io.restante.engine.pipeline.RequestDecision;
 import io.restante.queue.EnqueueReceipt;
 import io.restante.queue.OutgoingMessage;
+import io.restante.queue.service.QueueCommands;
 import io.restante.queue.service.QueueService;
 import io.restante.web.call.Call;
+import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Idempotency;
 import io.restante.web.idempotency.Responses;
+import io.restante.web.json.ProtectedParts;
 import io.restante.web.request.BodyLimit;
 import io.restante.web.request.Limited;
 import io.restante.web.request.RequestFacts;
@@ -25,9 +29,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -44,12 +50,14 @@ public class EnqueueBatchResource {
   private static final int BATCH_LIMIT = 40 << 20;
 
   @Inject private QueueService queues;
+  @Inject private QueueCommands commands;
   @Inject private Idempotency idempotency;
   @Inject private RequestRateLimiter limits;
 
   @POST
   @BodyLimit(value = BATCH_LIMIT, large = BodyLimit.Large.IN_A_BATCH)
   @Limited(RateLimit.SUBMIT)
+  @Extension(name = OpenApiRefusals.ALSO, value = "CONFLICT")
   @Operation(
       operationId = "sendMessages",
       summary = "Send up to 100 messages",
@@ -64,6 +72,16 @@ public class EnqueueBatchResource {
   public CompletionStage<Response> enqueueBatch(@BeanParam Call call, EnqueueBatchRequest request) {
     List<RequestDecision<OutgoingMessage>> messages = request.toMessages(call.domain());
     limits.takeMore(RateLimit.SUBMIT, call.caller().principalId(), messages.size() - 1);
+    Protection ofSource = ProtectedParts.wanted(request.sourceProtection());
+    if (ofSource != null) {
+      // The whole request fails, because a forward parks an item that is refused for good.
+      messages.stream()
+          .map(RequestDecision::result)
+          .filter(Objects::nonNull)
+          .map(OutgoingMessage::queue)
+          .distinct()
+          .forEach(queue -> commands.requireProtects(call.caller(), queue, ofSource));
+    }
     WriteAnswer.Renderer<List<RequestDecision<EnqueueReceipt>>> renderer =
         outcome -> batch(outcome, request, call.facts());
     return queues
