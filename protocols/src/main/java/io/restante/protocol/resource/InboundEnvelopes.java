@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.restante.engine.body.AmqpMessage;
 import io.restante.error.ValidationFailedException;
 import io.restante.identifier.Identifiers;
+import io.restante.identifier.Ids;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.Submission;
 import io.restante.platform.config.WarningOnce;
@@ -13,13 +14,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.qpid.proton.amqp.messaging.AmqpValue;
 import org.apache.qpid.proton.amqp.messaging.Properties;
 
 /** Converts an AMQP message to an envelope, which has bytes and no headers. */
 final class InboundEnvelopes {
-  static final String REPORT_TO = "restanteReportTo";
-
   // The warnings have no names, so that senders cannot use up the texts of WarningOnce.
   static final String DROPPED_PROPERTY =
       "A mailbox drops the properties of a message, also its correlation id, type and group id."
@@ -44,7 +44,6 @@ final class InboundEnvelopes {
     Optional<byte[]> data = sent.data();
     String declared = Objects.toString(sent.properties().getContentType(), "");
     String type = data.isPresent() ? declared : typeOfText(declared);
-    Object reportTo = sent.applicationProperties().get(REPORT_TO);
     Submission envelope =
         new Submission(
             mailbox,
@@ -55,8 +54,8 @@ final class InboundEnvelopes {
             ttlSeconds,
             null,
             true,
-            reportTo == null ? null : Identifiers.require(REPORT_TO, reportTo.toString()),
-            ReplaceKeys.chosenFor(sent));
+            SenderProperty.REPORT_TO.chosenFor(sent, Identifiers::require),
+            SenderProperty.REPLACE_KEY.chosenFor(sent, Ids::require));
     warnings(sent).forEach(WarningOnce::log);
     return envelope;
   }
@@ -78,9 +77,9 @@ final class InboundEnvelopes {
   }
 
   private static boolean isUsed(Object property, AmqpMessage sent) {
-    return REPORT_TO.equals(property)
-        || ArtemisProperties.DUPLICATE_ID.equals(property)
-        || (ReplaceKeys.PROPERTY.equals(property) && ReplaceKeys.chosenFor(sent) != null);
+    return ArtemisProperties.DUPLICATE_ID.equals(property)
+        || Stream.of(SenderProperty.values())
+            .anyMatch(own -> own.property().equals(property) && own.isChosen(sent));
   }
 
   private static String text(AmqpMessage sent) {

@@ -74,8 +74,9 @@ public record InboundMessage(
       throw ErrorConditions.unsupported("Only queues and topics delay a message. Use a schedule.");
     }
     if (target instanceof TopicAddress topic) {
-      if (sent.applicationProperties().containsKey(ReplaceKeys.PROPERTY)) {
-        WarningOnce.log("A topic replaces no events, and ignores " + ReplaceKeys.PROPERTY + ".");
+      String replaceKey = SenderProperty.REPLACE_KEY.property();
+      if (sent.applicationProperties().containsKey(replaceKey)) {
+        WarningOnce.log("A topic replaces no events, and ignores " + replaceKey + ".");
       }
       OutgoingEvent event = EventContent.ofAmqp(topic, id, sender.publisher().mark(sent));
       if (notBefore == null) {
@@ -150,7 +151,7 @@ public record InboundMessage(
         content.contentType(),
         content.amqp(),
         subqueue(sent),
-        ReplaceKeys.chosenFor(sent));
+        SenderProperty.REPLACE_KEY.chosenFor(sent, Ids::require));
   }
 
   /** AMQP has priorities up to 255, of which the higher ones count as 9. */

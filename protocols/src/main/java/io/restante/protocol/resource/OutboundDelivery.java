@@ -113,7 +113,9 @@ public record OutboundDelivery(
           content.amqp() == null
               ? content.headers()
               : AmqpMessage.readUpToBody(content.amqp()).applicationProperties();
-      annotate(ReplaceKeys.RECEIVED, ReplaceKeys.shownIn(sent));
+      for (SenderProperty property : SenderProperty.values()) {
+        annotate(property.annotation(), property.shownIn(sent));
+      }
       MessageBody shown = VerifiedProperties.apply(content, sent);
       return build(AmqpBodies.sections(shown, properties), token, position);
     }

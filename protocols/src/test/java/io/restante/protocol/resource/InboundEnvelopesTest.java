@@ -87,6 +87,19 @@ class InboundEnvelopesTest {
         .containsExactly(InboundEnvelopes.DROPPED_PROPERTY);
   }
 
+  @ParameterizedTest
+  @CsvSource({"reports,", "other,reports"})
+  void onlyAReportToThatWasNotReceivedNamesAQueue(String received, String effective) {
+    AmqpMessage passedOn =
+        message(
+            new MessageAnnotations(
+                Map.of(Symbol.valueOf("x-opt-restante-received-report-to"), received)),
+            new ApplicationProperties(Map.of("restanteReportTo", "reports")),
+            TEXT);
+
+    assertThat(envelope(passedOn).reportTo()).isEqualTo(effective);
+  }
+
   @Test
   void droppedPropertiesAndReplyAddressesCauseWarnings() {
     Properties request = new Properties();

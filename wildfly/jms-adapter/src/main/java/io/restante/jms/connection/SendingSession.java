@@ -14,6 +14,7 @@ import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicPublisher;
 import java.io.Serializable;
+import java.util.List;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsMessageProducer;
 import org.apache.qpid.jms.JmsSession;
@@ -25,8 +26,9 @@ import org.apache.qpid.jms.message.JmsMessage;
  */
 abstract class SendingSession extends JmsSession {
 
-  /** While a message has this annotation, its replace key is only received, and has no effect. */
-  private static final String RECEIVED_REPLACE_KEY = "x-opt-restante-received-replace-key";
+  /** While a message has such an annotation, its property is only received, and has no effect. */
+  private static final List<String> RECEIVED_PROPERTIES =
+      List.of("x-opt-restante-received-replace-key", "x-opt-restante-received-report-to");
 
   SendingSession(int mode) throws JMSException {
     super(SharedConnection.get(), SharedConnection.get().newSessionId(), mode);
@@ -57,7 +59,7 @@ abstract class SendingSession extends JmsSession {
     }
     if (message instanceof JmsMessage own && !own.isReadOnlyProperties()) {
       // The application has cleared the received properties, so it has set each one itself.
-      own.getFacade().removeTracingAnnotation(RECEIVED_REPLACE_KEY);
+      RECEIVED_PROPERTIES.forEach(own.getFacade()::removeTracingAnnotation);
     }
     Destination named = producer.getDestination() == null ? destination : producer.getDestination();
     super.send(
