@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * Collects the sends and acknowledgements in the JTA transaction of an application. All of them
@@ -164,7 +165,7 @@ class CallersTransaction {
    */
   boolean send(TransactedOperation command, MessageVolume size) {
     return add(
-        command,
+        work -> command.numbered(work.nextSend()),
         CommitPathChooser.Owner.NO_BEAN,
         (work, choice) -> work.tally(command.resource(), size));
   }
@@ -176,7 +177,7 @@ class CallersTransaction {
       CommitPathChooser.Owner owner,
       Completion then) {
     return add(
-        command,
+        work -> command,
         owner,
         (work, choice) -> {
           choice.noteReceived(message);
@@ -185,11 +186,12 @@ class CallersTransaction {
   }
 
   private boolean add(
-      TransactedOperation command,
+      Function<TransactionWork, TransactedOperation> operation,
       CommitPathChooser.Owner owner,
       BiPredicate<TransactionWork, CommitPathChooser> lastStep) {
     try {
       TransactionWork work = work();
+      TransactedOperation command = operation.apply(work);
       work.count(command);
       if (command.atCommit() == null) {
         deferred.join(command);
@@ -238,14 +240,21 @@ class CallersTransaction {
     private final List<CommitPathChooser> choices = new CopyOnWriteArrayList<>();
 
     private long bytes;
+    private int sends;
     private boolean ended;
 
     TransactionWork(CallersConnection connection) {
       this.connection = connection;
     }
 
+    /** A send that throws gets no number, so this one counts only in {@link #tally}. */
+    synchronized int nextSend() {
+      return sends + 1;
+    }
+
     synchronized boolean tally(Address target, MessageVolume more) {
       if (!ended) {
+        sends++;
         sent.merge(target, more, MessageVolume::plus);
       }
       return !ended;

@@ -19,12 +19,10 @@ final class ItemRefusal extends RestanteException {
   private final transient Address resource;
 
   /** A full temporary resource gets no retry delay, because its only consumer may never come. */
-  ItemRefusal(Address resource, RestanteException refusal) {
+  ItemRefusal(Address resource, SendLabel label, RestanteException refusal) {
     super(
         refusal.code(),
-        subject(resource)
-            + " has refused the message or its acknowledgement. "
-            + refusal.getMessage(),
+        subject(resource) + " has refused " + label.text() + ". " + refusal.getMessage(),
         TemporaryResources.hasTemporaryName(resource) ? null : refusal.retryAfter().orElse(null));
     this.resource = resource;
   }

@@ -119,10 +119,12 @@ final class LocalEngine implements Engine, AdapterNode.RunningEngine {
                           .sends()
                           .prepare(
                               caller,
-                              addressOf(target),
-                              target.kind().isTemporary(),
-                              message,
-                              publisher);
+                              new ProducerService.Send(
+                                  addressOf(target),
+                                  target.kind().isTemporary(),
+                                  message,
+                                  publisher,
+                                  state == CallersTransaction.State.ACTIVE));
               TransactedOperation prepared = factory.get();
               if (state == CallersTransaction.State.NONE) {
                 services.transaction().awaitEarlierCommits(prepared);

@@ -59,23 +59,30 @@ class ProducerService {
   private final Cache<Address, Integer> limits =
       Caffeine.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofSeconds(10)).build();
 
-  /** Returns the command for a message. Takes no lock, and ignores whether there is room. */
-  TransactedOperation prepare(
-      Caller caller,
+  /**
+   * One call of {@code send}.
+   *
+   * @param isTemporary whether the destination is a temporary one, of any provider
+   * @param awaitsCommit whether the message is stored only after the call has returned
+   */
+  record Send(
       Address target,
       boolean isTemporary,
       byte[] message,
-      PublisherIdentity publisher) {
+      PublisherIdentity publisher,
+      boolean awaitsCommit) {}
+
+  /** Returns the command for a message. Takes no lock, and ignores whether there is room. */
+  TransactedOperation prepare(Caller caller, Send send) {
+    Address target = send.target();
+    byte[] message = send.message();
     applications.require(caller, SendTargets.capability(target), target);
     try {
-      resources.ensure(caller, target, isTemporary);
+      resources.ensure(caller, target, send.isTemporary());
       int room = requireSize(target, message.length + FRAMING_BYTES);
       AmqpMessage sent = AmqpMessage.readSent(message);
       return command(
-          caller,
-          target,
-          room < DeliveryTraces.MAX_CONTEXT_BYTES ? sent : traces.continuedBy(sent),
-          publisher);
+          caller, send, room < DeliveryTraces.MAX_CONTEXT_BYTES ? sent : traces.continuedBy(sent));
     } catch (NotFoundException missing) {
       throw AmqpAddresses.named(missing, List.of(AmqpAddresses.of(target)));
     }
@@ -127,14 +134,14 @@ class ProducerService {
     return new MessageVolume(1, message.length + FRAMING_BYTES);
   }
 
-  private TransactedOperation command(
-      Caller caller, Address target, AmqpMessage sent, PublisherIdentity publisher) {
+  private TransactedOperation command(Caller caller, Send send, AmqpMessage sent) {
+    Address target = send.target();
     InboundMessage item =
         InboundMessage.of(
             target,
             sent,
             expiryClock.read(),
-            new InboundMessage.Sender(caller, publisher, targets));
+            new InboundMessage.Sender(caller, send.publisher(), targets));
     if (item.message() != null) {
       return TransactedOperation.ofQueue(
           queues.sendAtCommit(caller, item.message(), item.hasDuplicateId()),
@@ -150,11 +157,15 @@ class ProducerService {
           publish -> PreparedTopicWrites.of(publish, item.hasDuplicateId()),
           item.event().key() != null);
     }
+    if (send.awaitsCommit()) {
+      envelopes.requireAcceptable(caller, item.envelope());
+    }
     return TransactedOperation.of(
-        envelopes.submit(caller, null, List.of(RequestDecision.of(item.envelope()))),
-        target,
-        PreparedEnvelopes::of,
-        true);
+            envelopes.submit(caller, null, List.of(RequestDecision.of(item.envelope()))),
+            target,
+            PreparedEnvelopes::of,
+            true)
+        .withJmsMessageId(sent.properties().getMessageId());
   }
 
   /** Returns how many more bytes the target would take. */

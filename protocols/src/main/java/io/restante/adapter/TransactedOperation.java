@@ -14,6 +14,7 @@ import io.restante.protocol.resource.TemporaryResources;
 import io.restante.queue.intake.DeferredQueueWrite;
 import io.restante.queue.service.PreparedQueueWrites;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -25,6 +26,7 @@ import java.util.function.Function;
  * @param pending the same for a {@linkplain io.restante.engine.prepared.PreparedCommit prepared
  *     commit}
  * @param hasKey whether it is a send whose key or mailbox gives it an order
+ * @param label tells an application which of its sends was refused
  */
 record TransactedOperation(
     ItemsCommand<?> command,
@@ -32,7 +34,8 @@ record TransactedOperation(
     Instant expiresAt,
     DeferredQueueWrite atCommit,
     PendingWrite pending,
-    boolean hasKey)
+    boolean hasKey,
+    SendLabel label)
     implements DelegatingCommand<Void>, PrepareCommand.Write {
   static TransactedOperation ofQueue(DeferredQueueWrite write, Instant expiresAt, boolean hasKey) {
     return new TransactedOperation(
@@ -41,7 +44,8 @@ record TransactedOperation(
         expiresAt,
         write,
         PreparedQueueWrites.of(write),
-        hasKey);
+        hasKey,
+        SendLabel.NONE);
   }
 
   /** Throws a refusal that is clear before the transaction. */
@@ -51,7 +55,23 @@ record TransactedOperation(
       Function<ItemsCommand<?>, PendingWrite> pending,
       boolean hasKey) {
     command.requireNotRefused();
-    return new TransactedOperation(command, resource, null, null, pending.apply(command), hasKey);
+    return new TransactedOperation(
+        command, resource, null, null, pending.apply(command), hasKey, SendLabel.NONE);
+  }
+
+  /**
+   * @param id null if the producer has disabled ids
+   */
+  TransactedOperation withJmsMessageId(Object id) {
+    return with(new SendLabel(label.number(), Objects.toString(id, null)));
+  }
+
+  TransactedOperation numbered(int number) {
+    return with(new SendLabel(number, label.jmsMessageId()));
+  }
+
+  private TransactedOperation with(SendLabel other) {
+    return new TransactedOperation(command, resource, expiresAt, atCommit, pending, hasKey, other);
   }
 
   @Override
@@ -67,7 +87,7 @@ record TransactedOperation(
   @Override
   public void refuse(RestanteException refusal, Instant now) {
     if (!isWithoutEffect(refusal, now)) {
-      throw new ItemRefusal(resource, refusal);
+      throw new ItemRefusal(resource, label, refusal);
     }
   }
 

@@ -13,10 +13,13 @@ class ItemRefusalTest {
   void textNamesAQueueButOnlyTheDomainOfAMailbox() {
     RestanteException full = new RestanteException(ErrorCode.RESOURCE_EXHAUSTED, "It is full.");
 
-    assertThat(new ItemRefusal(new MailboxAddress("chat", "bob"), full).getMessage())
-        .contains("domain chat", "It is full.")
+    assertThat(
+            new ItemRefusal(new MailboxAddress("chat", "bob"), new SendLabel(17, "ID:1"), full)
+                .getMessage())
+        .contains("domain chat", "send 17 of the transaction (JMSMessageID ID:1)", "It is full.")
         .doesNotContain("bob");
-    assertThat(new ItemRefusal(new QueueAddress("shop", "orders"), full).getMessage())
+    assertThat(
+            new ItemRefusal(new QueueAddress("shop", "orders"), SendLabel.NONE, full).getMessage())
         .contains("orders");
   }
 }

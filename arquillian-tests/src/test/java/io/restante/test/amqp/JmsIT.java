@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.group.RestGroup;
 import io.restante.test.harness.TestServer;
+import io.restante.test.mailbox.RestMailbox;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import jakarta.jms.CompletionListener;
@@ -72,6 +73,22 @@ class JmsIT {
         assertThat(next.getJMSPriority() + " " + next.getStringProperty("restanteFairnessKey"))
             .isEqualTo(expected);
       }
+    }
+  }
+
+  @Test
+  void commitThatAMailboxRefusesNamesTheMessage() throws JMSException {
+    String free = "/mailboxes/" + domain.mailbox().name();
+    RestMailbox full = domain.mailbox(Map.of("maxPendingCount", 1));
+    full.submit("fills").expect(201);
+    try (JMSContext jms = connect(JMSContext.SESSION_TRANSACTED)) {
+      Message refused = jms.createTextMessage("refused");
+      jms.createProducer()
+          .send(jms.createQueue(free), "first")
+          .send(jms.createQueue("/mailboxes/" + full.name()), refused)
+          .send(jms.createQueue(free), "last");
+
+      assertThatThrownBy(jms::commit).hasMessageContaining(refused.getJMSMessageID());
     }
   }
 

@@ -15,6 +15,7 @@ import io.restante.error.NotFoundException;
 import io.restante.error.RestanteException;
 import io.restante.identifier.Address;
 import io.restante.mailbox.MailboxAddress;
+import io.restante.mailbox.Submission;
 import io.restante.mailbox.service.EnvelopeCommands;
 import io.restante.mailbox.service.EnvelopeService;
 import io.restante.platform.database.TransactionRetry;
@@ -172,7 +173,7 @@ public class SendTargets {
         !acks.isEmpty() && acks.stream().allMatch(ack -> ack.source() instanceof GroupAddress);
     return atomic
         .run(caller, members, needsKey ? Optional.of(replay(caller, id)) : Optional.empty())
-        .thenAccept(SendTargets::requireCommitted);
+        .thenAccept(answer -> requireCommitted(answer, items));
   }
 
   /** A delivery of a queue or a group that a transaction acknowledges. */
@@ -189,13 +190,34 @@ public class SendTargets {
     return ErrorConditions.unsupported("A group takes no messages. Send them to its topic.");
   }
 
-  private static void requireCommitted(WriteAnswer<AtomicResult> answer) {
+  private static void requireCommitted(
+      WriteAnswer<AtomicResult> answer, List<InboundMessage> items) {
     if (answer.outcome() instanceof AtomicResult.Refused refused) {
-      throw refused.reason();
+      throw withMessageId(refused, items);
     }
     if (answer.replayed() && answer.stored().status() != COMMITTED) {
       throw new RestanteException(ErrorCode.CONFLICT, "A member of the transaction was refused.");
     }
+  }
+
+  /**
+   * The refusal of a mailbox names neither the mailbox nor the envelope, and a transaction may send
+   * to many. The caller adds the addresses to a {@link NotFoundException}.
+   */
+  private static RestanteException withMessageId(
+      AtomicResult.Refused refused, List<InboundMessage> items) {
+    RestanteException reason = refused.reason();
+    List<RequestDecision<Submission>> sent = InboundMessage.all(items, InboundMessage::envelope);
+    for (int i = 0; i < sent.size() && !(reason instanceof NotFoundException); i++) {
+      if (refused.members().contains(new AtomicResult.Refusal("envelopes[" + i + "]", reason))) {
+        return new RestanteException(
+            reason.code(),
+            "%s The refused message has the id %s."
+                .formatted(reason.getMessage(), sent.get(i).result().messageId()),
+            reason.retryAfter().orElse(null));
+      }
+    }
+    return reason;
   }
 
   private ReplayableRequest<AtomicResult> replay(Caller caller, byte[] id) {
