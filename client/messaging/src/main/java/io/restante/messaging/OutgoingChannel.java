@@ -3,7 +3,6 @@ package io.restante.messaging;
 import io.restante.client.concurrent.Deadline;
 import io.restante.client.error.RestanteClientException;
 import io.restante.mailbox.MailboxAddress;
-import io.restante.mailbox.Submission;
 import io.restante.queue.OutgoingMessage;
 import io.restante.queue.QueueAddress;
 import io.restante.topic.OutgoingEvent;
@@ -224,7 +223,7 @@ final class OutgoingChannel {
       }
       case MAILBOX -> {
         MailboxAddress mailbox = settings.mailbox();
-        yield payload -> Submission.of(mailbox, newId(), payloads.bytes(payload));
+        yield payload -> payloads.envelope(mailbox, newId(), payload);
       }
     };
   }

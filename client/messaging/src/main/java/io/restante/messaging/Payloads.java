@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.restante.client.worker.ReceivedEvent;
 import io.restante.client.worker.ReceivedMessage;
+import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.PendingEnvelope;
+import io.restante.mailbox.Submission;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -37,8 +39,19 @@ class Payloads {
     return payload instanceof String text ? text : mapper().toJson(payload);
   }
 
-  byte[] bytes(Object payload) {
-    return payload instanceof byte[] bytes ? bytes : text(payload).getBytes(UTF_8);
+  /** Declares text and JSON, so that the forward of the mailbox does not pass them on as bytes. */
+  Submission envelope(MailboxAddress mailbox, String id, Object payload) {
+    if (payload instanceof byte[] bytes) {
+      return Submission.of(mailbox, id, bytes);
+    }
+    return new Submission(
+        mailbox,
+        id,
+        text(payload).getBytes(UTF_8),
+        Submission.DEFAULT_PROTOCOL_VERSION,
+        payload instanceof String ? "text/plain; charset=utf-8" : "application/json",
+        null,
+        null);
   }
 
   /** Returns the JSON, or the text or bytes of a payload with a content type. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.restante.client.worker.ReceivedEvent;
 import io.restante.client.worker.ReceivedMessage;
+import io.restante.mailbox.MailboxAddress;
 import io.restante.queue.Delivery;
 import io.restante.queue.Subqueue;
 import io.restante.topic.EventDelivery;
@@ -27,6 +28,15 @@ class PayloadsTest {
   void bytesAreDecoded() {
     assertThat(payloads.read(event("image/png", "\"AP8=\""), byte[].class))
         .isEqualTo(new byte[] {0, -1});
+  }
+
+  @Test
+  void envelopeDeclaresTextButNotBytes() {
+    MailboxAddress mailbox = new MailboxAddress("main", "reports");
+
+    assertThat(payloads.envelope(mailbox, "m", "ü").contentType())
+        .isEqualTo("text/plain; charset=utf-8");
+    assertThat(payloads.envelope(mailbox, "m", new byte[1]).contentType()).isNull();
   }
 
   private static ReceivedMessage message(String contentType, String payload) {
