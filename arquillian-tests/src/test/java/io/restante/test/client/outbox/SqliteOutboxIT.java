@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteDataSource;
 
 /** An outbox in a file, and the limits of requests, which are the same on all databases. */
-class SqliteOutboxIT extends OutboxContract {
+class SqliteOutboxIT extends ReplaceKeysContract {
   private static final int MIB = 1024 * 1024;
 
   @TempDir private Path directory;
