@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -78,14 +79,16 @@ class JmsIT {
 
   @Test
   void commitThatAMailboxRefusesNamesTheMessage() throws JMSException {
-    String free = "/mailboxes/" + domain.mailbox().name();
+    String free = domain.mailbox().path();
     RestMailbox full = domain.mailbox(Map.of("maxPendingCount", 1));
     full.submit("fills").expect(201);
-    try (JMSContext jms = connect(JMSContext.SESSION_TRANSACTED)) {
+    JmsConnectionFactory withPaths = Jms.factory(transport, domain, TestServer.adminToken());
+    withPaths.setQueuePrefix(null);
+    try (JMSContext jms = withPaths.createContext(JMSContext.SESSION_TRANSACTED)) {
       Message refused = jms.createTextMessage("refused");
       jms.createProducer()
           .send(jms.createQueue(free), "first")
-          .send(jms.createQueue("/mailboxes/" + full.name()), refused)
+          .send(jms.createQueue(full.path()), refused)
           .send(jms.createQueue(free), "last");
 
       assertThatThrownBy(jms::commit).hasMessageContaining(refused.getJMSMessageID());
