@@ -8,11 +8,13 @@ import io.restante.test.harness.RestClient;
 import io.restante.test.privacy.Erasures;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("thorough")
 class PreconditionsIT extends RacingChangesContract {
@@ -81,7 +83,7 @@ class PreconditionsIT extends RacingChangesContract {
   }
 
   @Test
-  void runOfAScheduleChecksAnEtagAndIgnoresARevision() {
+  void runOfAScheduleChecksAnEtagAndRefusesARevision() {
     TestDomain domain = SettingsKind.withParents(TestDomain.newDomain());
     String run = SettingsKind.SCHEDULE.path(domain) + "/run";
     Reply outdated = put(admin, SettingsKind.SCHEDULE, domain, 1).expect(201);
@@ -89,7 +91,32 @@ class PreconditionsIT extends RacingChangesContract {
 
     requireConflict(ifMatch(outdated).post(run, null));
     ifMatch(current).post(run, null).expect(201);
-    admin.with("If-Match", "\"1\"").post(run, null).expect(201);
+    Refusals.requireInvalid(admin.with("If-Match", "\"1\"").post(run, null), "If-Match");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"If-Match", "If-None-Match", "If-Unmodified-Since"})
+  void writeRefusesAPreconditionThatItDoesNotCheck(String header) {
+    String domain = "/domains/" + TestDomain.newDomain().domain();
+    admin.put(domain + "/devices/a", "{}").expect(201);
+
+    Refusals.requireInvalid(
+        admin.with(header, "*").post(domain + "/device-erasures", Map.of("names", List.of("a"))),
+        header);
+
+    assertThat(
+            admin.with(header, "*").get(domain + "/devices/a").expect(200).json().has("disabledAt"))
+        .isFalse();
+  }
+
+  @Test
+  void domainIsOnlyCreatedOnRequest() {
+    String path = "/domains/" + TestDomain.unique("domain");
+    RestClient creating = admin.with("If-None-Match", "*");
+
+    requireConflict(admin.with("If-Match", "*").put(path, "{}"));
+    creating.put(path, "{}").expect(201);
+    requireConflict(creating.put(path, "{}"));
   }
 
   @Test

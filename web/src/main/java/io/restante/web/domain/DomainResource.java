@@ -6,6 +6,7 @@ import io.restante.engine.idempotency.StoredAnswer;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.DomainState;
 import io.restante.engine.resource.UpsertResult;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.Call;
 import io.restante.web.connection.LongLists;
 import io.restante.web.error.OpenApiRefusals;
@@ -13,6 +14,7 @@ import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Authentication;
 import io.restante.web.request.Limited;
+import io.restante.web.request.Preconditions;
 import io.restante.web.request.RequestFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,6 +29,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -61,13 +64,18 @@ public class DomainResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = DomainView.class)))
-  public Response put(@BeanParam Call call, DomainRequest request) {
+  public Response put(
+      @BeanParam Call call, @BeanParam Preconditions preconditions, DomainRequest request) {
+    Precondition precondition = preconditions.onSettings();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.administrator("domain.create"),
         () -> {
           UpsertResult<DomainState> change = domains.ensure(call.caller(), call.domain());
+          // A domain has no settings, and so no tag. A refusal rolls the creation back.
+          precondition.require(
+              "domain", () -> change.created() ? Optional.empty() : Optional.of(""));
           return Responses.json(change.created() ? 201 : 200, DomainView.of(change.state()));
         });
   }

@@ -66,14 +66,9 @@ public class Preconditions {
     return value(ETAG, ifMatch).isPresent();
   }
 
-  /** Returns the condition of an ETag in If-Match. Ignores a revision, and If-None-Match. */
-  public Precondition onEtag() {
-    return hasEtag() ? onSettings() : Precondition.NONE;
-  }
-
   /** Returns the revision in If-Match, if it has one. */
   public Optional<Long> revision() {
-    return number(ifMatch);
+    return mayOnlyCreate() ? Optional.empty() : number(ifMatch);
   }
 
   private boolean mayOnlyCreate() {

@@ -106,7 +106,7 @@ public class OccurrenceResource {
       description = "Sent",
       content = @Content(schema = @Schema(implementation = OccurrenceView.Run.class)))
   public Response run(@BeanParam ScheduleCall call, @BeanParam Preconditions preconditions) {
-    Precondition precondition = preconditions.onEtag();
+    Precondition precondition = preconditions.onSettings();
     ScheduleAddress address = call.address();
     return writes.run(
         call.facts().with(precondition),
@@ -133,7 +133,7 @@ public class OccurrenceResource {
       content = @Content(schema = @Schema(implementation = OccurrenceView.Backfilled.class)))
   public Response backfill(
       @BeanParam ScheduleCall call, @BeanParam Preconditions preconditions, Backfill request) {
-    Precondition precondition = preconditions.onEtag();
+    Precondition precondition = preconditions.onSettings();
     ScheduleAddress address = call.address();
     return writes.runInBatches(
         call.facts().with(precondition),

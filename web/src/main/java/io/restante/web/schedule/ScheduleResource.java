@@ -102,7 +102,7 @@ public class ScheduleResource {
       ScheduleRequest request) {
     ScheduleAddress address = call.address();
     boolean hasEtag = preconditions.hasEtag();
-    Precondition precondition = preconditions.onEtag();
+    Precondition precondition = hasEtag ? preconditions.onSettings() : Precondition.NONE;
     Put put = new Put(request.toChange(hasEtag ? null : preconditions.ifRevision()), dryRun);
     return writes.run(
         call.facts().with(precondition),
