@@ -65,7 +65,7 @@ void main() throws ApiException {
               .size());
 
   schedules.deleteSchedule(domain, "reports", null, null, null);
-  groups.deleteGroup(domain, "orders", "billing", null, null, null, null);
+  groups.deleteGroup(domain, "orders", "billing", null, null, null, null, null, null);
   topics.deleteTopic(domain, "orders", true, null, null, null, null, null);
   queues.deleteQueue(domain, "jobs", true, null, null, null, null);
   try {

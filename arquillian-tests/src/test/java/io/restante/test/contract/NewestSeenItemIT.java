@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.fixture.TestDomain;
+import io.restante.test.harness.Metrics;
 import io.restante.test.harness.Reply;
 import io.restante.test.harness.RestClient;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.request.Refusals;
+import io.restante.test.start.Timers;
 import io.restante.test.topic.RestTopic;
 import java.time.Duration;
 import java.util.List;
@@ -107,6 +109,63 @@ class NewestSeenItemIT {
     assertThat(admin.get(queue.path()).json().path("storedMessages").asInt())
         .isEqualTo(600 + producer.sent.get() - shown);
     assertThat(domain.audit("queue.purge").at("/0/detail").asText()).endsWith("purged " + shown);
+  }
+
+  @Test
+  void purgeLeavesTheMessagesThatHaveReturnedAfterTheLook() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    queue.enqueue("dead").expect(201);
+    queue.parkAll();
+    queue.enqueueAll(List.of("failed", "released", "ready"));
+    List<RestQueue.Given> leased = List.of(queue.take(), queue.take());
+    long through = queue.counter("lastSequence");
+    queue.result("nack", leased.get(0));
+    queue.result("release", leased.get(1));
+    queue.act("redrive", "dead").expect(200);
+
+    Reply purge = admin.post(queue.path() + "/purge", Map.of("through", through)).expect(200);
+
+    assertThat(purge.text("purged")).isEqualTo("1");
+    assertThat(purge.text("returned")).isEqualTo("3");
+    assertThat(queue.state("ready")).isEqualTo("CANCELLED");
+  }
+
+  @Test
+  void purgeTakesFailedMessagesOnlyIfItsNumberCoversThem() {
+    RestQueue queue = RestQueue.in(domain, Map.of());
+    queue.enqueueAll(List.of("m1", "m2"));
+    List.of(queue.take(), queue.take()).forEach(each -> queue.result("nack", each));
+    IntFunction<Reply> purge =
+        max -> admin.post(queue.path() + "/purge", Map.of("through", 2, "max", max));
+
+    Refusals.requireInvalid(purge.apply(-1), "max");
+    assertThat(purge.apply(1).text("purged")).isEqualTo("0");
+    assertThat(purge.apply(2).text("purged")).isEqualTo("2");
+  }
+
+  @Test
+  void redriveLeavesLaterPendingDeadLettersAndTheGaugeCountsThem() {
+    RestQueue queue = RestQueue.in(domain, Map.of("maxDeadLetterMessages", 1));
+    queue.enqueueAll(List.of("parked", "pending", "later"));
+    Map<String, ?> last = Map.of("final", true);
+    List.of(queue.take(), queue.take()).forEach(each -> queue.result("nack", each, last));
+    String path = queue.path() + "/dead-letters/redrive";
+    JsonNode seen =
+        admin.post(path, Map.of("max", 9, "includePending", true, "dryRun", true)).json();
+    // A gauge shows only the queues with its largest values.
+    queue.enqueueAll(IntStream.range(0, 99).mapToObj(i -> "m" + i).toList());
+    queue.parkAll();
+    Timers.trigger("read the gauges of resources");
+    double gauge =
+        Metrics.of("restante_queue_dead_letter_messages\\{[^}]*" + queue.name() + "[^}]*}");
+
+    Reply job =
+        queue.startRedrive(
+            Map.of("max", 9, "includePending", true, "through", seen.path("through")));
+
+    assertThat(queue.awaitRedrive(job.text("jobId")).path("redriven").asInt()).isEqualTo(2);
+    assertThat(queue.state("later")).contains("DEAD_LETTER");
+    assertThat(gauge).isEqualTo(102);
   }
 
   @Test

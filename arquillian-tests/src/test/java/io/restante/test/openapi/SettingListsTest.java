@@ -39,8 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SettingListsTest {
   private static final Path CONSOLE = Path.of("../console/src/main/webapp/js/actions/kinds.js");
 
-  /** Two fields that control a request, but are not stored. */
-  private static final Set<String> NO_SETTINGS = Set.of("expectedGeneration", "newSecret");
+  /** The fields that control a request, but are not stored. */
+  private static final Set<String> NO_SETTINGS =
+      Set.of("expectedGeneration", "newSecret", "checkFilter", "maxLostEvents");
 
   @ParameterizedTest
   @CsvSource({

@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Table {@code retired_sequence}: the last sequence of each deleted mailbox and topic. A new
- * resource with that name continues above it. Otherwise a reader that still has a position of the
- * deleted one would skip the first items. A deleted domain has a row too, if it had grants.
+ * Table {@code retired_sequence}: the last sequence of each deleted mailbox, topic and collection.
+ * A new resource with that name continues above it. Otherwise a reader that still has a position of
+ * the deleted one would skip the first items, and an old revision would match a new record. A
+ * deleted domain has a row too, if it had grants.
  *
  * <p>A deletion writes the row while it has the lock of its resource. A creation locks the row
  * after it has inserted its resource, because only this insert waits for a deletion. A crash leaves

@@ -1,10 +1,8 @@
 package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
-import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
-import io.restante.access.service.AccessControl;
 import io.restante.engine.command.CommandTransaction;
 import io.restante.engine.resource.ResourceKind;
 import io.restante.error.ErrorCode;
@@ -15,12 +13,12 @@ import io.restante.mailbox.service.LockedMailboxes;
 import io.restante.mailbox.service.MailboxChange;
 import io.restante.mailbox.store.EnvelopeDecryption;
 import io.restante.mailbox.store.EnvelopeHead;
-import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingEnvelopeStore;
 import io.restante.mailbox.store.QuarantineStore;
 import io.restante.mailbox.store.QuarantinedEnvelope;
 import io.restante.mailbox.store.StoredEnvelope;
 import io.restante.platform.change.ChangeLog;
+import io.restante.platform.precondition.Precondition;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -49,12 +47,11 @@ import java.util.function.Consumer;
  */
 @Stateless
 public class QuarantineService {
-  @Inject private MailboxStore store;
+  @Inject private SeenMailboxes seen;
   @Inject private ChangeLog changes;
   @Inject private PendingEnvelopeStore pending;
   @Inject private EnvelopeDecryption decryption;
   @Inject private QuarantineStore quarantine;
-  @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private CommandTransaction transaction;
   @Inject private Clock clock;
@@ -65,8 +62,9 @@ public class QuarantineService {
    * @throws RestanteException CONFLICT if the envelope is not damaged; UNAVAILABLE if this node
    *     lacks its key
    */
-  public QuarantinedEnvelope add(Caller caller, MailboxAddress address, long sequence) {
-    long id = require(caller, address);
+  public QuarantinedEnvelope add(
+      Caller caller, MailboxAddress address, long sequence, Precondition precondition) {
+    long id = seen.requireId(caller, address, precondition);
     Instant now = clock.instant();
     change(
         id,
@@ -100,8 +98,9 @@ public class QuarantineService {
    * @throws RestanteException STORAGE_DAMAGED if the body is still damaged; UNAVAILABLE if this
    *     node lacks its key
    */
-  public void release(Caller caller, MailboxAddress address, long sequence) {
-    long id = require(caller, address);
+  public void release(
+      Caller caller, MailboxAddress address, long sequence, Precondition precondition) {
+    long id = seen.requireId(caller, address, precondition);
     Instant now = clock.instant();
     change(
         id,
@@ -119,8 +118,9 @@ public class QuarantineService {
   }
 
   /** Deletes a quarantined envelope. Without a report, its sender may submit it again. */
-  public void drop(Caller caller, MailboxAddress address, long sequence) {
-    long id = require(caller, address);
+  public void drop(
+      Caller caller, MailboxAddress address, long sequence, Precondition precondition) {
+    long id = seen.requireId(caller, address, precondition);
     Instant now = clock.instant();
     change(id, mailboxes -> mailboxes.dropQuarantined(quarantined(id, sequence, now)));
     record(caller, address, "envelope.drop", sequence);
@@ -132,8 +132,7 @@ public class QuarantineService {
    */
   @TransactionAttribute(TransactionAttributeType.SUPPORTS)
   public long require(Caller caller, MailboxAddress address) {
-    access.require(caller, Capability.ADMIN, address);
-    return store.requireId(address);
+    return seen.requireId(caller, address, Precondition.NONE);
   }
 
   private void change(long mailboxId, Consumer<LockedMailboxes> change) {

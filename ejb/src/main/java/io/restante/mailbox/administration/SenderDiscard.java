@@ -1,11 +1,11 @@
 package io.restante.mailbox.administration;
 
 import io.restante.access.Caller;
-import io.restante.access.Capability;
 import io.restante.access.audit.AuditEntry;
 import io.restante.access.audit.AuditTrail;
-import io.restante.access.service.AccessControl;
 import io.restante.engine.command.CommandTransaction;
+import io.restante.error.ErrorCode;
+import io.restante.error.RestanteException;
 import io.restante.error.ValidationFailedException;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.MailboxAddress;
@@ -14,8 +14,8 @@ import io.restante.mailbox.service.EnvelopeReader;
 import io.restante.mailbox.service.SenderIds;
 import io.restante.mailbox.service.SequenceRange;
 import io.restante.mailbox.store.EnvelopeHead;
-import io.restante.mailbox.store.MailboxStore;
 import io.restante.mailbox.store.PendingEnvelopeStore;
+import io.restante.platform.precondition.Precondition;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -32,22 +32,28 @@ import java.util.Objects;
 public class SenderDiscard {
   private static final int BATCH_SIZE = 500;
 
-  @Inject private MailboxStore mailboxes;
+  @Inject private SeenMailboxes mailboxes;
   @Inject private PendingEnvelopeStore pending;
   @Inject private EnvelopeReader reader;
-  @Inject private AccessControl access;
   @Inject private AuditTrail audit;
   @Inject private CommandTransaction transaction;
 
   /**
    * The envelopes of a sender with a sequence above {@code after}, up to and with {@code through}.
+   *
+   * @param max their number as the caller has seen it, or null. A release from the quarantine adds
+   *     one
    */
-  public record Selection(String sender, long after, long through) {
+  public record Selection(
+      String sender, long after, long through, Long max, Precondition precondition) {
     public Selection {
       sender = SenderIds.require(sender);
       if (through < 1) {
         throw new ValidationFailedException(
             "throughSequence", "must be the sequence of the last envelope to discard");
+      }
+      if (max != null && max < 0) {
+        throw new ValidationFailedException("max", "must not be negative");
       }
       if (after < 0 || after >= through) {
         throw new ValidationFailedException(
@@ -66,9 +72,13 @@ public class SenderDiscard {
   /** Discards the oldest envelopes of a selection. */
   public Batch discard(
       Caller caller, MailboxAddress address, Selection selection, DiscardReason reason) {
-    access.require(caller, Capability.ADMIN, address);
-    long id = mailboxes.requireId(address);
+    long id = mailboxes.requireId(caller, address, selection.precondition());
     List<EnvelopeHead> found = search(id, selection);
+    if (selection.max() != null && found.size() > selection.max()) {
+      throw new RestanteException(
+          ErrorCode.REVISION_CONFLICT,
+          "The sender now has more envelopes up to this sequence, so this request has discarded none. Count them again.");
+    }
     List<EnvelopeHead> batch = found.subList(0, Math.min(BATCH_SIZE, found.size()));
     int discarded = transaction.runWithCaller(new DiscardFoundCommand(id, batch, reason));
     Long nextAfter =

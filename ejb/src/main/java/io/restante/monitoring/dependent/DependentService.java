@@ -22,6 +22,9 @@ import java.util.Map;
 public class DependentService {
   private static final int MAX_LISTED = 100;
 
+  /** One principal may have applied all definitions of a domain. */
+  private static final int MAX_ORPHANS = 1_000;
+
   /** The capability that deletes a resource of each kind. */
   private static final Map<String, Capability> TO_DELETE =
       Map.of(
@@ -29,6 +32,16 @@ public class DependentService {
           "topics", Capability.TOPIC_MANAGE,
           "mailboxes", Capability.MAILBOX_MANAGE,
           "collections", Capability.RECORD_MANAGE);
+
+  /** A caller with none of these sees no setting, and so starts no search. */
+  private static final List<Capability> OF_SETTINGS =
+      List.of(
+          Capability.QUEUE_MANAGE,
+          Capability.QUEUE_INSPECT,
+          Capability.GROUP_MANAGE,
+          Capability.TRANSFER_OPERATE,
+          Capability.MAILBOX_MANAGE,
+          Capability.SCHEDULE_MANAGE);
 
   @Inject private DependentStore store;
   @Inject private KeptGrants keptGrants;
@@ -64,6 +77,21 @@ public class DependentService {
     List<Dependent> found = store.runningAs(id, MAX_LISTED + 1);
     return new Dependents(
         first(found), null, found.size() <= MAX_LISTED && store.examinesInstallation());
+  }
+
+  /**
+   * Returns the settings of a domain whose principal is gone, as far as the caller may see them.
+   */
+  public Dependents orphaned(Caller caller, String domain) {
+    Identifiers.require("domain", domain);
+    if (access.patterns(caller, OF_SETTINGS, domain, "*").all().isEmpty()) {
+      return new Dependents(List.of(), null, true);
+    }
+    List<Dependent> found = store.orphaned(domain, MAX_ORPHANS + 1);
+    return new Dependents(
+        found.stream().limit(MAX_ORPHANS).filter(each -> maySee(caller, each)).toList(),
+        null,
+        found.size() <= MAX_ORPHANS && store.examinesDomain(domain));
   }
 
   private boolean maySee(Caller caller, Dependent dependent) {

@@ -8,6 +8,8 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the tables of the dependents, without locks.
@@ -81,6 +83,20 @@ class DependentStore {
               .formatted(
                   ROUTES, FORWARDS, MAILBOX_FORWARDS, PUSHES, schedules("schedule"), MAX_EXAMINED));
 
+  private static final String IS_ORPHAN =
+      "d.name = ?1 AND NOT EXISTS (SELECT 1 FROM principal p"
+          + " WHERE p.principal_id = r.runs_as AND p.disabled_at IS NULL)";
+
+  private static final SqlStatement ORPHANED =
+      SqlStatement.numbered(
+          Stream.of(ROUTES, FORWARDS, MAILBOX_FORWARDS, PUSHES)
+                  .map(rows -> rows + " WHERE " + IS_ORPHAN + " UNION ALL ")
+                  .collect(Collectors.joining())
+              + schedules(SCHEDULES_OF_DOMAIN)
+              + " AND "
+              + IS_ORPHAN
+              + " LIMIT ?2");
+
   @PersistenceContext private EntityManager entities;
 
   /** Returns the dependents that send to a resource. */
@@ -93,7 +109,12 @@ class DependentStore {
     return RUNNING_AS.list(entities, DependentStore::read, principalId, limit);
   }
 
-  /** Returns true if {@link #sendingTo} examines all rows. */
+  /** Returns the dependents of a domain whose principal is disabled or erased, without webhooks. */
+  List<Dependent> orphaned(String domain, int limit) {
+    return ORPHANED.list(entities, DependentStore::read, domain, limit);
+  }
+
+  /** Returns true if {@link #sendingTo} and {@link #orphaned} examine all rows. */
   boolean examinesDomain(String domain) {
     return isSmall(SCHEDULES_OF_DOMAIN, domain);
   }

@@ -303,6 +303,16 @@ public class MessageAdministration {
     return transaction.runWithCaller(returns.one(caller, redrive));
   }
 
+  /**
+   * Requires that the queue meets a precondition, after this transaction has changed one of its
+   * messages. The change has locked the queue, so the name cannot belong to a successor.
+   */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void requireChangedQueue(QueueAddress queue, Precondition precondition) {
+    precondition.require(
+        "queue", () -> store.find(queue).flatMap(store::read).map(SettingsTag::of));
+  }
+
   /** Returns a queue that the caller may purge, and that meets the precondition. */
   @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
   public QueueEntry requirePurgeable(Caller caller, QueueAddress queue, Precondition precondition) {
@@ -312,9 +322,20 @@ public class MessageAdministration {
     return entry.orElseThrow(NotFoundException::new);
   }
 
-  /** Runs one batch of a purge in its own transaction. */
+  /** Counts the waiting messages within the sequence and the time of a purge, without a lock. */
+  @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+  public long countWaiting(QueueEntry queue, PurgeLimit limit) {
+    return lists.countWaiting(queue.id(), limit.through(), limit.before());
+  }
+
+  /**
+   * Runs one batch of a purge in its own transaction.
+   *
+   * @param isCountValid whether no more messages waited at its start than the caller has seen
+   */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-  public PurgeBatch purge(QueueEntry entry, PurgeLimit limit, PurgeBatch last) {
+  public PurgeBatch purge(
+      QueueEntry entry, PurgeLimit limit, boolean isCountValid, PurgeBatch last) {
     Instant before = limit.before();
     return transaction.runWithCaller(
         new QueueChangeCommand<>(
@@ -324,10 +345,18 @@ public class MessageAdministration {
                   lists.unfinished(entry.id(), last.after(), PURGE_BATCH_SIZE).stream()
                       .filter(message -> limit.includes(message.sequence()))
                       .toList();
-              long purged =
-                  found.stream().filter(message -> locked.actions().purge(message, before)).count();
+              long purged = 0;
+              long returned = 0;
+              for (QueueMessage message : found) {
+                if (limit.allowsMoreThan(last.purged() + purged)
+                    && !limit.mayBeUnseen(message, isCountValid)) {
+                  purged += locked.actions().purge(message, before) ? 1 : 0;
+                } else if (message.isWaiting() && !message.enqueuedAt().isAfter(before)) {
+                  returned++;
+                }
+              }
               long ofIntake = limit.through() == null ? locked.admission().purgeIntake(before) : 0;
-              return last.next(found, before, purged + ofIntake);
+              return last.next(found, before, purged + ofIntake, returned);
             }));
   }
 

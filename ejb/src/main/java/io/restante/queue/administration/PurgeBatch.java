@@ -13,10 +13,12 @@ import java.util.List;
  * @param hasMore whether there may be more messages to cancel
  * @param purged the messages that the purge has cancelled
  * @param leased the messages that stay because a consumer has them
+ * @param returned the waiting messages that stay because the caller may not have counted them
  * @param parked the messages that stay because they have no attempts left
  */
-public record PurgeBatch(long after, boolean hasMore, long purged, long leased, long parked) {
-  static final PurgeBatch FIRST = new PurgeBatch(0, true, 0, 0, 0);
+public record PurgeBatch(
+    long after, boolean hasMore, long purged, long leased, long returned, long parked) {
+  static final PurgeBatch FIRST = new PurgeBatch(0, true, 0, 0, 0, 0);
 
   /** The clocks of nodes differ, so a later message may have an earlier time. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
@@ -27,7 +29,7 @@ public record PurgeBatch(long after, boolean hasMore, long purged, long leased, 
    * @param found the messages that the batch has read
    * @param before only messages that were sent up to this time are purged
    */
-  PurgeBatch next(List<QueueMessage> found, Instant before, long purgedNow) {
+  PurgeBatch next(List<QueueMessage> found, Instant before, long purgedNow, long returnedNow) {
     QueueMessage last = found.isEmpty() ? null : found.get(found.size() - 1);
     List<MessageState> staying =
         found.stream()
@@ -40,6 +42,7 @@ public record PurgeBatch(long after, boolean hasMore, long purged, long leased, 
             && last.enqueuedAt().isBefore(before.plus(MAX_CLOCK_SKEW)),
         purged + purgedNow,
         leased + staying.stream().filter(state -> state == MessageState.LEASED).count(),
+        returned + returnedNow,
         parked + staying.stream().filter(MessageState::isParked).count());
   }
 }

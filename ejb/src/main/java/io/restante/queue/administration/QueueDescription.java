@@ -219,7 +219,10 @@ public class QueueDescription
                 "Unfinished messages, with those in flight and dead letters",
                 STORED),
             GaugeDefinition.sum("in_flight_messages", "Leased messages", IN_FLIGHT),
-            GaugeDefinition.sum("dead_letter_messages", "Dead letters", DEAD),
+            GaugeDefinition.sum(
+                "dead_letter_messages",
+                "Dead letters, with those that wait for room",
+                DEAD_AND_PENDING),
             GaugeDefinition.sum(
                 "expired_messages", "Messages that have expired so far", "c.expired_messages"),
             GaugeDefinition.largest(

@@ -43,12 +43,14 @@ public class QueuePurge {
     Instant before = wanted.before();
     Instant now = clock.instant();
     PurgeLimit cut =
-        new PurgeLimit(before == null || before.isAfter(now) ? now : before, wanted.through());
+        new PurgeLimit(
+            before == null || before.isAfter(now) ? now : before, wanted.through(), wanted.max());
+    boolean isCountValid = cut.max() != null && messages.countWaiting(queue, cut) <= cut.max();
     PurgeBatch batch = PurgeBatch.FIRST;
     int cancelling = 0;
     while (batch.hasMore() && cancelling < MAX_BATCHES) {
       PurgeBatch last = batch;
-      batch = retry.call(() -> messages.purge(queue, cut, last));
+      batch = retry.call(() -> messages.purge(queue, cut, isCountValid, last));
       cancelling += batch.purged() > last.purged() ? 1 : 0;
     }
     return new Result(cut.before(), batch);

@@ -616,7 +616,9 @@ public record QueueMessage(
 
   private QueueMessage park(QueuePolicy policy, QueueCounterRow counters, Instant now) {
     if (!counters.hasRoomToPark(bytes, policy)) {
-      return with(status.become(MessageState.PENDING_DEAD_LETTER, now));
+      // The place tells a redrive job whether its dry run has counted the message.
+      return with(
+          status.become(MessageState.PENDING_DEAD_LETTER, now).withPlace(counters.takeSequence()));
     }
     counters.park(bytes);
     return with(status.become(MessageState.DEAD_LETTERED, now).withPlace(counters.takeSequence()));

@@ -220,8 +220,7 @@ class RedriveJob {
       if (redrivenNow == allowed) {
         break;
       }
-      // A message that became pending after the start may be one that this job has redriven.
-      if (filter.accepts(read) && !(pending && read.status().time().isAfter(createdAt))) {
+      if (filter.accepts(read) && !(pending && becamePendingLater(read))) {
         Outcome outcome = redrive.apply(read);
         if (outcome.equals(Outcome.LATER)) {
           break;
@@ -247,6 +246,14 @@ class RedriveJob {
     } else if (ratePerSecond != null) {
       scheduleNext(redrivenNow, now);
     }
+  }
+
+  /**
+   * Returns true for a message that the caller has not counted, or that this job may have redriven.
+   * A node of release 8 gives a pending message no new place, so the time is checked, too.
+   */
+  private boolean becamePendingLater(QueueMessage pending) {
+    return pending.place() > lastParked || pending.status().time().isAfter(createdAt);
   }
 
   /** Returns how many messages the next batch may redrive. */

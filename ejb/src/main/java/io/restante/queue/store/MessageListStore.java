@@ -67,6 +67,12 @@ public class MessageListStore {
           UNFINISHED
               + " WHERE b.queue_id = ? AND b.sequence > ? AND m.state = 7 ORDER BY b.sequence LIMIT ?");
 
+  private static final SqlStatement COUNT_WAITING =
+      new SqlStatement(
+          "SELECT COUNT(*) FROM "
+              + UNFINISHED
+              + " WHERE b.queue_id = ? AND b.sequence <= ? AND m.enqueued_at <= ? AND m.state IN (0, 1)");
+
   private static final SqlStatement LAST =
       MessageStore.messages(
           MESSAGES + " WHERE m.queue_id = ? ORDER BY m.queue_id DESC, m.sequence DESC LIMIT 1");
@@ -131,6 +137,11 @@ public class MessageListStore {
   /** Returns unfinished messages by ascending sequence. Leaves out those without a body. */
   public List<QueueMessage> unfinished(long queueId, long after, int limit) {
     return PAGE_OF_UNFINISHED.list(entities, MessageStore::message, queueId, after, limit);
+  }
+
+  /** Counts the scheduled and ready messages up to a sequence that were sent up to a time. */
+  public long countWaiting(long queueId, long through, Instant before) {
+    return COUNT_WAITING.list(entities, ResultRow::number, queueId, through, before).getFirst();
   }
 
   /** Returns the first unfinished messages of a range of sequences. */

@@ -10,6 +10,7 @@ import io.restante.engine.body.ProtectedContent;
 import io.restante.engine.resource.ContentDeletion;
 import io.restante.engine.resource.DomainService;
 import io.restante.engine.resource.NameRange;
+import io.restante.engine.resource.RetiredSequenceStore;
 import io.restante.engine.resource.UpsertResult;
 import io.restante.error.ErrorCode;
 import io.restante.error.NotFoundException;
@@ -29,6 +30,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -41,6 +43,7 @@ import java.util.function.UnaryOperator;
 public class CollectionAdministration {
   @Inject private CollectionStore store;
   @Inject private RecordStore records;
+  @Inject private RetiredSequenceStore retired;
   @Inject private CollectionDirectory directory;
   @Inject private DomainService domains;
   @Inject private AccessControl access;
@@ -80,6 +83,10 @@ public class CollectionAdministration {
           settings.apply(CollectionSettings.DEFAULT),
           after,
           clock.instant());
+      retired
+          .lock(List.of(address))
+          .values()
+          .forEach(last -> store.continueAfter(store.find(address).orElseThrow().id(), last));
       directory.forget(address);
     }
     CollectionRow stored = store.find(address).orElseThrow();
@@ -109,6 +116,7 @@ public class CollectionAdministration {
     CollectionTotals last = collection.totals();
     deletion.requireNoNewer("revisions", through -> last.nextRevision() - 1 > through);
     String removed = "records %d (%d bytes)".formatted(last.recordCount(), last.recordBytes());
+    retired.retire(address, last.nextRevision() - 1);
     store.delete(collection.id());
     directory.changed(collection.id());
     audit.record(

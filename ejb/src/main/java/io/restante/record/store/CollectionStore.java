@@ -64,6 +64,9 @@ public class CollectionStore {
           next_revision BIGINT
           first_expiry DATETIME(3)
           """);
+  private static final SqlStatement CONTINUE_AFTER =
+      new SqlStatement("UPDATE collection SET next_revision = ? + 1 WHERE id = ?");
+
   private static final SqlStatement DELETE_RECORDS =
       new SqlStatement("DELETE FROM record WHERE collection_id = ?");
 
@@ -75,6 +78,11 @@ public class CollectionStore {
     collection.change(settings, protection);
     entities.persist(collection);
     entities.flush();
+  }
+
+  /** Lets a collection that this transaction has added begin after a revision. */
+  public void continueAfter(long id, long revision) {
+    CONTINUE_AFTER.execute(entities, revision, id);
   }
 
   /** Changes the settings of a locked collection. */

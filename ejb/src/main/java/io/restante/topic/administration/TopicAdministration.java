@@ -107,6 +107,23 @@ public class TopicAdministration {
     return UpsertResult.created(create(caller, address, settings, after));
   }
 
+  /**
+   * Requires that a topic keeps no more latest events than the caller has seen. Locks the topic, so
+   * that this holds for a change in the same transaction.
+   */
+  @TransactionAttribute(TransactionAttributeType.MANDATORY)
+  public void requireLatestEventsAtMost(Caller caller, TopicAddress address, long seen) {
+    requireManager(caller, address);
+    long kept =
+        lock(address, Precondition.NONE).map(topic -> counters(topic).latest().events()).orElse(0L);
+    if (kept > seen) {
+      throw new RestanteException(
+          ErrorCode.REVISION_CONFLICT,
+          "The topic now keeps more latest events (%d), so nothing was changed. Read it and decide again."
+              .formatted(kept));
+    }
+  }
+
   /** Creates a topic, unless it exists. */
   public void ensure(Caller caller, TopicAddress address, TopicSettings settings) {
     requireManager(caller, address);

@@ -19,8 +19,8 @@ class PurgeBatchTest {
 
   @Test
   void purgeContinuesAfterAFullBatch() {
-    PurgeBatch first = PurgeBatch.FIRST.next(messages(BATCH, T0), T0, BATCH);
-    PurgeBatch second = first.next(messages(BATCH - 1, T0), T0, 9);
+    PurgeBatch first = PurgeBatch.FIRST.next(messages(BATCH, T0), T0, BATCH, 0);
+    PurgeBatch second = first.next(messages(BATCH - 1, T0), T0, 9, 0);
 
     assertThat(first.hasMore()).isTrue();
     assertThat(first.after()).isEqualTo(BATCH);
@@ -31,8 +31,9 @@ class PurgeBatchTest {
   /** The clocks of nodes differ, so messages that were sent a little later may be followed. */
   @Test
   void purgeEndsTenSecondsAfterItsTime() {
-    assertThat(PurgeBatch.FIRST.next(messages(BATCH, T0.plusSeconds(9)), T0, 0).hasMore()).isTrue();
-    assertThat(PurgeBatch.FIRST.next(messages(BATCH, T0.plusSeconds(10)), T0, 0).hasMore())
+    assertThat(PurgeBatch.FIRST.next(messages(BATCH, T0.plusSeconds(9)), T0, 0, 0).hasMore())
+        .isTrue();
+    assertThat(PurgeBatch.FIRST.next(messages(BATCH, T0.plusSeconds(10)), T0, 0, 0).hasMore())
         .isFalse();
   }
 

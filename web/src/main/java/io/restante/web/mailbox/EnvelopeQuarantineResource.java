@@ -5,11 +5,13 @@ import io.restante.access.ratelimit.RateLimit;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantineService;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
+import io.restante.web.request.Preconditions;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,15 +51,21 @@ public class EnvelopeQuarantineResource {
       responseCode = "200",
       description = "Quarantined",
       content = @Content(schema = @Schema(implementation = QuarantineView.class)))
-  public Response add(@BeanParam MailboxCall call, @PathParam("sequence") String sequence) {
+  public Response add(
+      @BeanParam MailboxCall call,
+      @PathParam("sequence") String sequence,
+      @BeanParam Preconditions preconditions) {
+    Precondition precondition = preconditions.onSettings();
     MailboxAddress address = call.address();
     long place = QueryNumbers.parse("sequence", sequence, 0, 1, Long.MAX_VALUE);
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         new Addition(),
         AuthorizationCheck.on(address, Capability.ADMIN),
         () ->
-            Responses.json(200, QuarantineView.of(quarantine.add(call.caller(), address, place))));
+            Responses.json(
+                200,
+                QuarantineView.of(quarantine.add(call.caller(), address, place, precondition))));
   }
 
   private record Addition() {}

@@ -8,10 +8,12 @@ import io.restante.engine.resource.CursorCodec;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.QuarantinePage;
 import io.restante.mailbox.administration.QuarantineService;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
+import io.restante.web.request.Preconditions;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -78,8 +80,11 @@ public class QuarantineResource {
               + " must start again without a cursor to get it.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "The envelope is pending again")
-  public Response release(@BeanParam MailboxCall call, @PathParam("sequence") String sequence) {
-    return change(call, sequence, quarantine::release);
+  public Response release(
+      @BeanParam MailboxCall call,
+      @PathParam("sequence") String sequence,
+      @BeanParam Preconditions preconditions) {
+    return change(call, sequence, preconditions.onSettings(), quarantine::release);
   }
 
   @DELETE
@@ -90,20 +95,23 @@ public class QuarantineResource {
       description = "Its sender can submit the same message id again, as a new envelope.")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response drop(@BeanParam MailboxCall call, @PathParam("sequence") String sequence) {
-    return change(call, sequence, quarantine::drop);
+  public Response drop(
+      @BeanParam MailboxCall call,
+      @PathParam("sequence") String sequence,
+      @BeanParam Preconditions preconditions) {
+    return change(call, sequence, preconditions.onSettings(), quarantine::drop);
   }
 
-  private Response change(MailboxCall call, String sequence, Act act) {
+  private Response change(MailboxCall call, String sequence, Precondition precondition, Act act) {
     MailboxAddress address = call.address();
     long place = QueryNumbers.parse("sequence", sequence, 0, 1, Long.MAX_VALUE);
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         AuthorizationCheck.on(address, Capability.ADMIN),
-        () -> act.on(call.caller(), address, place));
+        () -> act.on(call.caller(), address, place, precondition));
   }
 
   private interface Act {
-    void on(Caller caller, MailboxAddress address, long sequence);
+    void on(Caller caller, MailboxAddress address, long sequence, Precondition precondition);
   }
 }

@@ -7,10 +7,12 @@ import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.MailboxAddress;
 import io.restante.mailbox.administration.SenderDiscard;
 import io.restante.mailbox.administration.SenderList;
+import io.restante.platform.precondition.Precondition;
 import io.restante.web.call.MailboxCall;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
 import io.restante.web.request.Limited;
+import io.restante.web.request.Preconditions;
 import io.restante.web.request.QueryNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -76,17 +78,21 @@ public class SenderResource {
       responseCode = "200",
       description = "The result of this batch",
       content = @Content(schema = @Schema(implementation = SenderView.Discarded.class)))
-  public Response discard(@BeanParam MailboxCall call, SenderView.DiscardRequest request) {
+  public Response discard(
+      @BeanParam MailboxCall call,
+      @BeanParam Preconditions preconditions,
+      SenderView.DiscardRequest request) {
+    Precondition precondition = preconditions.onSettings();
     MailboxAddress address = call.address();
     DiscardReason reason =
         Objects.requireNonNullElse(request.reason(), DiscardReason.POLICY_REJECTED);
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.on(address, Capability.ADMIN),
         () -> {
           SenderDiscard.Batch batch =
-              discards.discard(call.caller(), address, request.toSelection(), reason);
+              discards.discard(call.caller(), address, request.toSelection(precondition), reason);
           return Responses.json(200, SenderView.Discarded.of(batch));
         });
   }

@@ -3,6 +3,7 @@ package io.restante.web.mailbox;
 import io.restante.mailbox.DiscardReason;
 import io.restante.mailbox.administration.SenderDiscard;
 import io.restante.mailbox.administration.SenderList;
+import io.restante.platform.precondition.Precondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -43,12 +44,14 @@ public record SenderView(
   /** The envelopes that an administrator discards. */
   @Schema(name = "SenderDiscardRequest")
   public record DiscardRequest(
-      String sender, Long throughSequence, Long afterSequence, DiscardReason reason) {
-    SenderDiscard.Selection toSelection() {
+      String sender, Long throughSequence, Long afterSequence, DiscardReason reason, Long max) {
+    SenderDiscard.Selection toSelection(Precondition precondition) {
       return new SenderDiscard.Selection(
           sender,
           Objects.requireNonNullElse(afterSequence, 0L),
-          Objects.requireNonNullElse(throughSequence, 0L));
+          Objects.requireNonNullElse(throughSequence, 0L),
+          max,
+          precondition);
     }
   }
 

@@ -20,7 +20,15 @@ final class Operations {
   private static final Pattern RANGE = Pattern.compile("(\\d+) to (\\d+)\\. Default: \\d+");
 
   private static final Set<String> NUMBERS =
-      Set.of("position", "sequence", "event", "expectedGeneration", "through", "throughGroup");
+      Set.of(
+          "position",
+          "sequence",
+          "event",
+          "expectedGeneration",
+          "through",
+          "throughGroup",
+          "maxLostEvents",
+          "maxLostDeadLetters");
   private static final Set<String> TIMES = Set.of("from", "to", "before", "since", "seenBefore");
 
   /** The routes whose request has a schema of its own. */
@@ -64,9 +72,18 @@ final class Operations {
                 parameter ->
                     parameter.getIn() == Parameter.In.PATH
                         ? path.indexOf('{' + parameter.getName() + '}')
-                        : path.length()
-                            + (isAdded(parameter.getName(), operation.getOperationId()) ? 1 : 0)))
+                        : path.length() + rank(parameter.getName(), operation.getOperationId())))
         .toList();
+  }
+
+  /**
+   * Returns 0 for a parameter that its route was released with, and more for each later addition.
+   */
+  private static int rank(String parameter, String operation) {
+    if (parameter.startsWith("maxLost")) {
+      return 2;
+    }
+    return isAdded(parameter, operation) ? 1 : 0;
   }
 
   private static boolean isAdded(String parameter, String operation) {

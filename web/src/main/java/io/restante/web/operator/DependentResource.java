@@ -1,11 +1,13 @@
 package io.restante.web.operator;
 
+import io.restante.error.ValidationFailedException;
 import io.restante.monitoring.dependent.DependentService;
 import io.restante.monitoring.dependent.Dependents;
 import io.restante.web.call.Call;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -30,10 +32,19 @@ public class DependentResource {
   public Dependents get(
       @BeanParam Call call,
       @Parameter(
-              description = "A queue, topic, mailbox or collection, such as `queues/orders`",
-              required = true)
+              description =
+                  "A queue, topic, mailbox or collection, such as `queues/orders`. Required without `orphaned`")
           @QueryParam("resource")
-          String resource) {
-    return dependents.ofResource(call.caller(), call.domain(), resource);
+          String resource,
+      @Parameter(description = "Show instead the settings whose principal is disabled or erased")
+          @QueryParam("orphaned")
+          @DefaultValue("false")
+          boolean orphaned) {
+    if (orphaned && resource != null) {
+      throw new ValidationFailedException("resource", "must be absent with orphaned");
+    }
+    return orphaned
+        ? dependents.orphaned(call.caller(), call.domain())
+        : dependents.ofResource(call.caller(), call.domain(), resource);
   }
 }

@@ -1,6 +1,7 @@
 package io.restante.web.topic;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.restante.error.ValidationFailedException;
 import io.restante.topic.TopicSettings;
 import io.restante.topic.WhenFull;
 import io.restante.web.json.ProtectedParts;
@@ -10,6 +11,9 @@ import java.util.List;
 /**
  * The settings of a topic to create or change. An absent field keeps its value, or gets the default
  * in a new topic.
+ *
+ * @param maxLostEvents the {@code latestEvents} that a caller has seen who ends {@code
+ *     latestPerKey}
  */
 public record TopicRequest(
     Long maxEvents,
@@ -21,7 +25,17 @@ public record TopicRequest(
     Integer maxGroups,
     Boolean latestPerKey,
     List<String> filterHeaders,
-    @JsonProperty("protected") ProtectedParts protection) {
+    @JsonProperty("protected") ProtectedParts protection,
+    Long maxLostEvents) {
+  /** Returns the most latest events that this request may delete, or null for any number. */
+  Long limitOfLoss() {
+    if (maxLostEvents != null && (maxLostEvents < 0 || !Boolean.FALSE.equals(latestPerKey))) {
+      throw new ValidationFailedException(
+          "maxLostEvents", "must not be negative, and needs latestPerKey false");
+    }
+    return maxLostEvents;
+  }
+
   TopicSettings applyTo(TopicSettings present) {
     long bytes = maxBytes == null ? present.maxBytes() : maxBytes;
     int usual = TopicSettings.DEFAULT.payloadLimitBytes();

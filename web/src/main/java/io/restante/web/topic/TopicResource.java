@@ -69,11 +69,15 @@ public class TopicResource {
       @BeanParam TopicCall call, @BeanParam Preconditions preconditions, TopicRequest request) {
     TopicAddress address = call.address();
     Precondition precondition = preconditions.onSettings();
+    Long maxLoss = request.limitOfLoss();
     return writes.run(
         call.facts().with(precondition),
         request,
         AuthorizationCheck.on(address, Capability.TOPIC_MANAGE),
         () -> {
+          if (maxLoss != null) {
+            topics.requireLatestEventsAtMost(call.caller(), address, maxLoss);
+          }
           UpsertResult<TopicState> change =
               topics.put(
                   call.caller(),

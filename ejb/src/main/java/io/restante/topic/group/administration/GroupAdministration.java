@@ -137,6 +137,13 @@ public class GroupAdministration {
     return UpsertResult.created(state(address));
   }
 
+  /** Requires that a new group could have a filter. Reads nothing, so the topic need not exist. */
+  @TransactionAttribute(TransactionAttributeType.SUPPORTS)
+  public void requireWellFormed(EventFilter filter) {
+    UnsupportedWildcards.requireNone(filter);
+    GroupSelectors.requireWellFormed(filter);
+  }
+
   /** Returns changed settings, if the caller may set them. */
   private GroupSettings usable(
       Caller caller,
@@ -145,8 +152,8 @@ public class GroupAdministration {
       UnaryOperator<GroupSettings> change) {
     GroupSettings settings = change.apply(before);
     if (!settings.filter().equals(before.filter())) {
-      UnsupportedWildcards.requireNone(settings.filter());
-      selectors.requireUsable(caller, address.topic(), settings.filter());
+      requireWellFormed(settings.filter());
+      selectors.requireVisible(caller, address.topic(), settings.filter());
     }
     return "".equals(settings.deadLetterQueue()) ? settings.withDeadLetterQueue(null) : settings;
   }
@@ -341,6 +348,7 @@ public class GroupAdministration {
     EventFilter filter = group.settings().filter();
     topics.requireFilterable(topic.topicId(), filter, checkpoint);
     SeekEffect effect = diagnosis.seekEffect(topic, progress, group.settings(), checkpoint);
+    seek.loss().require(effect.skippedEvents(), effect.deletedDeadLetters());
     if (!seek.dryRun()) {
       restart.run(progress, checkpoint, !seek.resume());
       directory.changed(progress.groupId());
@@ -380,13 +388,19 @@ public class GroupAdministration {
   /**
    * Deletes a group with its dead letters. It needs no force, because the topic keeps the events.
    */
-  public void delete(Caller caller, GroupAddress address, ContentDeletion deletion) {
+  public void delete(
+      Caller caller, GroupAddress address, ContentDeletion deletion, GroupLoss loss) {
     requireManager(caller, address);
-    // The lock of the topic keeps new events out, and only this check needs it.
-    TopicCounters topic = deletion.through() == null ? null : lockTopic(address);
+    // The lock of the topic keeps new events out, and only these checks need it.
+    boolean isLimited = !loss.equals(GroupLoss.ANY);
+    TopicCounters topic = deletion.through() != null || isLimited ? lockTopic(address) : null;
     GroupEntry entry =
         lockIfPresent(address, deletion.precondition()).orElseThrow(NotFoundException::new);
     deletion.requireNoNewer("events", through -> hasEventAfter(topic, through));
+    if (isLimited) {
+      GroupState state = state(address);
+      loss.require(state.lag().events(), state.deadLetters());
+    }
     StoredGroup last = store.read(entry.id());
     remove(entry);
     audit.record(

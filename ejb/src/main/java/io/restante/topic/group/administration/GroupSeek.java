@@ -9,7 +9,8 @@ import io.restante.topic.GroupState;
  * @param resume whether the group delivers events afterwards. Otherwise it is paused
  * @param dryRun true to compute the effect, and change nothing
  */
-public record GroupSeek(GroupStart to, long expectedGeneration, boolean resume, boolean dryRun) {
+public record GroupSeek(
+    GroupStart to, long expectedGeneration, boolean resume, boolean dryRun, GroupLoss loss) {
   /** The group after the request, and the effect of the seek. */
   public record Result(GroupState group, SeekEffect effect) {}
 }

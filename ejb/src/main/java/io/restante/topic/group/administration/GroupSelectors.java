@@ -19,17 +19,13 @@ class GroupSelectors {
   @Inject private TopicStore topics;
   @Inject private ProtectedContent protectedContent;
 
-  /** Requires that a selector is valid, and that the caller may set it. */
-  void requireUsable(Caller caller, TopicAddress topic, EventFilter filter) {
-    if (filter.selector() == null) {
-      return;
-    }
+  /** Requires that a filter has a valid selector, or none. */
+  static void requireWellFormed(EventFilter filter) {
     try {
       var unused = Selector.parseForNewFilter(filter.selector());
     } catch (ValidationFailedException malformed) {
       throw malformed.in("filter");
     }
-    requireVisible(caller, topic, filter);
   }
 
   /** Requires that the caller may learn which events match a filter. */

@@ -101,7 +101,7 @@ public class SubscriptionConsumers {
             .orElseThrow(NotFoundException::new);
     LOCK.list(entities, ResultRow::number, entry.id());
     requireUnused(entry, instance);
-    administration.delete(caller, group, ContentDeletion.FORCED);
+    administration.delete(caller, group, ContentDeletion.FORCED, GroupLoss.ANY);
   }
 
   private void requireUnused(GroupEntry group, String instance) {

@@ -125,7 +125,9 @@ public class SubscriptionGroups {
       GroupProgress progress = locked.progress();
       boolean resumes = progress.pause() != GroupProgress.Pause.ADMINISTRATOR;
       administration.seek(
-          caller, address, new GroupSeek(GroupStart.END, progress.generation(), resumes, false));
+          caller,
+          address,
+          new GroupSeek(GroupStart.END, progress.generation(), resumes, false, GroupLoss.ANY));
       LOG.warnf(
           "The subscriber of the group %s of the topic %s in the domain %s has changed noLocal. The group moves from position %d to the end of the topic.",
           address.group(), address.topic().topic(), address.domain(), progress.checkpoint());

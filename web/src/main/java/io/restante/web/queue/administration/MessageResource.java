@@ -4,6 +4,7 @@ import io.restante.access.Caller;
 import io.restante.access.service.AuthorizationCheck;
 import io.restante.engine.resource.CursorCodec;
 import io.restante.identifier.Identifiers;
+import io.restante.platform.precondition.Precondition;
 import io.restante.queue.MessageState;
 import io.restante.queue.QueueAddress;
 import io.restante.queue.administration.MessageAdministration;
@@ -15,6 +16,7 @@ import io.restante.web.call.QueueCall;
 import io.restante.web.error.OpenApiRefusals;
 import io.restante.web.idempotency.Responses;
 import io.restante.web.idempotency.Writes;
+import io.restante.web.request.Preconditions;
 import io.restante.web.request.QueryNumbers;
 import io.restante.web.request.QueryValues;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -133,8 +135,11 @@ public class MessageResource {
       description = "The message after the redrive",
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response redrive(
-      @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
-    return change(call, message, MessageChange.Action.REDRIVE, request);
+      @BeanParam QueueCall call,
+      @PathParam("message") String message,
+      @BeanParam Preconditions preconditions,
+      MessageActRequest request) {
+    return change(call, preconditions, message, MessageChange.Action.REDRIVE, request);
   }
 
   @POST
@@ -153,8 +158,11 @@ public class MessageResource {
       description = "The cancelled message",
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response cancel(
-      @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
-    return change(call, message, MessageChange.Action.CANCEL, request);
+      @BeanParam QueueCall call,
+      @PathParam("message") String message,
+      @BeanParam Preconditions preconditions,
+      MessageActRequest request) {
+    return change(call, preconditions, message, MessageChange.Action.CANCEL, request);
   }
 
   @POST
@@ -171,31 +179,42 @@ public class MessageResource {
       description = "The parked message",
       content = @Content(schema = @Schema(implementation = MessageView.class)))
   public Response park(
-      @BeanParam QueueCall call, @PathParam("message") String message, MessageActRequest request) {
-    return change(call, message, MessageChange.Action.PARK, request);
+      @BeanParam QueueCall call,
+      @PathParam("message") String message,
+      @BeanParam Preconditions preconditions,
+      MessageActRequest request) {
+    return change(call, preconditions, message, MessageChange.Action.PARK, request);
   }
 
   private Response change(
-      QueueCall call, String message, MessageChange.Action action, MessageActRequest request) {
+      QueueCall call,
+      Preconditions preconditions,
+      String message,
+      MessageChange.Action action,
+      MessageActRequest request) {
+    Precondition precondition = preconditions.onSettings();
     QueueAddress queue = call.address();
     return writes.run(
-        call.facts(),
+        call.facts().with(precondition),
         request,
         AuthorizationCheck.on(queue, action.capability()),
         () -> {
-          MessageChange change = request.toChange(queue, message, action);
-          if (request.returnsToSource()) {
-            return Responses.json(
-                200, MessageView.of(messages.returnToSource(call.caller(), change)));
-          }
           MessageDetails changed =
-              request.to() == null
-                  ? messages.change(call.caller(), change)
-                  : messages.move(
-                      call.caller(),
-                      change,
-                      new QueueAddress(queue.domain(), Identifiers.require("to", request.to())));
+              apply(call.caller(), request.toChange(queue, message, action), request);
+          messages.requireChangedQueue(queue, precondition);
           return Responses.json(200, MessageView.of(changed));
         });
+  }
+
+  private MessageDetails apply(Caller caller, MessageChange change, MessageActRequest request) {
+    if (request.returnsToSource()) {
+      return messages.returnToSource(caller, change);
+    }
+    return request.to() == null
+        ? messages.change(caller, change)
+        : messages.move(
+            caller,
+            change,
+            new QueueAddress(change.queue().domain(), Identifiers.require("to", request.to())));
   }
 }

@@ -10,9 +10,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *
  * @param before messages that were sent at this time or earlier are cancelled
  * @param through the highest sequence that is cancelled
+ * @param max the number of waiting messages that the caller has seen
  */
 @Schema(name = "QueuePurgeRequest")
-public record PurgeRequest(Instant before, Long through) {
+public record PurgeRequest(Instant before, Long through, Long max) {
   PurgeLimit toLimit() {
     if (before == null && through == null) {
       throw new ValidationFailedException("before", "is required if through is absent");
@@ -20,6 +21,9 @@ public record PurgeRequest(Instant before, Long through) {
     if (through != null && through < 0) {
       throw new ValidationFailedException("through", "must not be negative");
     }
-    return new PurgeLimit(before, through);
+    if (max != null && (max < 0 || through == null)) {
+      throw new ValidationFailedException("max", "must not be negative, and needs through");
+    }
+    return new PurgeLimit(before, through, max);
   }
 }

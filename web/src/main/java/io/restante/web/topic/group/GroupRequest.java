@@ -26,6 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  *     {@code after}, {@code time} or {@code group}
  * @param expectedGeneration the generation that the group must have if a setting changes. Needed to
  *     change the filter or the ordering
+ * @param checkFilter true to check only the form of the filter, and store nothing
  */
 public record GroupRequest(
     Filter filter,
@@ -41,7 +42,8 @@ public record GroupRequest(
     RetryJitter retryJitter,
     String deadLetterQueue,
     @Schema(implementation = Object.class) RawJson start,
-    Long expectedGeneration) {
+    Long expectedGeneration,
+    Boolean checkFilter) {
 
   /** The events that a group gets. */
   @Schema(name = "EventFilter")
@@ -60,11 +62,15 @@ public record GroupRequest(
   @Schema(name = "GroupPlace")
   public record Start(Long after, Instant time, String group) {}
 
+  EventFilter filterOr(EventFilter present) {
+    return filter == null
+        ? present
+        : new EventFilter(filter.types(), filter.keys(), filter.headers(), filter.selector());
+  }
+
   GroupSettings applyTo(GroupSettings present) {
     return new GroupSettings(
-        filter == null
-            ? present.filter()
-            : new EventFilter(filter.types(), filter.keys(), filter.headers(), filter.selector()),
+        filterOr(present.filter()),
         or(ordering, present.ordering()),
         or(parkedHead, present.parkedHead()),
         or(maxWindow, present.maxWindow()),

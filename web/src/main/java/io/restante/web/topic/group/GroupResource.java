@@ -9,11 +9,13 @@ import io.restante.error.ValidationFailedException;
 import io.restante.node.consumer.ClusterConsumers;
 import io.restante.node.consumer.Consumption;
 import io.restante.platform.precondition.Precondition;
+import io.restante.topic.EventFilter;
 import io.restante.topic.EventStatus;
 import io.restante.topic.GroupAddress;
 import io.restante.topic.GroupStart;
 import io.restante.topic.GroupState;
 import io.restante.topic.group.administration.GroupAdministration;
+import io.restante.topic.group.administration.GroupLoss;
 import io.restante.topic.group.administration.GroupSeek;
 import io.restante.topic.group.administration.ReplaySelection;
 import io.restante.topic.group.administration.Replayed;
@@ -36,6 +38,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.function.BiFunction;
@@ -43,6 +46,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -63,13 +67,17 @@ public class GroupResource {
    * @param expectedGeneration the generation of the group
    * @param resume whether the group delivers events afterwards. Otherwise it is paused
    * @param dryRun true to show the effect, and change nothing
+   * @param maxLostEvents the {@code skippedEvents} of a dry run
+   * @param maxLostDeadLetters the {@code deletedDeadLetters} of a dry run
    */
   @Schema(name = "SeekRequest")
   public record Seek(
       @Schema(implementation = Object.class) RawJson to,
       Long expectedGeneration,
       Boolean resume,
-      Boolean dryRun) {}
+      Boolean dryRun,
+      Long maxLostEvents,
+      Long maxLostDeadLetters) {}
 
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
@@ -91,6 +99,7 @@ public class GroupResource {
       responseCode = "201",
       description = "Created",
       content = @Content(schema = @Schema(implementation = GroupView.class)))
+  @APIResponse(responseCode = "204", description = "With `checkFilter`: the filter is well formed")
   public Response put(
       @BeanParam GroupCall call, @BeanParam Preconditions preconditions, GroupRequest request) {
     Precondition precondition = preconditions.onSettings();
@@ -101,6 +110,11 @@ public class GroupResource {
         request,
         manager(address),
         () -> {
+          if (Boolean.TRUE.equals(request.checkFilter())) {
+            groups.requireUnchanged(call.caller(), address, precondition);
+            groups.requireWellFormed(request.filterOr(EventFilter.ALL));
+            return Responses.NO_CONTENT;
+          }
           UpsertResult<GroupState> change =
               groups.put(
                   call.caller(),
@@ -134,15 +148,29 @@ public class GroupResource {
   @Operation(operationId = "deleteGroup", summary = "Delete a consumer group with its dead letters")
   @Produces(MediaType.WILDCARD)
   @APIResponse(responseCode = "204", description = "Deleted")
-  public Response delete(@BeanParam GroupCall call, @BeanParam DeletionParameters parameters) {
+  public Response delete(
+      @BeanParam GroupCall call,
+      @BeanParam DeletionParameters parameters,
+      @Parameter(
+              description =
+                  "The `lag.events` that the caller has seen. If the lag is higher, nothing is deleted")
+          @QueryParam("maxLostEvents")
+          String events,
+      @Parameter(
+              description =
+                  "The `deadLetters` that the caller has seen. If there are more, nothing is deleted")
+          @QueryParam("maxLostDeadLetters")
+          String deadLetters) {
+    GroupLoss loss =
+        new GroupLoss(count("maxLostEvents", events), count("maxLostDeadLetters", deadLetters));
     GroupAddress address = call.address();
     ContentDeletion deletion = parameters.toDeletion(true);
     return writes.run(
         call.facts().with(deletion.precondition()),
-        new Deletion(deletion.through()),
+        new Deletion(deletion.through(), loss.maxEvents(), loss.maxDeadLetters()),
         manager(address),
         () -> {
-          groups.delete(call.caller(), address, deletion);
+          groups.delete(call.caller(), address, deletion, loss);
           return Responses.NO_CONTENT;
         });
   }
@@ -205,7 +233,8 @@ public class GroupResource {
             to,
             request.expectedGeneration(),
             Boolean.TRUE.equals(request.resume()),
-            Boolean.TRUE.equals(request.dryRun()));
+            Boolean.TRUE.equals(request.dryRun()),
+            new GroupLoss(request.maxLostEvents(), request.maxLostDeadLetters()));
     return write(
         call,
         request,
@@ -274,6 +303,10 @@ public class GroupResource {
         });
   }
 
+  private static Long count(String parameter, String value) {
+    return value == null ? null : QueryNumbers.parse(parameter, value, 0, 0, Long.MAX_VALUE);
+  }
+
   private static AuthorizationCheck manager(GroupAddress address) {
     return (access, caller) -> {
       access.require(caller, Capability.GROUP_MANAGE, address);
@@ -281,7 +314,7 @@ public class GroupResource {
     };
   }
 
-  private record Deletion(Long through) {}
+  private record Deletion(Long through, Long maxLostEvents, Long maxLostDeadLetters) {}
 
   private record Nothing() {}
 }
