@@ -77,6 +77,20 @@ class SendPayloadsTest extends StubbedNodeCase {
     assertThat(err.toString(UTF_8)).contains("lines:1:", "JSON array", "jq -c '.[]'");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "mailboxes/m --type application/json",
+        "mailboxes/m --content-type application/job+json;charset=utf-8",
+        "orders --content-type application/job+json"
+      })
+  void indentedArrayIsRefusedForEachTypeOfJson(String target) throws IOException {
+    restantectl("send " + target + " --payloads --file " + file("[\n  1,\n  2\n]\n"), 2);
+
+    assertThat(err.toString(UTF_8)).contains("lines:1:", "JSON array");
+    assertThat(requests).isEmpty();
+  }
+
   @Test
   void lineThatIsNoJsonIsNamed() throws IOException {
     restantectl("send orders --payloads --file " + file("1\nlamp\n"), 2);

@@ -49,7 +49,7 @@ public record Ctl(Map<String, String> environment, Path directory, byte[] input)
   }
 
   /** Runs a command whose arguments are separated by spaces. Further ones may have spaces. */
-  Result run(String command, String... more) {
+  public Result run(String command, String... more) {
     return run(new ByteArrayOutputStream(), command, more);
   }
 
@@ -73,8 +73,8 @@ public record Ctl(Map<String, String> environment, Path directory, byte[] input)
     return run(command + " --json", more).expect(0).json();
   }
 
-  record Result(int exitCode, String out, String err) {
-    Result expect(int wanted) {
+  public record Result(int exitCode, String out, String err) {
+    public Result expect(int wanted) {
       assertThat(exitCode).as("exit code of %s", this).isEqualTo(wanted);
       return this;
     }

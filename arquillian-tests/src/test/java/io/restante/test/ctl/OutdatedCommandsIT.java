@@ -85,9 +85,9 @@ class OutdatedCommandsIT {
   @Test
   void confirmationRemovesNothingThatHasArrivedAfterTheQuestion() {
     runAll("create queue q; create queue r; create forward r --set queue=q; send q 1");
-    assertThat(ctl.run("purge q").expect(2).err()).contains("add --through 1.");
+    assertThat(ctl.run("purge q").expect(2).err()).contains("remove 1 message");
     assertThat(ctl.run("delete queue q --force").expect(2).err())
-        .contains("add --through 1.", "The forward of queues/r");
+        .contains("with 1 message", "The forward of queues/r");
     runAll("send q 2");
 
     ctl.run("delete queue q --force --through 1 --yes").expect(4);

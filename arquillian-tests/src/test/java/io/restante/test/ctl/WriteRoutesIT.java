@@ -215,7 +215,7 @@ class WriteRoutesIT {
     assertThat(ctl.ok("list senders mailboxes/ann")).containsPattern(name + " +600 +2700 ");
     prints("list envelopes ann --limit 1 --sender " + name, "news-0");
     assertThat(ctl.run("mailbox discard ann --sender " + name).expect(2).err())
-        .contains("600 envelopes", "--through 602");
+        .contains("600 envelopes", ".602.600.");
     prints("mailbox discard ann --through 12 --yes --sender " + name, "Discarded 10 envelopes.");
     prints("mailbox discard ann --yes --sender " + name, "Discarded 590 envelopes.");
     prints("mailbox discard ann --yes --sender " + name, "Discarded 0 envelopes.");

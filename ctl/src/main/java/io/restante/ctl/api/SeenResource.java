@@ -25,23 +25,33 @@ public record SeenResource(JsonObject state) {
     }
   }
 
+  /** Reads a resource on which the caller may act without the grant to see it. */
+  public static SeenResource ifVisible(Api api, Request read) {
+    try {
+      return new SeenResource(api.find(read).orElse(JsonObject.EMPTY));
+    } catch (RequestRejectedException refused) {
+      if (refused.code() != ErrorCode.FORBIDDEN) {
+        throw refused;
+      }
+      return new SeenResource(JsonObject.EMPTY);
+    }
+  }
+
+  /** Returns null if the resource does not exist, or shows none. */
+  public String etag() {
+    return state == null ? null : state.text("etag");
+  }
+
+  /** Returns a counter, which is 0 if it is absent. */
+  public long count(String field) {
+    return state != null && state.has(field) ? state.number(field) : 0;
+  }
+
   /** Adds {@code If-Match} or {@code If-None-Match} to a write. */
   public Request guard(Request write) {
     if (state == null) {
       return write.header("If-None-Match", "*");
     }
     return state.has("etag") ? write.header("If-Match", '"' + state.text("etag") + '"') : write;
-  }
-
-  /**
-   * Also makes a deletion fail if there is an item above the number in a field of the state, or if
-   * a topic has a newer group.
-   */
-  public Request guard(Request deletion, String newest) {
-    boolean isKnown = state != null && state.has("etag");
-    boolean hasGroups = isKnown && state.has("lastGroup");
-    return guard(deletion)
-        .query("through", isKnown ? state.number(newest) : null)
-        .query("throughGroup", hasGroups ? state.number("lastGroup") : null);
   }
 }

@@ -21,14 +21,17 @@ import picocli.CommandLine.Option;
 final class ApplyCommand implements Action {
   @CommandLine.Mixin PlanOptions options;
 
-  @Option(names = "--yes", description = "Do not ask before deletions. Only a terminal is asked.")
+  @Option(
+      names = "--yes",
+      description = "Do not ask before a deletion or a loss of data. Only a terminal is asked.")
   boolean yes;
 
   @Override
   public ExitCode run(Session session) {
     Terminal terminal = session.terminal();
     Plan plan = options.plan(session);
-    if (terminal.hasPerson() && !yes && !plan.deletions().isEmpty()) {
+    plan.losses().forEach(terminal::note);
+    if (terminal.hasPerson() && !yes && !(plan.deletions().isEmpty() && plan.losses().isEmpty())) {
       plan.deletions().forEach(terminal::note);
       if (!terminal.confirms("These steps cannot be undone. Continue?")) {
         throw Failure.invalid("Nothing was changed. To keep a kind, use --keep.");

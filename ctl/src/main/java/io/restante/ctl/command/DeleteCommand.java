@@ -8,14 +8,18 @@ import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
+import io.restante.ctl.session.DependentWarnings;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
+import io.restante.ctl.terminal.Texts;
 import io.restante.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -67,15 +71,16 @@ final class DeleteCommand implements Action {
       description = "The key of a record or a latest event.")
   String key;
 
-  @Option(names = "--yes", description = "Confirm the deletion.")
-  boolean yes;
+  @Mixin Confirmation confirmation;
 
   @Option(
       names = "--force",
       description = "Also delete the content of a queue, mailbox, topic or collection.")
   boolean force;
 
-  @Option(names = "--also-new", description = "With --force: also delete what arrives meanwhile.")
+  @Option(
+      names = "--also-new",
+      description = "With --force, or for a group: also delete what arrives meanwhile.")
   boolean alsoNew;
 
   @Option(
@@ -111,11 +116,7 @@ final class DeleteCommand implements Action {
       return erasure(session, word);
     }
     return switch (word) {
-      case "record" ->
-          part(
-              session,
-              session.address(name, Kind.COLLECTION).delete("/records/{}", key),
-              "record " + key);
+      case "record" -> record(session, session.address(name, Kind.COLLECTION));
       case "latest" ->
           part(
               session,
@@ -135,33 +136,62 @@ final class DeleteCommand implements Action {
       throw Failure.invalid("Only a principal takes --erase. See also: restantectl device erase");
     }
     Address address = Address.named(Kind.PRINCIPAL, session.domain(), name);
-    Session.requireYes(
-        yes, "The erasure of " + address + " cannot be undone. An enrolled device loses its mail.");
-    Address resolved = session.api().resolve(address);
+    Address resolved =
+        confirmPrincipal(
+            session,
+            address,
+            "The erasure of " + address + " cannot be undone. An enrolled device loses its mail.");
     session.api().call(resolved.delete().query("erase", true));
-    DependentWarnings.show(session, resolved);
     session.result(
         JsonObject.of("kind", word).with("name", name).with("deleted", true),
         "Disabled " + address + ". Its erasure continues on the server.");
     return ExitCode.OK;
   }
 
+  /** Names the settings that run as a principal first. Returns its address with its id. */
+  private Address confirmPrincipal(Session session, Address address, String effect) {
+    Address resolved = confirmation.look(effect, () -> session.api().resolve(address));
+    DependentWarnings.show(session, resolved);
+    confirmation.require(effect, resolved);
+    return resolved;
+  }
+
+  /** The list has the revision of a record, and needs no audited read of its value. */
+  private ExitCode record(Session session, Address collection) {
+    String effect = "The deletion of the record " + key + " cannot be undone.";
+    Long revision = null;
+    if (confirmation.hasStatement()) {
+      Request list = collection.get("/records").query("prefix", key).query("limit", 1);
+      revision =
+          confirmation.look(effect, () -> session.api().call(list)).objects("records").stream()
+              .filter(record -> record.text("key").equals(key))
+              .map(record -> record.number("revision"))
+              .findFirst()
+              .orElse(0L);
+    }
+    confirmation.require(effect, revision);
+    session.api().call(collection.delete("/records/{}", key).ifRevision(revision));
+    session.result(JsonObject.of("deleted", true), "Deleted the record " + key + ".");
+    return ExitCode.OK;
+  }
+
   private ExitCode part(Session session, Request request, String what) {
-    Session.requireYes(yes, "The deletion of the " + what + " cannot be undone.");
+    Session.requireYes(
+        confirmation.isGiven(), "The deletion of the " + what + " cannot be undone.");
     session.api().call(request);
     session.result(JsonObject.of("deleted", true), "Deleted the " + what + ".");
     return ExitCode.OK;
   }
 
   private ExitCode thing(Session session, Address address) {
-    if (!yes && NEWEST.containsKey(address.kind())) {
-      noteEffect(session, address);
-    }
-    Session.requireYes(yes, "The deletion of " + address + " cannot be undone.");
-    Address resolved = session.api().resolve(address);
-    delete(session.api(), resolved);
-    if (address.kind() == Kind.PRINCIPAL || NEWEST.containsKey(address.kind())) {
-      DependentWarnings.show(session, resolved);
+    String effect = "The deletion of " + address + " cannot be undone.";
+    switch (address.kind()) {
+      case PRINCIPAL -> session.api().call(confirmPrincipal(session, address, effect).delete());
+      case DOMAIN -> {
+        Session.requireYes(confirmation.isGiven(), effect);
+        session.api().call(address.delete());
+      }
+      default -> resource(session, address, effect);
     }
     session.result(
         JsonObject.of("kind", address.kind().word())
@@ -171,40 +201,97 @@ final class DeleteCommand implements Action {
     return ExitCode.OK;
   }
 
-  /** A missing confirmation has the same exit code with and without a server. */
-  private void noteEffect(Session session, Address address) {
-    try {
-      Long newest =
-          force ? session.api().call(address.get("")).number(NEWEST.get(address.kind())) : null;
-      if (newest != null) {
-        session
-            .terminal()
-            .note("To delete nothing that arrives from now on, add --through " + newest + ".");
-      }
+  private void resource(Session session, Address address, String effect) {
+    SeenResource seen =
+        confirmation.look(effect, () -> SeenResource.read(session.api(), address.get("")));
+    boolean hasDependents = NEWEST.containsKey(address.kind());
+    if (hasDependents && !confirmation.isGiven()) {
       DependentWarnings.show(session, address);
-    } catch (RestanteClientException | Failure unknown) {
-      session.terminal().note("The effect is unknown. For the cause, use restantectl show.");
+    }
+    if (address.kind() == Kind.MAILBOX) {
+      warnOfDevice(session, address);
+    }
+    boolean takesContent = address.kind() == Kind.GROUP || (force && hasDependents);
+    Request request =
+        seen.guard(address.delete().query("force", (force && hasDependents) ? true : null));
+    if (takesContent && seen.etag() != null) {
+      String statement =
+          "This deletes %s with %s%s for good."
+              .formatted(
+                  address,
+                  content(address.kind(), seen),
+                  alsoNew ? " and all that arrives meanwhile" : "");
+      deleteWithContent(session.api(), confirmContent(request, address.kind(), seen, statement));
+    } else {
+      confirmation.require(effect, seen.etag());
+      session.api().call(request);
+    }
+    if (hasDependents) {
+      DependentWarnings.show(session, address);
     }
   }
 
-  private void delete(Api api, Address address) {
-    Request request = address.delete();
-    if (address.kind() == Kind.PRINCIPAL || address.kind() == Kind.DOMAIN) {
-      api.call(request);
-      return;
+  /** Returns the deletion with the limits that are confirmed. */
+  private Request confirmContent(Request request, Kind kind, SeenResource seen, String statement) {
+    if (alsoNew) {
+      confirmation.require(statement, seen.etag());
+      return request;
     }
-    SeenResource seen = SeenResource.read(api, address.get(""));
-    String newest = force ? NEWEST.get(address.kind()) : null;
-    if (newest == null || alsoNew) {
-      api.call(seen.guard(request.query("force", newest == null ? null : true)));
-      return;
+    if (kind == Kind.GROUP) {
+      List<Long> most =
+          confirmation.require(statement, seen.etag(), lag(seen), seen.count("deadLetters"));
+      return confirmation.hasStatement()
+          ? request.query("maxLostEvents", most.get(0)).query("maxLostDeadLetters", most.get(1))
+          : request;
     }
+    List<Long> newest =
+        confirmation.require(
+            statement, seen.etag(), seen.count(NEWEST.get(kind)), seen.count("lastGroup"));
+    return request
+        .query("through", through == null ? newest.get(0) : through)
+        .query("throughGroup", kind == Kind.TOPIC ? newest.get(1) : null);
+  }
+
+  private static String content(Kind kind, SeenResource seen) {
+    return switch (kind) {
+      case QUEUE -> Texts.count(seen.count("storedMessages"), "message");
+      case MAILBOX ->
+          Texts.count(seen.count("pendingCount") + seen.count("quarantinedCount"), "envelope");
+      case TOPIC ->
+          Texts.count(seen.count("storedEvents") + seen.count("latestEvents"), "event")
+              + " and "
+              + Texts.count(seen.count("groups"), "group");
+      case GROUP ->
+          "a lag of %s and %s"
+              .formatted(
+                  Texts.count(lag(seen), "event"),
+                  Texts.count(seen.count("deadLetters"), "dead letter"));
+      default -> Texts.count(seen.count("recordCount"), "record");
+    };
+  }
+
+  private static long lag(SeenResource group) {
+    return group.state().object("lag").number("events");
+  }
+
+  /** Only the list says whether a device owns a mailbox. */
+  private static void warnOfDevice(Session session, Address mailbox) {
+    Request list =
+        mailbox.parent().get("/mailboxes").query("prefix", mailbox.name()).query("limit", 1);
+    if (SeenResource.ifVisible(session.api(), list).state().objects("mailboxes").stream()
+        .anyMatch(each -> each.text("mailbox").equals(mailbox.name()) && each.flag("enrolled"))) {
+      session
+          .terminal()
+          .note(
+              "Warning: This mailbox belongs to a device. Afterwards the device cannot receive or submit, and its"
+                  + " name cannot be enrolled again. To remove both: restantectl device erase "
+                  + mailbox.name());
+    }
+  }
+
+  private static void deleteWithContent(Api api, Request deletion) {
     try {
-      Request forced = request.query("force", true);
-      api.call(
-          through == null
-              ? seen.guard(forced, newest)
-              : seen.guard(forced).query("through", through));
+      api.call(deletion);
     } catch (RestanteClientException refused) {
       if (refused.code() != ErrorCode.REVISION_CONFLICT) {
         throw refused;

@@ -4,6 +4,7 @@ import io.restante.ctl.api.Omitted;
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.definition.Definitions;
 import io.restante.ctl.definition.Plan;
+import io.restante.ctl.session.DependentWarnings;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Terminal;
@@ -70,6 +71,7 @@ final class PlanOptions {
             terminal,
             new Plan.Mode(prune, secrets, skipIncomplete, Omitted.parse(keep)));
     plan.notes().forEach(terminal::note);
+    plan.weakenedPrincipals().forEach(id -> DependentWarnings.showForGrants(session, id));
     return plan;
   }
 }

@@ -259,6 +259,9 @@ final class SendCommand implements Action {
   }
 
   private JsonObject item(Kind kind, String itemId, Input input) {
+    if (payloads && isJson(kind == Kind.MAILBOX && type != null ? type : contentType) && !text) {
+      requireJson(input);
+    }
     return switch (kind) {
       case QUEUE -> message(itemId, input);
       case TOPIC -> event(itemId, input);
@@ -304,6 +307,15 @@ final class SendCommand implements Action {
     if (text) {
       return Json.write(input.text());
     }
+    requireJson(input);
+    return input.text();
+  }
+
+  private static boolean isJson(String mediaType) {
+    return mediaType != null && mediaType.matches("(?i)\\s*[^;]*[/+]json\\s*(;.*)?");
+  }
+
+  private void requireJson(Input input) {
     Optional<String> fault = Json.fault(input.text());
     if (fault.isPresent() && payloads && input.text().strip().equals("[")) {
       throw Failure.invalid(
@@ -314,7 +326,6 @@ final class SendCommand implements Action {
           "%s is not JSON: %s. %s --text for other text."
               .formatted(input.name(), fault.get(), adviceForText()));
     }
-    return input.text();
   }
 
   private String adviceForText() {

@@ -10,6 +10,7 @@ import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.definition.Definitions;
 import io.restante.ctl.definition.Plan;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import java.util.LinkedHashMap;
@@ -17,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
     name = "set",
-    description = "Change settings of one thing. Its other settings stay.",
+    description =
+        "Change settings of one thing. Its other settings stay. A change that deletes data needs --yes.",
     footer = {
       "  restantectl set queue orders maxAttempts=10 retryFactor=1.5",
       "  restantectl set queue payments 'protected={fields: [/card]}'",
@@ -49,6 +52,8 @@ final class SetCommand implements Action {
       paramLabel = "FIELD=VALUE",
       description = "Fields, as in a file of definitions.")
   Map<String, String> settings = new LinkedHashMap<>();
+
+  @Mixin Confirmation confirmation;
 
   static final class Kinds extends CompletionCandidates {
     Kinds() {
@@ -79,6 +84,9 @@ final class SetCommand implements Action {
             : address;
     Definitions wanted = DefinitionReader.read(named, settings, session.terminal());
     Plan plan = Plan.of(wanted, api, session.terminal(), new Plan.Mode(false, true));
+    if (!plan.losses().isEmpty() || (confirmation.isGiven() && confirmation.hasStatement())) {
+      confirmation.require(String.join(" ", plan.losses()), present.text("etag") + plan.losses());
+    }
     Applier.makeAll(plan, api, session.terminal());
     session.result(
         plan.toJson(),

@@ -38,6 +38,7 @@ record Change(
     List<String> lines = new ArrayList<>();
     lines.add(action() + ' ' + address());
     differences.forEach(difference -> lines.add("  " + difference.line()));
+    Losses.of(this).forEach(loss -> lines.add("  Warning: " + loss));
     if (obstacle != null) {
       lines.add("  ! " + obstacle);
     }
@@ -45,10 +46,12 @@ record Change(
   }
 
   JsonObject toJson() {
+    List<String> losses = Losses.of(this);
     return JsonObject.of("action", action())
         .with("kind", address().kind().word())
         .with("name", address().path())
         .with("fields", differences.stream().map(Difference::toJson).toList())
+        .with("losses", losses.isEmpty() ? null : losses)
         .with("obstacle", obstacle);
   }
 }

@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The changes that make a server match a file, in the order in which they are made. */
 public final class Plan {
   private static final Omitted OF_APPLICATIONS = new Omitted(Set.of(Kind.MAILBOX), true);
 
   private final Definitions file;
+  private final Orphans orphans;
   private final List<Change> changes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private int unpruned;
@@ -35,8 +37,9 @@ public final class Plan {
     }
   }
 
-  Plan(Definitions file, Snapshot server, Mode mode) {
+  Plan(Definitions file, Snapshot server, Orphans orphans, Mode mode) {
     this.file = file;
+    this.orphans = orphans;
     file.all().forEach(wanted -> compare(wanted, server, mode));
     Validation.check(file, server, changes, mode.skipsIncomplete());
     Pruning pruning = new Pruning(file, server, mode.kept());
@@ -75,8 +78,17 @@ public final class Plan {
    */
   public static Plan of(Definitions file, Api api, Terminal terminal, Mode mode) {
     Snapshot server = new Installation(api, terminal, mode.kept()).around(file, mode.prune());
-    Plan plan = new Plan(file, server, mode);
-    ScheduleTrial.run(plan, api, terminal);
+    // A command with one definition gets the server's answer at once, and writes only what it
+    // names.
+    boolean isFile = file.source() != null;
+    Plan plan =
+        new Plan(file, server, isFile ? Orphans.read(file, api, terminal) : Orphans.NONE, mode);
+    FileErrors errors = new FileErrors(file.source());
+    ScheduleTrial.run(plan, api, terminal, errors);
+    if (isFile) {
+      FilterTrial.run(plan, api, errors);
+    }
+    errors.throwIfAny();
     return plan;
   }
 
@@ -94,6 +106,27 @@ public final class Plan {
     return changes.stream()
         .filter(change -> change.wanted() == null && change.obstacle() == null)
         .flatMap(change -> change.lines().stream())
+        .toList();
+  }
+
+  /** Returns a line for each change of settings that deletes data. */
+  public List<String> losses() {
+    return changes.stream()
+        .filter(change -> change.obstacle() == null)
+        .flatMap(change -> Losses.of(change).stream().map(loss -> change.address() + ": " + loss))
+        .toList();
+  }
+
+  /** Returns the ids of the principals that lose grants, or are disabled. */
+  public List<String> weakenedPrincipals() {
+    return changes.stream()
+        .filter(change -> change.address().kind() == Kind.PRINCIPAL && change.obstacle() == null)
+        .filter(
+            change ->
+                change.wanted() == null
+                    || change.differences().stream()
+                        .anyMatch(each -> each.field().equals("grants") && each.to() == null))
+        .map(change -> change.present().state().text("principalId"))
         .toList();
   }
 
@@ -142,6 +175,10 @@ public final class Plan {
       } else {
         unpruned += withRemovals.size() - differences.size();
       }
+    }
+    if (present != null) {
+      differences =
+          Stream.concat(differences.stream(), orphans.of(wanted.address()).stream()).toList();
     }
     if (present == null || !differences.isEmpty() || present.isDisabled()) {
       Change change = new Change(wanted, present, differences, null);

@@ -1,5 +1,6 @@
 package io.restante.ctl.definition;
 
+import io.restante.client.error.RequestRejectedException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
@@ -7,6 +8,7 @@ import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.terminal.Json;
+import io.restante.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,20 +29,37 @@ final class Requests {
         new SeenResource(change.present() == null ? null : change.present().state());
     if (address.kind() == Kind.PRINCIPAL) {
       principal(change, api);
+    } else if (address.kind() == Kind.DOMAIN) {
+      api.call(address.put(JsonObject.EMPTY));
     } else if (change.wanted() == null) {
       // The plan deletes only a group that has examined all events of its topic.
       api.call(
-          address.kind() == Kind.GROUP
-              ? seen.guard(address.delete(), "issued")
-              : seen.guard(address.delete()));
+          seen.guard(address.delete())
+              .query("through", address.kind() == Kind.GROUP ? seen.count("issued") : null));
     } else if (address.kind() == Kind.PUSH) {
       api.call(seen.guard(address.put(Pushes.body(change))));
     } else if (address.kind() == Kind.SCHEDULE) {
       long revision = change.present() == null ? 0 : change.present().count("revision");
       // The ETag replaces the revision, if the server has one.
       api.call(seen.guard(address.put(body(change)).ifRevision(revision)));
+    } else if (Losses.endsLatestEvents(change)) {
+      endLatestEvents(change, seen, api);
     } else {
       api.callAndWarn(seen.guard(address.put(body(change))));
+    }
+  }
+
+  private static void endLatestEvents(Change change, SeenResource seen, Api api) {
+    JsonObject body = body(change);
+    try {
+      api.callAndWarn(
+          seen.guard(change.address().put(body.with("maxLostEvents", seen.count("latestEvents")))));
+    } catch (RequestRejectedException refused) {
+      // A node of release 8 refuses the field. Another wrong field is refused again.
+      if (refused.code() != ErrorCode.VALIDATION_FAILED) {
+        throw refused;
+      }
+      api.callAndWarn(seen.guard(change.address().put(body)));
     }
   }
 
@@ -67,6 +86,8 @@ final class Requests {
       needed.add("send");
     }
     body.keySet().removeIf(field -> !change.touches(field) && !needed.contains(field));
+    Orphans.routesOf(change)
+        .forEach(route -> body.putIfAbsent(route, change.present().settings().get(route)));
     if (kind == Kind.GROUP) {
       body.put("expectedGeneration", change.present().count("generation"));
     }

@@ -20,8 +20,7 @@ import java.util.stream.Collectors;
 final class ScheduleTrial {
   private ScheduleTrial() {}
 
-  static void run(Plan plan, Api api, Terminal terminal) {
-    FileErrors errors = new FileErrors(plan.file().source());
+  static void run(Plan plan, Api api, Terminal terminal, FileErrors errors) {
     Map<Address, Change> changed =
         plan.changes().stream().collect(Collectors.toMap(Change::address, change -> change));
     List<Change> schedules =
@@ -36,7 +35,6 @@ final class ScheduleTrial {
           terminal.progress("Checking " + change.address() + ".");
           error.ifPresent(detail -> errors.add(change.wanted(), detail));
         });
-    errors.throwIfAny();
   }
 
   /**

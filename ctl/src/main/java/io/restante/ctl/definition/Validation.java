@@ -45,6 +45,13 @@ final class Validation {
       Ranges.check(wanted, present);
       switch (wanted.address().kind()) {
         case SCHEDULE -> schedule(wanted, present);
+        case GROUP -> group(wanted, present);
+        case COLLECTION ->
+            require(
+                !(wanted.settings().get("protected") instanceof Map<?, ?> parts
+                    && parts.containsKey("headers")),
+                "protected.headers",
+                "must be empty, because records have no headers");
         case FORWARD -> forward(wanted);
         case MAILBOX_FORWARD -> mailboxForward(wanted, present);
         case PRINCIPAL ->
@@ -108,6 +115,30 @@ final class Validation {
     require(target != Kind.TOPIC || send.containsKey("type"), "send", "needs the field type");
     Json.fault(Json.write(send))
         .ifPresent(fault -> require(false, "send.payload", "is no valid JSON: " + fault));
+  }
+
+  /** A command has no topic beside its group, so only the server can check this rule. */
+  private void group(Definition wanted, ExistingResource present) {
+    Definition topic = file.find(wanted.address().parent()).orElse(null);
+    if (topic == null) {
+      return;
+    }
+    ExistingResource stored = server.get(topic.address());
+    Object names = setting("filterHeaders", topic, stored);
+    if (setting("filter", wanted, present) instanceof Map<?, ?> filter
+        && filter.get("headers") instanceof Map<?, ?> headers) {
+      require(
+          names instanceof List<?> known && known.containsAll(headers.keySet()),
+          "filter.headers",
+          "may only name the filterHeaders of its topic");
+    }
+  }
+
+  /** Returns the value that a field has after the file is applied, or null. */
+  private static Object setting(String field, Definition wanted, ExistingResource present) {
+    return wanted
+        .settings()
+        .getOrDefault(field, present == null ? null : present.settings().get(field));
   }
 
   private static void forward(Definition wanted) {

@@ -8,6 +8,8 @@ import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -79,27 +81,44 @@ final class DeadLetterChoice {
   }
 
   /**
-   * Redrives or discards dead letters of a group, and returns their number. Selects first, so that
-   * an event that fails again during this command is not changed twice.
-   *
-   * @param field the field of the answer with the number
+   * Returns the selected dead letters of a group. A command selects first, so that an event that
+   * fails again meanwhile is not changed twice.
    */
-  long change(Address group, Session session, int max, String verb, String field) {
-    List<Long> positions =
-        session.api().pages(() -> group.get("/dead-letters"), "deadLetters").stream()
+  List<JsonObject> ofGroup(Address group, Api api, int max) {
+    List<JsonObject> selected =
+        api.pages(() -> group.get("/dead-letters"), "deadLetters").stream()
             .filter(dead -> !dead.flag("redriven") && hasReason(dead))
             .filter(dead -> id == null || id.equals(dead.json("position")))
-            .map(dead -> dead.number("position"))
             .limit(max)
             .toList();
-    if (id != null && positions.isEmpty()) {
+    if (id != null && selected.isEmpty()) {
       throw new Failure(
           ExitCode.REFUSED, "The group has no dead letter at the position " + id + ".");
     }
+    return selected;
+  }
+
+  /**
+   * Redrives or discards dead letters of a group, and returns their number. A later dead letter at
+   * the same position stays.
+   *
+   * @param field the field of the answer with the number
+   */
+  long change(
+      Address group, Session session, List<JsonObject> selected, String verb, String field) {
+    List<Long> positions = selected.stream().map(dead -> dead.number("position")).toList();
+    Instant lastSeen =
+        selected.stream()
+            .map(dead -> dead.instant("lastSeen"))
+            .max(Comparator.naturalOrder())
+            .orElse(null);
     long changed = dryRun ? positions.size() : 0;
     for (int first = 0; !dryRun && first < positions.size(); first += GROUP_BATCH) {
       List<Long> batch = positions.subList(first, Math.min(positions.size(), first + GROUP_BATCH));
-      Request request = group.post("/dead-letters/" + verb).body(JsonObject.of("positions", batch));
+      Request request =
+          group
+              .post("/dead-letters/" + verb)
+              .body(JsonObject.of("positions", batch).with("lastSeenThrough", lastSeen));
       changed += session.api().call(request).number(field);
       session.terminal().progress("Done for " + changed + " of " + positions.size() + ".");
     }

@@ -9,6 +9,7 @@ import io.restante.ctl.api.Kind;
 import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.definition.DefinitionReader;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -174,8 +176,7 @@ public final class DeviceCommand {
     @Parameters(arity = "1..*", paramLabel = "NAME", description = "The devices.")
     List<String> names;
 
-    @Option(names = "--yes", description = "Confirm the erasure.")
-    boolean yes;
+    @Mixin Confirmation confirmation;
 
     @Option(names = "--wait", description = "Wait until it has ended, at most for --timeout.")
     boolean waits;
@@ -188,9 +189,12 @@ public final class DeviceCommand {
     }
 
     private ExitCode eraseOne(Session session, Address device) {
-      Session.requireYes(
-          yes, "The erasure of the device " + device.path() + " and its mail cannot be undone.");
-      SeenResource seen = SeenResource.read(session.api(), get(device));
+      String effect =
+          "The erasure of the device %s, with its mail and all that arrives meanwhile, cannot be undone."
+              .formatted(device.path());
+      SeenResource seen =
+          confirmation.look(effect, () -> SeenResource.read(session.api(), get(device)));
+      confirmation.require(effect, seen.etag());
       session.api().call(seen.guard(Request.delete(ROUTE, device.domain(), device.name())));
       boolean erased = waits && endInTime(session, List.of(device));
       session.result(
@@ -205,7 +209,8 @@ public final class DeviceCommand {
 
     private ExitCode eraseAll(Session session, List<Address> devices) {
       Session.requireYes(
-          yes, "The erasure of " + devices.size() + " devices and their mail cannot be undone.");
+          confirmation.isGiven(),
+          "The erasure of " + devices.size() + " devices and their mail cannot be undone.");
       List<Address> begun = new ArrayList<>();
       List<String> notFound = new ArrayList<>();
       for (List<Address> batch :

@@ -7,18 +7,19 @@ import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Texts;
 import io.restante.error.ErrorCode;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 @Command(
     name = "discard",
@@ -33,19 +34,33 @@ final class DiscardCommand implements Action {
   /** The most members of an atomic command. */
   private static final int BATCH_SIZE = 100;
 
+  /** The fields that tell a dead letter from each later one. */
+  private static final List<String> IDENTITY =
+      List.of("messageId", "stateVersion", "enqueuedAt", "position", "firstSeen", "lastSeen");
+
   @Mixin DeadLetterChoice choice;
 
-  @Option(names = "--yes", description = "Confirm that they are never delivered.")
-  boolean yes;
+  @Mixin Confirmation confirmation;
 
   @Override
   public ExitCode run(Session session) {
     Address address = choice.address(session);
-    Session.requireYes(yes || choice.dryRun, "Discarded dead letters are never delivered.");
-    long discarded =
-        address.kind() == Kind.GROUP
-            ? choice.change(address, session, Integer.MAX_VALUE, "discard", "discarded")
-            : cancelAll(address, session);
+    String effect = "Discarded dead letters are never delivered.";
+    Supplier<List<JsonObject>> read = () -> select(address, session.api());
+    List<JsonObject> selected = choice.dryRun ? read.get() : confirmation.look(effect, read);
+    long discarded = selected.size();
+    if (!choice.dryRun) {
+      confirmation.require(
+          "This discards %s of %s. %s"
+              .formatted(Texts.count(discarded, "dead letter"), address, effect),
+          selected.stream()
+              .map(dead -> IDENTITY.stream().filter(dead::has).map(dead::json).toList())
+              .toList());
+      discarded =
+          address.kind() == Kind.GROUP
+              ? choice.change(address, session, selected, "discard", "discarded")
+              : cancelAll(address, selected, session);
+    }
     session.result(
         JsonObject.of("discarded", discarded),
         "%s %s of %s."
@@ -56,18 +71,28 @@ final class DiscardCommand implements Action {
     return ExitCode.OK;
   }
 
-  private long cancelAll(Address queue, Session session) {
+  private List<JsonObject> select(Address source, Api api) {
+    if (source.kind() == Kind.GROUP) {
+      return choice.ofGroup(source, api, Integer.MAX_VALUE);
+    }
+    return choice.id != null
+        ? List.of(choice.one(source, api))
+        : api.pages(() -> DeadLetterChoice.listOf(source), "deadLetters").stream()
+            .filter(choice::hasReason)
+            .toList();
+  }
+
+  private long cancelAll(Address queue, List<JsonObject> selected, Session session) {
     Api api = session.api();
     if (choice.id != null) {
-      JsonObject dead = choice.one(queue, api);
-      if (!choice.dryRun) {
-        api.call(queue.post("/messages/{}/cancel", choice.id).body(MessageCommand.version(dead)));
-      }
+      api.call(
+          queue
+              .post("/messages/{}/cancel", choice.id)
+              .body(MessageCommand.version(selected.getFirst())));
       return 1;
     }
     List<JsonObject> changes =
-        api.pages(() -> DeadLetterChoice.listOf(queue), "deadLetters").stream()
-            .filter(choice::hasReason)
+        selected.stream()
             .map(
                 dead ->
                     MessageCommand.version(dead)
@@ -75,9 +100,6 @@ final class DiscardCommand implements Action {
                         .with("messageId", dead.text("messageId"))
                         .with("action", "CANCEL"))
             .toList();
-    if (choice.dryRun) {
-      return changes.size();
-    }
     long cancelled = 0;
     for (List<JsonObject> batch :
         changes.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList()) {

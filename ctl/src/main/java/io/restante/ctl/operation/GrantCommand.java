@@ -4,6 +4,7 @@ import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.DependentWarnings;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
@@ -51,6 +52,10 @@ public final class GrantCommand {
 
     abstract void change(Set<Object> grants, Map<String, String> grant);
 
+    boolean isConfirmed() {
+      return false;
+    }
+
     @Override
     public ExitCode run(Session session) {
       String domain = everywhere ? "*" : session.domain();
@@ -61,6 +66,13 @@ public final class GrantCommand {
       Set<Object> grants = new LinkedHashSet<>((List<?>) Json.read(policy.json("grants")));
       int before = grants.size();
       named.forEach(grant -> change(grants, grant));
+      if (grants.size() < before
+          && DependentWarnings.showForGrants(session, id)
+          && session.terminal().hasPerson()
+          && !isConfirmed()
+          && !session.terminal().confirms("Continue?")) {
+        throw Failure.invalid("Nothing was changed.");
+      }
       if (grants.size() != before) {
         policy =
             api.callAndWarn(
@@ -99,6 +111,16 @@ public final class GrantCommand {
       description = "Remove grants. Each must be written as the principal has it.",
       footer = "  restantectl grant remove shop queue:enqueue=queues/orders")
   static final class Remove extends Change {
+    @Option(
+        names = "--yes",
+        description = "Do not ask if settings run as the principal. Only a terminal is asked.")
+    boolean yes;
+
+    @Override
+    boolean isConfirmed() {
+      return yes;
+    }
+
     @Override
     void change(Set<Object> grants, Map<String, String> grant) {
       if (!grants.remove(grant)) {

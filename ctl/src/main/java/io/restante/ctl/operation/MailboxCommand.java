@@ -2,13 +2,17 @@ package io.restante.ctl.operation;
 
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
+import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Texts;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -82,14 +86,17 @@ public final class MailboxCommand {
     @Parameters(index = "1", paramLabel = "SEQUENCE", description = "The sequence of the envelope.")
     long sequence;
 
-    @Option(names = "--yes", description = "Confirm it.")
-    boolean yes;
+    @Mixin Confirmation confirmation;
 
     @Override
     public ExitCode run(Session session) {
-      Session.requireYes(yes, "The deletion of the envelope cannot be undone.");
+      Address mailbox = session.address(name, Kind.MAILBOX);
+      String effect = "The deletion of the envelope cannot be undone.";
+      SeenResource seen =
+          confirmation.look(effect, () -> SeenResource.ifVisible(session.api(), mailbox.get("")));
+      confirmation.require(effect, seen.etag());
       return session.done(
-          session.address(name, Kind.MAILBOX).delete("/quarantine/{}", sequence),
+          seen.guard(mailbox.delete("/quarantine/{}", sequence)),
           "Deleted the envelope " + sequence + ".");
     }
   }
@@ -112,8 +119,7 @@ public final class MailboxCommand {
         description = "Counted from when each envelope was accepted.")
     int seconds;
 
-    @Option(names = "--yes", description = "Confirm it.")
-    boolean yes;
+    @Mixin Confirmation confirmation;
 
     @Override
     public ExitCode run(Session session) {
@@ -127,11 +133,10 @@ public final class MailboxCommand {
               .formatted(
                   Texts.count(change.object("remove").number("count"), "envelope"),
                   change.object("shorten").number("count"));
-      Session.requireYes(yes, effect);
-      JsonObject confirmation =
-          JsonObject.of("confirmationToken", change.text("confirmationToken"));
+      confirmation.require(effect, change.json("remove") + change.json("shorten"));
+      JsonObject token = JsonObject.of("confirmationToken", change.text("confirmationToken"));
       return session.done(
-          Request.post("/admin/retention-changes/{}/apply", change.text("id")).body(confirmation),
+          Request.post("/admin/retention-changes/{}/apply", change.text("id")).body(token),
           "The change runs on the server. " + effect);
     }
   }

@@ -5,7 +5,9 @@ import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
@@ -13,6 +15,7 @@ import io.restante.ctl.terminal.Texts;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,8 +50,7 @@ final class MailboxDiscardCommand implements Action {
       description = "Later envelopes of the sender stay. Default: its newest one.")
   Long through;
 
-  @Option(names = "--yes", description = "Confirm it.")
-  boolean yes;
+  @Mixin Confirmation confirmation;
 
   @Override
   public ExitCode run(Session session) {
@@ -61,16 +63,19 @@ final class MailboxDiscardCommand implements Action {
       throw Failure.invalid("--through needs --sender.");
     }
     Address mailbox = session.address(name, Kind.MAILBOX);
+    SeenResource seen = SeenResource.ifVisible(session.api(), mailbox.get(""));
     Optional<JsonObject> selection =
-        sender == null ? Optional.of(one(session.api(), mailbox)) : all(session.api(), mailbox);
-    long discarded = selection.map(found -> discard(session, mailbox, found)).orElse(0L);
+        sender == null
+            ? Optional.of(one(session.api(), mailbox, seen))
+            : all(session.api(), mailbox, seen);
+    long discarded = selection.map(found -> discard(session, mailbox, seen, found)).orElse(0L);
     session.result(
         JsonObject.of("discarded", discarded),
         "Discarded " + Texts.count(discarded, "envelope") + ".");
     return ExitCode.OK;
   }
 
-  private JsonObject one(Api api, Address mailbox) {
+  private JsonObject one(Api api, Address mailbox, SeenResource seen) {
     long sequence = Long.parseLong(envelopeNumber);
     Session.requireRange("SEQUENCE", sequence, 1, Long.MAX_VALUE);
     Request next =
@@ -89,22 +94,22 @@ final class MailboxDiscardCommand implements Action {
                         ExitCode.REFUSED,
                         "No envelope with the sequence %d is pending. See: restantectl list envelopes %s"
                             .formatted(sequence, name)));
-    Session.requireYes(
-        yes,
+    confirmation.require(
         "This discards the envelope %s of the sender %s for good."
-            .formatted(Texts.visible(envelope.text("messageId")), envelope.text("sender")));
+            .formatted(Texts.visible(envelope.text("messageId")), envelope.text("sender")),
+        seen.etag());
     return JsonObject.of("sender", envelope.text("sender"))
         .with("afterSequence", sequence - 1)
         .with("throughSequence", sequence);
   }
 
   /** Returns nothing if the sender has no envelopes, so that a repetition succeeds. */
-  private Optional<JsonObject> all(Api api, Address mailbox) {
+  private Optional<JsonObject> all(Api api, Address mailbox, SeenResource seen) {
     if (through != null) {
-      Session.requireYes(
-          yes,
+      confirmation.require(
           "This discards the envelopes of %s up to the sequence %d for good."
-              .formatted(sender, through));
+              .formatted(sender, through),
+          seen.etag());
       return Optional.of(
           JsonObject.of("sender", api.senderId(mailbox.domain(), sender))
               .with("throughSequence", through));
@@ -116,29 +121,35 @@ final class MailboxDiscardCommand implements Action {
       return Optional.empty();
     }
     JsonObject sums = found.get(0);
-    Session.requireYes(
-        yes,
-        "This discards %s of %s for good. To keep those that arrive from now on, add --through %d."
-            .formatted(
-                Texts.count(sums.number("pendingCount"), "envelope"),
-                sender,
-                sums.number("lastSequence")));
+    List<Long> stated =
+        confirmation.require(
+            "This discards %s of %s for good."
+                .formatted(Texts.count(sums.number("pendingCount"), "envelope"), sender),
+            seen.etag() + sums.text("sender"),
+            sums.number("lastSequence"),
+            sums.number("pendingCount"));
     return Optional.of(
         JsonObject.of("sender", sums.text("sender"))
-            .with("throughSequence", sums.number("lastSequence")));
+            .with("throughSequence", stated.get(0))
+            .with("max", confirmation.hasStatement() ? stated.get(1) : null));
   }
 
-  private static long discard(Session session, Address mailbox, JsonObject selection) {
+  private static long discard(
+      Session session, Address mailbox, SeenResource seen, JsonObject selection) {
     long discarded = 0;
     JsonObject next = selection;
     while (true) {
-      JsonObject batch = session.api().call(mailbox.post("/senders/discard").body(next));
+      JsonObject batch =
+          session.api().call(seen.guard(mailbox.post("/senders/discard").body(next)));
       discarded += batch.number("discarded");
       if (!batch.flag("hasMore")) {
         return discarded;
       }
       session.terminal().progress("Discarded " + discarded + " envelopes so far.");
-      next = selection.with("afterSequence", batch.number("nextAfterSequence"));
+      next =
+          selection
+              .with("afterSequence", batch.number("nextAfterSequence"))
+              .with("max", selection.has("max") ? selection.number("max") - discarded : null);
     }
   }
 }

@@ -3,11 +3,13 @@ package io.restante.ctl.operation;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -33,11 +35,21 @@ public final class MessageCommand {
     @Parameters(index = "1", paramLabel = "ID", description = "The id of the message.")
     String id;
 
-    ExitCode change(Session session, String verb, String done) {
+    /** The queue is read first, so that its etag cannot belong to a successor of the message. */
+    record SeenMessage(SeenResource queue, JsonObject message) {}
+
+    SeenMessage read(Session session) {
       Address address = session.address(queue, Kind.QUEUE);
-      JsonObject message = session.api().call(address.get("/messages/{}", id));
+      return new SeenMessage(
+          SeenResource.ifVisible(session.api(), address.get("")),
+          session.api().call(address.get("/messages/{}", id)));
+    }
+
+    ExitCode change(Session session, SeenMessage seen, String verb, String done) {
+      Address address = session.address(queue, Kind.QUEUE);
       return session.done(
-          address.post("/messages/{}/" + verb, id).body(version(message)),
+          seen.queue()
+              .guard(address.post("/messages/{}/" + verb, id).body(version(seen.message()))),
           "%s %s in %s.".formatted(done, id, address));
     }
   }
@@ -47,13 +59,14 @@ public final class MessageCommand {
       description = "Finish a message without a delivery, and delete its content.",
       footer = "  restantectl message cancel orders order-17 --yes")
   static final class Cancel extends OfMessage {
-    @Option(names = "--yes", description = "Confirm that it is never delivered.")
-    boolean yes;
+    @Mixin Confirmation confirmation;
 
     @Override
     public ExitCode run(Session session) {
-      Session.requireYes(yes, "A cancelled message is never delivered.");
-      return change(session, "cancel", "Cancelled");
+      String effect = "The cancelled message " + id + " is never delivered.";
+      SeenMessage seen = confirmation.look(effect, () -> read(session));
+      confirmation.require(effect, seen.queue().etag() + version(seen.message()));
+      return change(session, seen, "cancel", "Cancelled");
     }
   }
 
@@ -64,7 +77,7 @@ public final class MessageCommand {
   static final class Park extends OfMessage {
     @Override
     public ExitCode run(Session session) {
-      return change(session, "park", "Parked");
+      return change(session, read(session), "park", "Parked");
     }
   }
 }

@@ -1,12 +1,12 @@
 package io.restante.ctl.operation;
 
-import io.restante.client.error.RestanteClientException;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
@@ -14,9 +14,12 @@ import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Texts;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,8 +59,7 @@ public final class PurgeCommand implements Action {
   @Option(names = "--dry-run", description = "Only count.")
   boolean dryRun;
 
-  @Option(names = "--yes", description = "Confirm the purge.")
-  boolean yes;
+  @Mixin Confirmation confirmation;
 
   @Override
   public ExitCode run(Session session) {
@@ -67,36 +69,41 @@ public final class PurgeCommand implements Action {
       throw Failure.invalid("--before is only for queues. --force is only for topics.");
     }
     Instant until = TimeArguments.past("--before", before);
+    String effect = "The purge of " + address + " cannot be undone.";
+    Supplier<SeenResource> read = () -> SeenResource.read(session.api(), address.get(""));
     if (dryRun) {
-      long count = count(address, until, session.api());
+      long count = count(address, until, read.get(), session.api());
       session.result(
           JsonObject.of(isQueue ? "purged" : "events", count).with("dryRun", true),
           effect(address, count));
       return ExitCode.OK;
     }
-    if (!yes) {
-      noteCount(address, until, session);
+    SeenResource seen =
+        confirmation.look(
+            effect,
+            isQueue || through != null
+                ? read
+                : () -> new SeenResource(session.api().call(address.get(""))));
+    long newest = seen.count(isQueue ? "lastSequence" : "lastPosition");
+    if (!confirmation.hasStatement()) {
+      return isQueue
+          ? queue(address, seen, new Limits(until, through, null), session)
+          : topic(address, through == null ? newest : through, session);
     }
-    Session.requireYes(yes, "The purge of " + address + " cannot be undone.");
-    return isQueue ? queue(address, until, session) : topic(address, session);
+    long count = confirmation.look(effect, () -> count(address, until, seen, session.api()));
+    List<Long> stated =
+        confirmation.require(
+            effect(address, count) + " " + effect,
+            Arrays.asList(seen.etag(), before, through, force),
+            through == null ? newest : Math.min(through, newest),
+            count);
+    return isQueue
+        ? queue(address, seen, new Limits(until, stated.get(0), stated.get(1)), session)
+        : topic(address, stated.get(0), session);
   }
 
-  /** A missing confirmation has the same exit code with and without a server. */
-  private void noteCount(Address address, Instant until, Session session) {
-    try {
-      session.terminal().note(effect(address, count(address, until, session.api())));
-      Long newest =
-          session
-              .api()
-              .call(address.get(""))
-              .number(address.kind() == Kind.QUEUE ? "lastSequence" : "lastPosition");
-      if (through == null && newest != null) {
-        session.terminal().note("To keep what arrives from now on, add --through " + newest + ".");
-      }
-    } catch (RestanteClientException | Failure unknown) {
-      session.terminal().note("The number is unknown. For the cause, use --dry-run.");
-    }
-  }
+  /** The fields of the request for a queue. Each may be null. */
+  private record Limits(Instant before, Long through, Long max) {}
 
   private String effect(Address address, long count) {
     return address.kind() == Kind.QUEUE
@@ -109,8 +116,9 @@ public final class PurgeCommand implements Action {
             + (force ? "." : ", unless a group needs them.");
   }
 
-  private long count(Address address, Instant until, Api api) {
-    JsonObject state = api.call(address.get(""));
+  private long count(Address address, Instant until, SeenResource seen, Api api) {
+    // The second read reports that the resource does not exist.
+    JsonObject state = seen.etag() == null ? api.call(address.get("")) : seen.state();
     if (address.kind() == Kind.TOPIC) {
       long later = through == null ? 0 : Math.max(0, state.number("lastPosition") - through);
       return Math.max(0, state.number("storedEvents") - later);
@@ -131,16 +139,18 @@ public final class PurgeCommand implements Action {
   }
 
   /** Each request has the time of the first one, so the purge spares all that is sent meanwhile. */
-  private ExitCode queue(Address queue, Instant until, Session session) {
+  private ExitCode queue(Address queue, SeenResource seen, Limits limits, Session session) {
+    Instant until = limits.before();
     // The server takes a later time as its own now, whatever this machine's clock says.
     JsonObject body =
         JsonObject.of("before", until == null ? Instant.now().plus(Duration.ofDays(1)) : until);
-    SeenResource seen = SeenResource.read(session.api(), queue.get(""));
     JsonObject answer;
     long purged = 0;
     do {
-      answer =
-          session.api().call(seen.guard(queue.post("/purge").body(body.with("through", through))));
+      body =
+          body.with("through", limits.through())
+              .with("max", limits.max() == null ? null : limits.max() - purged);
+      answer = session.api().call(seen.guard(queue.post("/purge").body(body)));
       purged += answer.number("purged");
       body = JsonObject.of("before", answer.text("before"));
       session.terminal().progress("Purged " + purged + ".");
@@ -149,12 +159,18 @@ public final class PurgeCommand implements Action {
         answer.with("purged", purged),
         "Purged %s of %s. Leased messages and dead letters stay."
             .formatted(Texts.count(purged, "message"), queue));
+    if (answer.has("returned")) {
+      session
+          .terminal()
+          .note(
+              "It has left %s that may have returned after you looked. To count them, run it without --yes."
+                  .formatted(Texts.count(answer.number("returned"), "message")));
+      return ExitCode.PARTLY;
+    }
     return ExitCode.OK;
   }
 
-  private ExitCode topic(Address topic, Session session) {
-    long last =
-        through == null ? session.api().call(topic.get("")).number("lastPosition") : through;
+  private ExitCode topic(Address topic, long last, Session session) {
     JsonObject body = JsonObject.of("through", last).with(force ? "force" : "upToNeeded", true);
     JsonObject answer = JsonObject.EMPTY;
     long events = 0;

@@ -9,6 +9,7 @@ import io.restante.ctl.session.Session;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Texts;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -147,7 +148,9 @@ final class RedriveCommand implements Action {
     if (rate != null || to != null) {
       throw Failure.invalid("--rate and --to are only for queues.");
     }
-    return JsonObject.of("redriven", choice.change(group, session, max, "redrive", "redriven"));
+    List<JsonObject> selected = choice.ofGroup(group, session.api(), max);
+    return JsonObject.of(
+        "redriven", choice.change(group, session, selected, "redrive", "redriven"));
   }
 
   /** Returns why a job has skipped messages. A dry run names no reason. */

@@ -3,14 +3,19 @@ package io.restante.ctl.operation;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Kind;
+import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.session.Action;
+import io.restante.ctl.session.Confirmation;
 import io.restante.ctl.session.Session;
 import io.restante.ctl.session.TimeArguments;
 import io.restante.ctl.terminal.ExitCode;
 import io.restante.ctl.terminal.Failure;
 import io.restante.ctl.terminal.Texts;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,8 +49,7 @@ public final class SeekCommand implements Action {
   @Option(names = "--resume", description = "Deliver at once. Otherwise the group is paused.")
   boolean resume;
 
-  @Option(names = "--yes", description = "Confirm the seek. Without it, the effect is only shown.")
-  boolean yes;
+  @Mixin Confirmation confirmation;
 
   @Override
   public ExitCode run(Session session) {
@@ -58,15 +62,28 @@ public final class SeekCommand implements Action {
     if (beginning || end) {
       place = end ? "END" : "BEGINNING";
     }
+    SeenResource seen = new SeenResource(session.api().call(group.get("")));
     JsonObject body =
         JsonObject.of("to", place)
-            .with("expectedGeneration", session.api().call(group.get("")).number("generation"))
+            .with("expectedGeneration", seen.count("generation"))
             .with("resume", resume);
-    if (!yes) {
+    if (confirmation.hasStatement()) {
       JsonObject preview = session.api().call(group.post("/seek").body(body.with("dryRun", true)));
-      Session.requireYes(false, effectOf(preview).strip());
+      JsonObject effect = preview.object("seek");
+      List<Long> stated =
+          confirmation.require(
+              effectOf(preview).strip(),
+              Arrays.asList(seen.etag(), seen.count("generation"), after, time, beginning, end),
+              effect.number("after"),
+              effect.number("skippedEvents"),
+              effect.number("deletedDeadLetters"));
+      // The end moves with each new event, so the request names the position that was shown.
+      body =
+          body.with("to", beginning ? place : JsonObject.of("after", stated.get(0)))
+              .with("maxLostEvents", stated.get(1))
+              .with("maxLostDeadLetters", stated.get(2));
     }
-    JsonObject moved = session.api().call(group.post("/seek").body(body));
+    JsonObject moved = session.api().call(seen.guard(group.post("/seek").body(body)));
     session.result(
         moved,
         "Moved %s after the position %s.%s%s"

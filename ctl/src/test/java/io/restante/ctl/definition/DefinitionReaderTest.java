@@ -168,7 +168,9 @@ class DefinitionReaderTest {
     String page = Files.readString(Path.of("../docs/operations/definitions.md"));
     String example = page.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
 
-    Plan plan = new Plan(read(example), new Snapshot(Map.of(), "me"), new Plan.Mode(false, false));
+    Plan plan =
+        new Plan(
+            read(example), new Snapshot(Map.of(), "me"), Orphans.NONE, new Plan.Mode(false, false));
 
     assertThat(plan.changes())
         .extracting(change -> change.address().kind())

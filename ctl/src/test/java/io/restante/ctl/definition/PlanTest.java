@@ -44,6 +44,45 @@ class PlanTest {
     assertThat(plan.lines()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "latestPerKey: false | deletes 2 latest events",
+        "retainSeconds: 60 | up to 5 events",
+        "pinSeconds: 60 | up to 5 events",
+        "whenFull: DROP_OLDEST, maxEvents: 3 | up to 5 events",
+        "retainSeconds: 0 |",
+        "retainSeconds: 7200 |",
+        "maxEvents: 3 |",
+        "whenFull: DROP_OLDEST |"
+      })
+  void changeOfATopicNamesWhatItDeletes(String settings, String loss) {
+    has(
+        Kind.TOPIC,
+        "main/t",
+        "'latestPerKey':true,'latestEvents':2,'storedEvents':5,'storedBytes':50,'groups':1,"
+            + "'retainSeconds':3600,'pinSeconds':0,'whenFull':'REFUSE','maxEvents':9,'maxBytes':1000000");
+
+    Plan plan = plan("topics: {t: {" + settings + "}}", false);
+
+    assertThat(plan.losses()).hasSize(loss == null ? 0 : 1).allMatch(line -> line.contains(loss));
+    assertThat(plan.lines())
+        .filteredOn(line -> line.contains("Warning"))
+        .hasSameSizeAs(plan.losses());
+  }
+
+  @Test
+  void newFilterOfAGroupNamesItsDeadLetters() {
+    has(Kind.TOPIC, "main/t", "");
+    has(Kind.GROUP, "main/t/g", "'paused':true,'deadLetters':3");
+
+    assertThat(plan("topics: {t: {groups: {g: {filter: {types: [a]}}}}}", false).losses())
+        .singleElement()
+        .asString()
+        .contains("up to 3 dead letters");
+  }
+
   @Test
   void itemAlwaysCountsAsChangedAndIsNeverShown() {
     has(Kind.SCHEDULE, "main/s", "'cron':'@daily','send':{'queue':'q'}");
@@ -77,6 +116,8 @@ class PlanTest {
         "queues: {q: {push: {url: \"https://ann:secret@hooks.example/\"}}} | header Authorization",
         "topics: {t: {retainSeconds: 5}} | must be 0, or 60 to",
         "topics: {t: {groups: {g: {parkedHead: BLOCK}}}} | only with ordering STRICT_PER_KEY",
+        "topics: {t: {groups: {g: {filter: {headers: {a: b}}}}}} | filterHeaders of its topic",
+        "collections: {c: {protected: {headers: a}}} | records have no headers",
         "mailboxes: {m: {maxPendingBytes: 5}} | must be 1024 to",
         "mailboxes: {m: {forward: {queue: q}}} | needs a mailbox with retention: UNTIL_FINALIZED",
         "mailboxes: {m: {retention: UNTIL_FINALIZED, forward: {}}} | queue is required",
@@ -281,6 +322,9 @@ class PlanTest {
 
   private Plan planOfFile(String file, boolean prune) {
     return new Plan(
-        DefinitionReaderTest.read(file), new Snapshot(server, "me"), new Plan.Mode(prune, false));
+        DefinitionReaderTest.read(file),
+        new Snapshot(server, "me"),
+        Orphans.NONE,
+        new Plan.Mode(prune, false));
   }
 }
