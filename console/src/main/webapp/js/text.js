@@ -148,7 +148,11 @@ export const T = {
   deviceSubjectHint: "Only if it signs in there",
   enrolDevice: "Enrol device",
   enrolMeans: "Creates a mailbox, and a principal that receives from it.",
-  eraseDeviceMeans: "Removes the mailbox with {envelopes}, and the tokens, grants, subject and name of the device.",
+  eraseDeviceMeans:
+    "Removes the mailbox with {envelopes} and all that arrives meanwhile, and the tokens, grants, subject and name of the device.",
+  eraseInstead: "Erase the device instead",
+  deletionCutsOff:
+    "This mailbox belongs to a device. Afterwards the device cannot receive or submit, and its name cannot be enrolled again until you erase the device.",
   isEnrolled: "The device {name} is enrolled.",
   lostDeviceToken:
     "If the device is enrolled and you lack its token, erase it and enrol it again. Or an administrator issues a token for its principal under Access.",
@@ -371,7 +375,8 @@ export const T = {
   pauseQueueMeans:
     "Consumers receive nothing until you resume the queue. They can still settle the messages that they have.",
   perSecond: "Per second",
-  purgeQueueMeans: "Cancels up to {most} for good. Leased messages and dead letters stay, unless they wait again.",
+  purgeQueueMeans: "Cancels up to {most} for good. Leased messages and dead letters stay.",
+  purgeHasLeft: "It has left {count} that may have returned after you looked. To remove them, purge again.",
   redriveIt: "Redrive {id}",
   resumeQueueMeans: "Consumers receive the messages that wait.",
   sentBefore: "Sent before",
@@ -497,6 +502,10 @@ export const T = {
   discardEventsMeans: "The group finishes up to {which} without a delivery.",
   discardOf: "Discard dead letters of {resource}",
   doneCount: "Done for {count}.",
+  deletesLatest: "This deletes {count} for good.",
+  latestEventNoun: ["latest event", "latest events"],
+  mayRemoveEvents: "With these limits, the topic may remove up to {count} for good that it would have kept.",
+  restartsGroup: "The group begins again after its checkpoint, which deletes up to {count}.",
   eventNoun: ["event", "events"],
   leasesEnd: "Present leases end.",
   leasesEndAndPause: "Present leases end, and the group is paused.",
@@ -587,6 +596,7 @@ export const T = {
   deadLetterRouteOf: "The dead-letter route of {owner}",
   dependentsIncomplete: "The search has reached its limit, so there may be more.",
   expiryRouteOf: "The expiry route of {owner}",
+  failWithoutGrant: "These settings run as the principal, and fail if they need a grant that it loses:",
   failWithoutPrincipal: "These settings run as the principal, and then fail:",
   failWithoutResource: "These settings send to it, and then fail:",
   forwardOfOwner: "The forward of {owner}",
@@ -860,7 +870,7 @@ export const T = {
   filter: "Filter",
   selector: "Selector",
   onlyTheSelector: "Only the selector",
-  lagAndDead: "its progress and {dead}",
+  lagAndDead: "a lag of {lag} and {dead}",
   parked: "Parked",
 
   // pages/health.js

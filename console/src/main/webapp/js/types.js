@@ -65,6 +65,7 @@
  * @property {{field: string, ifLost: string}} [secret] the field of the answer that is shown only once, and the way to
  *     a new secret if the answer is lost
  * @property {string} [confirmName] the operator must type this name
+ * @property {(values: Item) => string[]} [losses] names the data that the values delete. The button is then red
  * @property {boolean} [danger]
  * @property {boolean} [primary]
  */

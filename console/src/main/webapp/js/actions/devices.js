@@ -1,6 +1,7 @@
 /** The actions for devices. A device is a mailbox with its principal. */
 
 import { inDomain } from "../address.js";
+import { Actions } from "../components/actions.js";
 import { Notice } from "../components/notice.js";
 import { counted } from "../format.js";
 import { fill, html } from "../html.js";
@@ -61,6 +62,27 @@ export function enrolDevice() {
       `,
     }
   );
+}
+
+/**
+ * Returns the deletion of a mailbox that belongs to a device. It says what the device loses, and offers the erasure.
+ *
+ * @param {Action} deletion
+ * @param {string} name
+ * @param {Item} [device] absent unless the operator may see it
+ * @returns {Action}
+ */
+export function ofDeviceMailbox(deletion, name, device) {
+  const erasure = device && eraseDevice(device);
+  return {
+    ...deletion,
+    confirmName: name,
+    describe: (values, found) => html`
+      ${deletion.describe(values, found)}
+      <p><strong>${T.deletionCutsOff}</strong></p>
+      <${Actions} of=${[erasure && { ...erasure, label: T.eraseInstead }]} />
+    `,
+  };
 }
 
 /**

@@ -34,15 +34,17 @@ export function limitSenders(resource, mailbox) {
 
 /**
  * @param {string} resource
+ * @param {Item} mailbox
  * @param {Item} envelope
  * @returns {Action | false}
  */
-export function discardEnvelope(resource, { sender, sequence, messageId }) {
+export function discardEnvelope(resource, mailbox, { sender, sequence, messageId }) {
   const selection = { sender, afterSequence: sequence - 1, throughSequence: sequence };
   return (
     may("admin", resource) && {
       label: T.discard,
       title: fill(T.discardEnvelope, { sequence }),
+      seen: mailbox,
       danger: true,
       describe: () =>
         rich(T.discardEnvelopeMeans, {
@@ -59,14 +61,16 @@ export function discardEnvelope(resource, { sender, sequence, messageId }) {
  * Returns the action that discards the envelopes which its preview has counted.
  *
  * @param {string} resource
+ * @param {Item} mailbox
  * @param {Item} row
  * @returns {Action | false}
  */
-export function discardSender(resource, { sender, name = sender }) {
+export function discardSender(resource, mailbox, { sender, name = sender }) {
   return (
     may("admin", resource) && {
       label: T.discardAllOfSender,
       title: fill(T.discardSender, { name }),
+      seen: mailbox,
       danger: true,
       preview: () => callOf("GET", `${resource}/senders?sender=${encodeURIComponent(sender)}`),
       useless: (_, { senders }) => senders.length === 0,
@@ -79,10 +83,11 @@ export function discardSender(resource, { sender, name = sender }) {
           : T.senderHasNone,
       button: (_, { senders: [sums] }) => fill(T.discardCount, { count: counted(sums?.pendingCount ?? 0, ENVELOPES) }),
       call: (_, { senders: [sums] }) =>
-        callOf("POST", `${resource}/senders/discard`, { sender, throughSequence: sums?.lastSequence }),
+        callOf("POST", `${resource}/senders/discard`, { sender, throughSequence: sums?.lastSequence, max: sums?.pendingCount }),
       again: (call, answers) => {
-        const afterSequence = answers.at(-1)?.nextAfterSequence;
-        return afterSequence ? { ...call, body: { ...Object(call.body), afterSequence } } : undefined;
+        const { nextAfterSequence: afterSequence, discarded } = Object(answers.at(-1));
+        const body = Object(call.body);
+        return afterSequence ? { ...call, body: { ...body, afterSequence, max: body.max - discarded } } : undefined;
       },
       result: discardResult,
     }
@@ -133,15 +138,17 @@ export function shortenRetention(mailbox) {
 
 /**
  * @param {string} resource
+ * @param {Item} mailbox
  * @param {Item} envelope
  * @returns {Action | false}
  */
-export function quarantineEnvelope(resource, { sequence, damaged }) {
+export function quarantineEnvelope(resource, mailbox, { sequence, damaged }) {
   return (
     damaged &&
     may("admin", resource) && {
       label: T.quarantine,
       title: fill(T.quarantineIt, { sequence }),
+      seen: mailbox,
       describe: () => T.quarantineMeans,
       call: () => callOf("POST", `${resource}/envelopes/${sequence}/quarantine`),
     }
@@ -150,20 +157,23 @@ export function quarantineEnvelope(resource, { sequence, damaged }) {
 
 /**
  * @param {string} resource
+ * @param {Item} mailbox
  * @param {Item} envelope
  * @returns {Action[]}
  */
-export function quarantineActions(resource, { sequence }) {
+export function quarantineActions(resource, mailbox, { sequence }) {
   return [
     {
       label: T.release,
       title: fill(T.releaseIt, { sequence }),
+      seen: mailbox,
       describe: () => T.releaseMeans,
       call: () => callOf("POST", `${resource}/quarantine/${sequence}/release`),
     },
     {
       label: T.delete,
       title: fill(T.deleteEnvelope, { sequence }),
+      seen: mailbox,
       danger: true,
       describe: () => T.deleteEnvelopeMeans,
       call: () => callOf("DELETE", `${resource}/quarantine/${sequence}`),

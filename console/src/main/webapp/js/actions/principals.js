@@ -9,9 +9,12 @@ import { counted } from "../format.js";
 import { fill, html } from "../html.js";
 import { T } from "../text.js";
 import { ifRevision } from "./resources.js";
-/** @import { Action, Item } from "../types.js" */
+/** @import { Action, Call, Item } from "../types.js" */
 
 export const GRANTS = T.grantNoun;
+
+/** @type {(principalId: string) => Call} */
+const dependentsOf = (principalId) => ({ method: "GET", path: `/principals/${principalId}/dependents` });
 
 /** @returns {Action} */
 export function createPrincipal() {
@@ -42,7 +45,7 @@ export function disablePrincipal({ principalId, name, disabledAt }) {
       title: fill(T.disableIt, { name }),
       danger: true,
       confirmName: name,
-      preview: () => ({ method: "GET", path: `/principals/${principalId}/dependents` }),
+      preview: () => dependentsOf(principalId),
       describe: (_, found) => html`
         <p>${T.disableMeans}</p>
         <${Dependents} of=${found} title=${T.failWithoutPrincipal} />
@@ -64,7 +67,7 @@ export function erasePrincipal({ principalId, name, device, erasingSince }) {
       title: fill(T.eraseIt, { name }),
       danger: true,
       confirmName: name,
-      preview: () => ({ method: "GET", path: `/principals/${principalId}/dependents` }),
+      preview: () => dependentsOf(principalId),
       describe: (_, found) => html`
         <p>${T.erasePrincipalMeans} ${device && html`<strong>${T.erasesItsMailbox}</strong>`}</p>
         <${Dependents} of=${found} title=${T.failWithoutPrincipal} />
@@ -113,8 +116,14 @@ export function editGrants(principal, policy) {
     ],
     values: { grants: policy.grants },
     useless: ({ grants }) => JSON.stringify(grants) === JSON.stringify(policy.grants),
-    describe: ({ grants }) =>
-      fill(T.replacesGrants, { before: counted(policy.grants.length, GRANTS), after: counted(grants.length, GRANTS) }),
+    preview: () => dependentsOf(principal.principalId),
+    describe: ({ grants }, found) => {
+      const counts = { before: counted(policy.grants.length, GRANTS), after: counted(grants.length, GRANTS) };
+      const kept = new Set(grants.map((/** @type {Item} */ grant) => JSON.stringify(grant)));
+      const losesOne = policy.grants.some((/** @type {Item} */ grant) => !kept.has(JSON.stringify(grant)));
+      return html`<p>${fill(T.replacesGrants, counts)}</p>
+        ${losesOne && html`<${Dependents} of=${found} title=${T.failWithoutGrant} />`}`;
+    },
     button: ({ grants }) => fill(T.saveCount, { count: counted(grants.length, GRANTS) }),
     call: ({ grants }) => putGrants(principal, policy, grants),
   };
@@ -132,9 +141,11 @@ export function removeGrant(principal, policy, grant) {
     label: T.removeGrant,
     title: fill(T.removeGrantOf, parts),
     danger: true,
-    describe: () => html`
+    preview: () => dependentsOf(principal.principalId),
+    describe: (_, found) => html`
       <p>${fill(T.removeGrantMeans, parts)}</p>
       ${grant.resource.endsWith("*") && html`<p><strong>${fill(T.grantIsWide, parts)}</strong></p>`}
+      <${Dependents} of=${found} title=${T.failWithoutGrant} />
     `,
     call: () =>
       putGrants(

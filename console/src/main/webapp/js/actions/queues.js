@@ -112,9 +112,16 @@ export function purgeQueue(queue) {
       useless: () => waiting === 0,
       describe: () => fill(T.purgeQueueMeans, { most }),
       button: () => fill(T.purgeUpTo, { most }),
-      call: ({ before }) => callOf("POST", `${resource}/purge`, { before, through: queue.lastSequence }),
-      again: (call, answers) => (answers.at(-1)?.hasMore ? call : undefined),
-      result: (answers) => fill(T.purged, { count: counted(sumOf(answers, "purged"), MESSAGES) }),
+      call: ({ before }) => callOf("POST", `${resource}/purge`, { before, through: queue.lastSequence, max: waiting }),
+      again: (call, answers) =>
+        answers.at(-1)?.hasMore
+          ? { ...call, body: { ...Object(call.body), max: waiting - sumOf(answers, "purged") } }
+          : undefined,
+      result: (answers) => {
+        const returned = answers.at(-1)?.returned;
+        return html`<p>${fill(T.purged, { count: counted(sumOf(answers, "purged"), MESSAGES) })}</p>
+          ${returned && html`<p>${fill(T.purgeHasLeft, { count: counted(returned, MESSAGES) })}</p>`}`;
+      },
     }
   );
 }
@@ -195,9 +202,10 @@ export function stopRedrive(resource, job) {
  *
  * @param {string} queue
  * @param {Item} message
+ * @param {Item} [seen] the queue, if the operator may see it. The versions begin again in a successor
  * @returns {(Action | false)[]}
  */
-export function messageActions(queue, message) {
+export function messageActions(queue, message, seen) {
   const { messageId: id, state } = message;
   /**
    * @param {string} verb
@@ -210,6 +218,7 @@ export function messageActions(queue, message) {
     states.includes(state) &&
     may(capability, `queues/${queue}`) && {
       ...action,
+      seen,
       call: () =>
         callOf("POST", `${messagePath(queue, id)}/${verb}`, {
           expectedStateVersion: message.stateVersion,

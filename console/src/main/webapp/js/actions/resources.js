@@ -82,10 +82,10 @@ export function createResource(label, list, fields, defaults = {}) {
  * @param {string} resource
  * @param {Item} present
  * @param {Field[]} fields
- * @param {Item} [condition] further fields of the request
+ * @param {(changes: Item) => Item} [condition] returns further fields of the request
  * @returns {Action}
  */
-export function editResource(resource, present, fields, condition = {}) {
+export function editResource(resource, present, fields, condition = () => ({})) {
   /** @param {Item} values */
   const count = (values) => Object.keys(changesOf(fields, values, present)).length;
   return {
@@ -97,7 +97,10 @@ export function editResource(resource, present, fields, condition = {}) {
     useless: (values) => count(values) === 0,
     describe: (values) => fill(T.changesSettings, { count: counted(count(values), T.settingNoun) }),
     button: () => T.save,
-    call: (values) => callOf("PUT", resource, { ...changesOf(fields, values, present), ...condition }),
+    call: (values) => {
+      const changes = changesOf(fields, values, present);
+      return callOf("PUT", resource, { ...changes, ...condition(changes) });
+    },
   };
 }
 

@@ -5,9 +5,9 @@ import { fill, html } from "../html.js";
 import { readWholeNumbers } from "../numbers.js";
 import { may } from "../session.js";
 import { T } from "../text.js";
-import { numberField } from "./kinds.js";
+import { GROUP_FIELDS, numberField, TOPIC_FIELDS } from "./kinds.js";
 import { DEAD_LETTERS, READ_AND_WRITE } from "./queues.js";
-import { callOf, pauseOrResume } from "./resources.js";
+import { callOf, changesOf, editResource, pauseOrResume } from "./resources.js";
 /** @import { Action, Call, Field, Item } from "../types.js" */
 
 export const EVENTS = T.eventNoun;
@@ -28,6 +28,61 @@ export function managesGroup(resource) {
 export function topicOf(resource) {
   return resource.split("/").slice(0, 2).join("/");
 }
+
+/**
+ * @param {Item} topic
+ * @returns {Action}
+ */
+export function editTopic(topic) {
+  /** @param {Item} changes */
+  const endsLatest = (changes) => changes.latestPerKey === false;
+  return {
+    ...editResource(`topics/${topic.topic}`, topic, TOPIC_FIELDS, (changes) =>
+      endsLatest(changes) ? { maxLostEvents: topic.latestEvents } : {},
+    ),
+    losses: (values) => {
+      const changes = changesOf(TOPIC_FIELDS, values, topic);
+      return [
+        ...loss(T.deletesLatest, endsLatest(changes) ? topic.latestEvents : 0, T.latestEventNoun),
+        ...loss(T.mayRemoveEvents, keepsFewer(topic, { ...topic, ...changes }) ? topic.storedEvents : 0, EVENTS),
+      ];
+    },
+  };
+}
+
+/**
+ * Returns true if other settings let a topic remove some of its events earlier.
+ *
+ * @param {Item} before
+ * @param {Item} after
+ */
+function keepsFewer(before, after) {
+  /** @param {string} field a time, where 0 is no limit */
+  const isShorter = (field) => (after[field] || Infinity) < (before[field] || Infinity);
+  const drops = after.whenFull !== "REFUSE";
+  const isOverfull = after.maxEvents <= before.storedEvents || after.maxBytes <= before.storedBytes;
+  const hasOtherLimits = ["whenFull", "maxEvents", "maxBytes"].some((field) => after[field] !== before[field]);
+  return (
+    isShorter("retainSeconds") ||
+    (isShorter("pinSeconds") && before.groups > 0 && (drops || after.retainSeconds > 0)) ||
+    (drops && isOverfull && hasOtherLimits)
+  );
+}
+
+/**
+ * @param {Item} group
+ * @returns {Action}
+ */
+export function editGroup(group) {
+  const resource = `topics/${group.topic}/groups/${group.group}`;
+  return {
+    ...editResource(resource, group, GROUP_FIELDS, () => ({ expectedGeneration: group.generation })),
+    losses: ({ ordering }) => loss(T.restartsGroup, ordering === group.ordering ? 0 : group.deadLetters, DEAD_LETTERS),
+  };
+}
+
+/** @type {(text: string, count: number, noun: string[]) => string[]} */
+const loss = (text, count, noun) => (count > 0 ? [fill(text, { count: counted(count, noun) })] : []);
 
 /**
  * @param {Item} topic
@@ -59,7 +114,7 @@ export function purgeTopic(topic) {
       button: (values) => fill(T.purgeUpTo, { most: most(values) }),
       call: ({ through, force }) =>
         callOf("POST", `${resource}/purge`, {
-          through,
+          through: Math.min(through, topic.lastPosition),
           expectedGeneration: topic.generation,
           [force ? "force" : "upToNeeded"]: true,
         }),
@@ -130,7 +185,13 @@ function seekGroup(resource, group) {
       <p>${resume ? T.leasesEnd : T.leasesEndAndPause}</p>
     `,
     // The end moves with each new event, so the request names the position that was shown.
-    call: ({ to, resume }, preview) => seek({ to: to === "BEGINNING" ? to : { after: preview.seek.after }, resume }),
+    call: ({ to, resume }, { seek: shown }) =>
+      seek({
+        to: to === "BEGINNING" ? to : { after: shown.after },
+        resume,
+        maxLostEvents: shown.skippedEvents,
+        maxLostDeadLetters: shown.deletedDeadLetters,
+      }),
     result: ([moved]) => html`
       <p>${T.groupHasMoved}</p>
       ${effectOf(moved.seek)}

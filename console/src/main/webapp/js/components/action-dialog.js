@@ -36,7 +36,7 @@ export function ActionHost() {
     <div class="done" role="status">
       ${done && !action && html`<p><${UserText} text=${fill(T.doneAction, { title: done.title })} /></p>`}
     </div>
-    ${action && html`<${ActionDialog} action=${action} />`}
+    ${action && html`<${ActionDialog} key=${action.title} action=${action} />`}
   `;
 }
 
@@ -71,6 +71,7 @@ function ActionDialog({ action }) {
   const numbers = refusal || protection.waits ? undefined : preview.answer;
   const asksFirst = !numbers && !refusal && action.previewOnClick;
   const ready = complete && numbers && typedName === action.confirmName && !action.useless?.(values, numbers);
+  const losses = (!refusal && action.losses?.(values)) || [];
   const problem = (submitted === values && run.problem) || preview.problem;
   const instead = run.ended && action.instead?.(run.answers[0]);
   /** @param {Item} counts */
@@ -139,6 +140,7 @@ function ActionDialog({ action }) {
             ${protection.warning && html`<${Notice}><${UserText} text=${protection.warning} /><//>`}
             <div class="effect" aria-live="polite">
               ${numbers ? action.describe(values, numbers) : complete && !asksFirst && !problem && T.counting}
+              ${losses.map((loss) => html`<p><strong>${loss}</strong></p>`)}
             </div>
             ${
               action.confirmName &&
@@ -180,7 +182,7 @@ function ActionDialog({ action }) {
             !run.ended &&
             html`
               <button
-                class=${action.danger && !asksFirst ? "danger" : "primary"}
+                class=${(action.danger || losses.length > 0) && !asksFirst ? "danger" : "primary"}
                 aria-disabled=${run.busy || !(ready || asksFirst)}
               >
                 ${asksFirst ? T.preview : ((numbers && action.button?.(values, numbers)) ?? action.label)}

@@ -16,6 +16,7 @@ export function Actions({ of, small }) {
       action &&
       html`
         <button
+          type="button"
           class="${small ? "small" : ""} ${action.danger ? "destructive" : action.primary && !small ? "primary" : ""}"
           title=${action.title}
           onClick=${() => openAction.set(action)}

@@ -1,9 +1,10 @@
 import { GROUP_FIELDS } from "../actions/kinds.js";
 import { setPush } from "../actions/pushes.js";
 import { DEAD_LETTERS } from "../actions/queues.js";
-import { callOf, editResource } from "../actions/resources.js";
-import { deadEventActions, groupActions, managesGroup, topicOf } from "../actions/topics.js";
+import { callOf } from "../actions/resources.js";
+import { deadEventActions, editGroup, EVENTS, groupActions, managesGroup, topicOf } from "../actions/topics.js";
 import { inDomain, pageLink } from "../address.js";
+import { withQuery } from "../api.js";
 import { ResourceAccess } from "../components/access.js";
 import { ResourceAudit } from "../components/audit-table.js";
 import { State, stateOf } from "../components/badge.js";
@@ -129,10 +130,14 @@ function filterText(filter) {
  * @returns {(Action | false)[]}
  */
 function actionsOf(resource, group, push) {
-  const content = fill(T.lagAndDead, { dead: counted(group.deadLetters, DEAD_LETTERS) });
+  const content = fill(T.lagAndDead, {
+    lag: counted(group.lag.events, EVENTS),
+    dead: counted(group.deadLetters, DEAD_LETTERS),
+  });
+  const limits = { maxLostEvents: group.lag.events, maxLostDeadLetters: group.deadLetters };
   return [
     ...groupActions(group),
-    editResource(resource, group, GROUP_FIELDS, { expectedGeneration: group.generation }),
+    editGroup(group),
     push === null && setPush(resource),
     {
       label: T.delete,
@@ -140,8 +145,10 @@ function actionsOf(resource, group, push) {
       danger: true,
       confirmName: group.group,
       seen: group,
-      describe: () => fill(T.deletesWith, { name: group.group, content }),
-      call: () => callOf("DELETE", resource),
+      fields: [{ name: "alsoNew", label: T.alsoNew, type: "flag" }],
+      describe: ({ alsoNew }) =>
+        fill(T.deletesWith, { name: group.group, content: alsoNew ? fill(T.andNewer, { content }) : content }),
+      call: ({ alsoNew }) => callOf("DELETE", withQuery(resource, alsoNew ? {} : limits)),
       next: () => pageLink(`topics/${group.topic}`),
     },
   ];

@@ -79,7 +79,7 @@ export function Senders({ resource, mailbox }) {
     numberColumn(T.size, "pendingBytes", { format: sizeText }),
     { label: T.shareUsed, cell: (row) => shareOf(row, mailbox) },
     timeColumn(T.oldest, "oldestAcceptedAt"),
-    actionColumn((row) => [discardSender(resource, row)]),
+    actionColumn((row) => [discardSender(resource, mailbox, row)]),
   ];
   return html`
     <${Panel} title=${T.senders} tools=${html`<${Actions} of=${[limitSenders(resource, mailbox)]} />`}>

@@ -1,4 +1,4 @@
-import { SEE_DEVICE } from "../actions/devices.js";
+import { ofDeviceMailbox, SEE_DEVICE } from "../actions/devices.js";
 import { MAILBOX_FIELDS } from "../actions/kinds.js";
 import { setMailboxForward } from "../actions/mailbox-forwards.js";
 import {
@@ -67,6 +67,11 @@ export function MailboxPage({ name }) {
   const resource = `mailboxes/${name}`;
   const state = useData(inDomain(`mailboxes/${encodeURIComponent(name)}`));
   const listed = useData(state.data && inDomain("mailboxes", { prefix: name, limit: 1 })).data?.mailboxes[0];
+  const seesDevice = listed?.enrolled && may(SEE_DEVICE, resource);
+  const device = useData(seesDevice && inDomain(`devices/${encodeURIComponent(name)}`));
+  // The deletion waits for these answers, because it says whether it cuts off a device.
+  const knowsOwner = listed?.mailbox === name && (!seesDevice || device.data || device.problem);
+  const deletion = state.data && knowsOwner && deletionOf(state.data, listed, device.data);
   const canForward = state.data?.retention === "UNTIL_FINALIZED" && may("mailbox:manage", resource);
   const forward = useMailboxForward(canForward && name);
   const setForward = forward === null && listed?.mailbox === name && !listed.enrolled && setMailboxForward(name, null);
@@ -74,7 +79,7 @@ export function MailboxPage({ name }) {
     <${Page}
       title=${name}
       above=${[[T.mailboxes, "mailboxes"]]}
-      actions=${state.data && actionsOf(resource, state.data, setForward)}
+      actions=${state.data && [...actionsOf(resource, state.data, setForward), deletion]}
     >
       <${Loaded} state=${state}>
         ${(/** @type {Item} */ mailbox) => html`
@@ -98,8 +103,12 @@ export function MailboxPage({ name }) {
           />
           <${Charts} path=${inDomain(`${resource}/samples`)} charts=${MAILBOX_CHARTS} />
           <${Senders} resource=${resource} mailbox=${mailbox} />
-          <${Pending} resource=${resource} name=${name} />
-          ${mailbox.quarantinedCount > 0 && may("admin", resource) && html`<${Quarantined} resource=${resource} />`}
+          <${Pending} resource=${resource} mailbox=${mailbox} />
+          ${
+            mailbox.quarantinedCount > 0 &&
+            may("admin", resource) &&
+            html`<${Quarantined} resource=${resource} mailbox=${mailbox} />`
+          }
           <${ResourceAccess} resource=${resource} />
           <${Settings} of=${mailbox} fields=${MAILBOX_FIELDS} />
         `}
@@ -115,14 +124,24 @@ export function MailboxPage({ name }) {
  * @param {Action | false} setForward
  */
 function actionsOf(resource, mailbox, setForward) {
-  const envelopes = mailbox.pendingCount + mailbox.quarantinedCount;
   return [
     submitEnvelope(resource, mailbox),
     may("mailbox:manage", resource) && editResource(resource, mailbox, MAILBOX_FIELDS),
     setForward,
     shortenRetention(mailbox),
-    deleteResource(resource, "mailbox:manage", mailbox, envelopes > 0 && counted(envelopes, ENVELOPES)),
   ];
+}
+
+/**
+ * @param {Item} mailbox
+ * @param {Item} listed only the list says whether a device owns the mailbox
+ * @param {Item} [device]
+ */
+function deletionOf(mailbox, { mailbox: name, enrolled }, device) {
+  const envelopes = mailbox.pendingCount + mailbox.quarantinedCount;
+  const content = envelopes > 0 && counted(envelopes, ENVELOPES);
+  const deletion = deleteResource(`mailboxes/${name}`, "mailbox:manage", mailbox, content);
+  return deletion && enrolled ? ofDeviceMailbox(deletion, name, device) : deletion;
 }
 
 /**
@@ -175,8 +194,8 @@ function NearLimit({ mailbox }) {
   return html`<${Notice} tone=${isShare ? "warn" : "bad"} title=${title}>${isShare ? T.shareMeans : T.quotaMeans}<//>`;
 }
 
-/** @param {{resource: string, name: string}} props */
-function Pending({ resource, name }) {
+/** @param {{resource: string, mailbox: Item}} props */
+function Pending({ resource, mailbox }) {
   const path = useSenderPath(`${resource}/envelopes`, { content: false });
   const columns = [
     ...ENVELOPE_COLUMNS,
@@ -185,11 +204,14 @@ function Pending({ resource, name }) {
       cell: (/** @type {Item} */ { damaged }) =>
         damaged ? html`<${Badge} tone="bad">${T.cannotBeDecrypted}<//>` : T.intact,
     },
-    actionColumn((envelope) => [quarantineEnvelope(resource, envelope), discardEnvelope(resource, envelope)]),
+    actionColumn((envelope) => [
+      quarantineEnvelope(resource, mailbox, envelope),
+      discardEnvelope(resource, mailbox, envelope),
+    ]),
   ];
   const lookUp =
     may("mailbox:inspect", resource) &&
-    html`<${Link} to="envelope" query=${{ mailbox: name }} text=${T.lookUpEnvelope} />`;
+    html`<${Link} to="envelope" query=${{ mailbox: mailbox.mailbox }} text=${T.lookUpEnvelope} />`;
   return html`
     <${Panel} title=${T.pendingEnvelopes} note=${T.withoutTheirContent} tools=${lookUp}>
       <${PagedTable}
@@ -205,8 +227,8 @@ function Pending({ resource, name }) {
   `;
 }
 
-/** @param {{resource: string}} props */
-function Quarantined({ resource }) {
+/** @param {{resource: string, mailbox: Item}} props */
+function Quarantined({ resource, mailbox }) {
   return html`
     <${Panel} title=${T.quarantined}>
       <${PagedTable}
@@ -217,7 +239,7 @@ function Quarantined({ resource }) {
         limit=${20}
         keyOf=${(/** @type {Item} */ envelope) => envelope.sequence}
         empty=${T.none}
-        columns=${[...ENVELOPE_COLUMNS, actionColumn((envelope) => quarantineActions(resource, envelope))]}
+        columns=${[...ENVELOPE_COLUMNS, actionColumn((envelope) => quarantineActions(resource, mailbox, envelope))]}
       />
     <//>
   `;

@@ -34,7 +34,7 @@ export function MessagePage({ name, part: id }) {
         [name, resource],
       ]}
       badges=${message && html`<${State} of=${message.state} />`}
-      actions=${message && messageActions(name, message)}
+      actions=${message && !state.problem && (queue.data || queue.problem) && messageActions(name, message, queue.data)}
     >
       <${Loaded} state=${state}>
         ${(/** @type {Item} */ loaded) => html`

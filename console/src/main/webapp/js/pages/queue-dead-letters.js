@@ -20,9 +20,9 @@ function stateOfLetter({ pending }) {
 /**
  * The dead letters of a queue: the reasons, and the single messages.
  *
- * @param {{name: string}} props
+ * @param {{name: string, queue?: Item}} props
  */
-export function QueueDeadLetters({ name }) {
+export function QueueDeadLetters({ name, queue }) {
   const resource = `queues/${name}`;
   /** @type {Column[]} */
   const columns = [
@@ -38,7 +38,7 @@ export function QueueDeadLetters({ name }) {
     numberColumn(T.attempts, "attempts"),
     timeColumn(T.sent, "firstSeen"),
     { label: T.state, cell: (letter) => html`<${State} of=${stateOfLetter(letter)} />` },
-    actionColumn((letter) => messageActions(name, { ...letter, state: stateOfLetter(letter) })),
+    actionColumn((letter) => messageActions(name, { ...letter, state: stateOfLetter(letter) }, queue)),
   ];
   return html`
     <${ReasonTable} of=${resource} compact />

@@ -60,7 +60,7 @@ export function QueueMessages({ queue }) {
           `,
         )}
       </nav>
-      ${shown === "dead" && html`<${QueueDeadLetters} name=${queue.queue} />`}
+      ${shown === "dead" && html`<${QueueDeadLetters} name=${queue.queue} queue=${queue} />`}
       ${shown === "search" && html`<${Search} queue=${queue} />`}
       ${shown in STATES && html`<${MessageTable} key=${shown} queue=${queue} query=${{ state: STATES[shown] }} />`}
     <//>

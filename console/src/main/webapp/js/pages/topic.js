@@ -1,9 +1,9 @@
 import { TOPIC_FIELDS } from "../actions/kinds.js";
 import { createGroup } from "../actions/new-group.js";
 import { protect } from "../actions/protection.js";
-import { deleteResource, editResource, pauseOrResume } from "../actions/resources.js";
+import { deleteResource, pauseOrResume } from "../actions/resources.js";
 import { publishEvent } from "../actions/sending.js";
-import { EVENTS, groupActions, purgeTopic } from "../actions/topics.js";
+import { editTopic, EVENTS, groupActions, purgeTopic } from "../actions/topics.js";
 import { inDomain } from "../address.js";
 import { ResourceAccess } from "../components/access.js";
 import { Actions } from "../components/actions.js";
@@ -95,7 +95,7 @@ function actionsOf(resource, topic) {
         pause: T.pauseTopicMeans,
         resume: T.resumeTopicMeans,
       }),
-    manages && editResource(resource, topic, TOPIC_FIELDS),
+    manages && editTopic(topic),
     manages && protect(resource, topic),
     purgeTopic(topic),
     deleteResource(resource, "topic:manage", topic, events + topic.groups > 0 && content),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.restante.test.contract.ResourceRows;
 import io.restante.test.encryption.StoredBodies;
+import io.restante.test.fixture.Lease;
 import io.restante.test.fixture.TestDomain;
 import io.restante.test.fixture.TestPrincipal;
 import io.restante.test.group.RestGroup;
@@ -16,6 +17,8 @@ import io.restante.test.privacy.Erasures;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.topic.RestTopic;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 
 /**
@@ -28,21 +31,25 @@ import java.util.Map;
  *   <li>{@code GET path field=pattern} waits until the values of a field match, joined by commas.
  *       The field can be a JSON Pointer.
  *   <li>{@code FAIL path} and {@code ACK path} settle the next delivery of a queue or a group.
+ *   <li>{@code LEASE path} keeps the next delivery of a queue, and {@code RETURN path} fails it.
  *   <li>{@code AWAIT path} waits for the end of an erasure.
  *   <li>{@code GRANT capability} replaces the grants of the principal.
  *   <li>{@code DAMAGE sequence} damages an envelope of the mailbox {@code a}, {@code MISCOUNT name}
  *       the counters of a queue, and {@code DEAD id} adds a dead message to the inbox {@code a}.
+ *   <li>{@code MEND sequence} undoes the damage of an envelope in the quarantine.
  * </ul>
  *
  * @param name the name of the principal
  * @param url the address of a receiver
+ * @param leases the deliveries that it keeps
  */
-record Colleague(TestDomain domain, TestPrincipal principal, String name, String url) {
+record Colleague(
+    TestDomain domain, TestPrincipal principal, String name, String url, Deque<Lease> leases) {
 
   static Colleague in(TestDomain domain, String url) {
     TestPrincipal principal = domain.principal();
     String name = domain.admin().get("/principals/" + principal.id()).text("name");
-    return new Colleague(domain, principal, name, url);
+    return new Colleague(domain, principal, name, url, new ArrayDeque<>());
   }
 
   void run(String steps) {
@@ -60,6 +67,10 @@ record Colleague(TestDomain domain, TestPrincipal principal, String name, String
       case "GET" -> awaitValues(path, rest.split("=", 2));
       case "FAIL" -> settle(object, "nack", Map.of("reason", "BROKEN"));
       case "ACK" -> settle(object, "ack", Map.of());
+      case "LEASE" -> leases.add(queue(object).take());
+      case "RETURN" -> queue(object).result("nack", leases.remove());
+      case "MEND" ->
+          StoredBodies.of(domain.mailboxNamed("a")).flipQuarantined(Long.parseLong(object), 20);
       case "AWAIT" -> Erasures.awaitEnd(domain.admin(), path);
       case "GRANT" -> domain.replaceGrants(principal, domain.grant(object, "*"));
       case "DAMAGE" -> StoredBodies.of(domain.mailboxNamed("a")).flip(Long.parseLong(object), 20);
@@ -76,6 +87,7 @@ record Colleague(TestDomain domain, TestPrincipal principal, String name, String
   /** Replaces the placeholders, and single quotes by those of JSON. */
   String filled(String text) {
     return text.replace('\'', '"')
+        .replace("$ADMIN", text.contains("$ADMIN") ? adminId() : "")
         .replace("$DOMAIN", domain.domain())
         .replace("$URL", url)
         .replace("$PRINCIPAL", principal.id())
@@ -115,11 +127,19 @@ record Colleague(TestDomain domain, TestPrincipal principal, String name, String
   private void settle(String resource, String how, Map<String, ?> fields) {
     String[] names = resource.split("/", -1);
     if (names[0].equals("queues")) {
-      RestQueue queue = RestQueue.named(domain, names[1]);
+      RestQueue queue = queue(resource);
       queue.result(how, queue.take(), fields);
     } else {
       RestGroup group = RestGroup.named(RestTopic.named(domain, names[1]), names[3]);
       group.result(how, group.take(), fields);
     }
+  }
+
+  private RestQueue queue(String resource) {
+    return RestQueue.named(domain, resource.substring("queues/".length()));
+  }
+
+  private String adminId() {
+    return domain.admin().get("/whoami").text("principalId");
   }
 }

@@ -2,14 +2,11 @@ package io.restante.test.operator;
 
 import static io.restante.test.operator.Steps.steps;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-
 /**
  * A dialog, what a {@link Colleague} does while it is open, and the outcome of its confirmation.
  * {@code $DOMAIN} and {@code $URL} stand for the domain and a receiver, and {@code $PRINCIPAL} and
- * {@code $NAME} for the id and the name of a principal.
+ * {@code $NAME} for the id and the name of a principal. A dialog that destroys items is a {@link
+ * DestructiveAction}.
  */
 enum OutdatedDialog {
   CREATE_QUEUE("resources.createResource", "", "queues", "Create queue: Name=a", "PUT queues/a"),
@@ -35,49 +32,7 @@ enum OutdatedDialog {
       "topics/a",
       "Protect: Fields=/x",
       "PUT topics/a {'protected':{'fields':['/y']}}"),
-  DELETE_QUEUE(
-      "resources.deleteResource",
-      "PUT queues/a; POST queues/a/messages {'messageId':'1','payload':1}",
-      "queues/a",
-      "Delete: Type a to confirm=a",
-      "POST queues/a/messages {'messageId':'2','payload':1}"),
-  DELETE_MAILBOX(
-      "resources.deleteResource",
-      "PUT mailboxes/a; POST mailboxes/a/envelopes {'messageId':'1','body':'eA=='}",
-      "mailboxes/a",
-      "Delete: Type a to confirm=a",
-      "POST mailboxes/a/envelopes {'messageId':'2','body':'eA=='}"),
-  DELETE_TOPIC(
-      "resources.deleteResource",
-      "PUT topics/a; PUT topics/a/groups/g",
-      "topics/a",
-      "Delete: Type a to confirm=a",
-      "POST topics/a/events {'eventId':'1','type':'t','payload':1}"),
-  DELETE_COLLECTION(
-      "resources.deleteResource",
-      "PUT collections/a; PUT collections/a/records/k {'value':1}",
-      "collections/a",
-      "Delete: Type a to confirm=a",
-      "PUT collections/a/records/k {'value':2}"),
-  DELETE_GROUP(
-      "group.actionsOf",
-      "PUT topics/a; PUT topics/a/groups/g",
-      "topics/a/groups/g",
-      "Delete: Type g to confirm=g",
-      "DELETE topics/a/groups/g; PUT topics/a/groups/g"),
-  PURGE_QUEUE(
-      "queues.purgeQueue",
-      "PUT queues/a; POST queues/a/messages {'messageId':'1','payload':1}",
-      "queues/a",
-      "Purge",
-      "DELETE queues/a?force=true; PUT queues/a"),
   ENROL("devices.enrolDevice", "", "devices", "Enrol device: Name=a", "PUT devices/a"),
-  ERASE(
-      "devices.eraseDevice",
-      "PUT devices/a",
-      "devices/a",
-      "Erase: Type a to confirm=a",
-      "DELETE devices/a; AWAIT devices/a; PUT devices/a"),
   SET_SUBJECT(
       "principals.setSubject",
       "",
@@ -143,12 +98,6 @@ enum OutdatedDialog {
       "schedules/a",
       "Delete: Type a to confirm=a",
       "PUT schedules/a {'catchUp':3}"),
-  DELETE_TOPIC_WITH_NEW_GROUP(
-      "resources.deleteResource",
-      Steps.GROUP,
-      "topics/a",
-      "Delete: Type a to confirm=a",
-      "PUT topics/a/groups/h"),
   PAUSE(
       "resources.pauseOrResume",
       "PUT queues/a",
@@ -253,12 +202,6 @@ enum OutdatedDialog {
       steps(
           "POST queues/a/dead-letters/redrive {'max':2,'includePending':true}",
           "GET queues/a/dead-letters/redrive state=DONE")),
-  CANCEL_MESSAGE(
-      "queues.messageActions",
-      steps("PUT queues/a", Steps.SEND_1),
-      "queues/a/messages/m1",
-      "Cancel message",
-      "FAIL queues/a"),
   RETRY_FORWARD(
       "forwards.forwardActions",
       steps(
@@ -278,21 +221,6 @@ enum OutdatedDialog {
       Steps.PUSH,
       refused("REVISION_CONFLICT", "DELETE queues/a/push")),
 
-  PURGE_TOPIC(
-      "topics.purgeTopic",
-      steps("PUT topics/a", Steps.PUBLISH_1),
-      "topics/a",
-      "Purge",
-      Steps.PUBLISH_2,
-      effect("GET topics/a/events eventId=m2")),
-  PURGE_TOPIC_SUCCESSOR(
-      "topics.purgeTopic",
-      steps("PUT topics/a", Steps.PUBLISH_1),
-      "topics/a",
-      "Purge",
-      steps("DELETE topics/a?force=true", "PUT topics/a", Steps.PUBLISH_2),
-      refused("VALIDATION_FAILED", "GET topics/a/events eventId=m2")),
-  SEEK("topics.seekGroup", Steps.GROUP, "topics/a/groups/g", "Seek", Steps.NEW_GROUP),
   REPLAY(
       "topics.replayGroup",
       steps(Steps.GROUP, "ACK topics/a/groups/g"),
@@ -306,51 +234,14 @@ enum OutdatedDialog {
       "Redrive in BROKEN",
       Steps.OTHER_DEAD_EVENT,
       effect("GET topics/a/groups/g/dead-letters redriven=false")),
-  DISCARD_EVENTS(
-      "topics.deadEventActions",
-      Steps.DEAD_EVENT,
-      "dead-letters?of=topics",
-      "Discard in BROKEN",
-      Steps.OTHER_DEAD_EVENT,
-      effect("GET topics/a/groups/g/dead-letters eventId=m2")),
-  DISCARD_EVENT_OF_SUCCESSOR(
-      "topics.deadEventActions",
-      Steps.DEAD_EVENT,
-      "topics/a/groups/g",
-      "Discard in m1",
-      steps(Steps.NEW_GROUP, "FAIL topics/a/groups/g"),
-      effect("GET topics/a/groups/g/dead-letters eventId=m1")),
 
-  DISCARD_ENVELOPE(
-      "mailboxes.discardEnvelope",
-      Steps.ENVELOPE,
-      "mailboxes/a",
-      "Discard in m1",
-      steps("DELETE mailboxes/a?force=true", Steps.ENVELOPE),
-      effect("GET mailboxes/a pendingCount=1")),
-  DISCARD_SENDER(
-      "mailboxes.discardSender",
-      Steps.ENVELOPE,
-      "mailboxes/a",
-      "Discard all",
-      Steps.SUBMIT_2,
-      effect("GET mailboxes/a/envelopes?content=false messageId=m2")),
-  SHORTEN_RETENTION(
-      "mailboxes.shortenRetention",
-      Steps.ENVELOPE,
-      "mailboxes/a",
-      "Shorten retention: Time to live (seconds)=3600 & Preview",
-      Steps.SUBMIT_2,
-      effect(
-          "GET /admin/retention-changes?limit=1 state=DONE",
-          "GET /admin/retention-changes?limit=1 /changes/0/shortened/count=1")),
   QUARANTINE(
       "mailboxes.quarantineEnvelope",
       steps(Steps.ENVELOPE, "DAMAGE 1"),
       "mailboxes/a",
       "Quarantine in m1",
       steps("DELETE mailboxes/a?force=true", Steps.ENVELOPE),
-      refused("NOT_FOUND")),
+      refused("REVISION_CONFLICT")),
   RELEASE_ENVELOPE(
       "mailboxes.quarantineActions",
       Steps.QUARANTINED,
@@ -358,13 +249,6 @@ enum OutdatedDialog {
       "Release in m1",
       "DELETE mailboxes/a/quarantine/1",
       refused("NOT_FOUND", "GET mailboxes/a pendingCount=0")),
-  DELETE_ENVELOPE(
-      "mailboxes.quarantineActions",
-      Steps.QUARANTINED,
-      "mailboxes/a",
-      "Delete in m1",
-      steps(Steps.SUBMIT_2, "DAMAGE 2", "POST mailboxes/a/envelopes/2/quarantine"),
-      effect("GET mailboxes/a/quarantine messageId=m2")),
 
   CREATE_SCHEDULE(
       "schedules.createSchedule",
@@ -418,13 +302,6 @@ enum OutdatedDialog {
       "Cancel saga",
       "PUT@1 sagas/a {'data':2}",
       refused("REVISION_CONFLICT", "GET sagas/a state=RUNNING")),
-  DELETE_RECORD(
-      "collection.Records",
-      "PUT collections/a; PUT collections/a/records/lamp {'value':1}",
-      "collections/a",
-      "Delete in lamp",
-      "PUT collections/a/records/lamp {'value':2}",
-      refused("REVISION_CONFLICT", "GET collections/a/records/lamp value=2")),
   RETRY_INBOX(
       "inbox.actionsOf",
       "DEAD m1; DEAD m2",
@@ -517,8 +394,7 @@ enum OutdatedDialog {
   }
 
   /**
-   * @param dialog the button that opens it, optionally {@code in} a row of a table, and after a
-   *     colon its inputs
+   * @param dialog in the notation of {@link DialogInputs}
    */
   OutdatedDialog(
       String function,
@@ -544,21 +420,7 @@ enum OutdatedDialog {
     return new Outcome(null, steps(checks));
   }
 
-  String button() {
-    return opener()[0];
-  }
-
-  /** Returns a text of the row that has the button. */
-  Optional<String> row() {
-    return Stream.of(opener()).skip(1).findFirst();
-  }
-
-  private String[] opener() {
-    return dialog.split(": ", 2)[0].split(" in ", 2);
-  }
-
-  /** Returns the inputs, each as {@code label=value} or as the text of a button. */
-  List<String> inputs() {
-    return dialog.contains(": ") ? List.of(dialog.split(": ", 2)[1].split(" & ", -1)) : List.of();
+  DialogInputs inputs() {
+    return new DialogInputs(dialog);
   }
 }

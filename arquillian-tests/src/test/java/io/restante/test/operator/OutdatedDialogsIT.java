@@ -3,7 +3,6 @@ package io.restante.test.operator;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Locator;
 import io.restante.test.queue.RestQueue;
 import io.restante.test.webhook.WebhookReceiver;
 import java.util.List;
@@ -24,9 +23,8 @@ class OutdatedDialogsIT extends BrowserCase {
   void outdatedDialogDoesNothingOrWhatItHasNamed(OutdatedDialog dialog) {
     Colleague colleague = Colleague.in(domain, endpoint.url("/"));
     colleague.run(dialog.before);
-    open(colleague.filled(dialog.page)).expecting("404").begin(placeOf(dialog), dialog.button());
-    dialog.inputs().stream().map(colleague::filled).forEach(this::enter);
-    assertThat(tab.submitButton()).isEnabled();
+    open(colleague.filled(dialog.page)).expecting("404");
+    dialog.inputs().enter(tab, colleague);
 
     colleague.run(dialog.meanwhile);
 
@@ -74,22 +72,5 @@ class OutdatedDialogsIT extends BrowserCase {
         .json()
         .at("/records/0")
         .toString();
-  }
-
-  private Locator placeOf(OutdatedDialog dialog) {
-    return dialog
-        .row()
-        .map(text -> tab.main().locator("tr", new Locator.LocatorOptions().setHasText(text)))
-        .orElse(tab.main());
-  }
-
-  private void enter(String input) {
-    String[] parts = input.split("=", 2);
-    if (parts.length == 1) {
-      tab.press(input);
-      assertThat(Tab.button(tab.dialog(), "Preview")).hasCount(0);
-    } else {
-      tab.fill(parts[0], parts[1]);
-    }
   }
 }

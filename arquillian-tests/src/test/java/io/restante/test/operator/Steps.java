@@ -64,7 +64,50 @@ final class Steps {
           "AWAIT /principals/$PRINCIPAL",
           "POST /principals {'name':'$NAME','kind':'DEVICE'}");
 
+  static final String NEW_QUEUE = steps("DELETE queues/a?force=true", "PUT queues/a", SEND_1);
+  static final String NEW_TOPIC = steps("DELETE topics/a?force=true", "PUT topics/a", PUBLISH_1);
+
+  static final String DEVICE_MAIL = steps("PUT devices/a", SUBMIT_1);
+  static final String NEW_DEVICE = steps("DELETE devices/a", "AWAIT devices/a", DEVICE_MAIL);
+  static final String QUARANTINE = "DAMAGE 1; POST mailboxes/a/envelopes/1/quarantine";
+  static final String RELEASE = "MEND 1; POST mailboxes/a/quarantine/1/release";
+
+  static final String RECORD = "PUT collections/a; PUT collections/a/records/lamp {'value':1}";
+  static final String OTHER_RECORD = "PUT collections/a/records/desk {'value':1}";
+  static final String NEW_COLLECTION = steps("DELETE collections/a?force=true", RECORD);
+
   private Steps() {}
+
+  static String send(String messageId) {
+    return SEND_1.replace("m1", messageId);
+  }
+
+  static String keyed(String key) {
+    return "POST topics/a/events {'eventId':'%1$s','key':'%1$s','type':'t','payload':1}"
+        .formatted(key);
+  }
+
+  /** Publishes an event at a position, and purges the topic so that it keeps its latest events. */
+  static String latest(String key, int position) {
+    return steps(
+        "PUT topics/a {'latestPerKey':true}",
+        keyed(key),
+        "POST topics/a/purge {'through':%d}".formatted(position));
+  }
+
+  /** Checks the detail of the last audit record. */
+  static String audited(String detail) {
+    return "GET /admin/audit?limit=1&domain=$DOMAIN /records/0/detail=" + detail;
+  }
+
+  /**
+   * Checks how many envelopes the last change of the retention has shortened, if it was applied.
+   */
+  static String shortened(String count) {
+    return steps(
+        "GET /admin/retention-changes?limit=1 /changes/0/state=(?!APPLYING).*",
+        "GET /admin/retention-changes?limit=1 /changes/0/shortened/count=" + count);
+  }
 
   static String steps(String... steps) {
     return String.join("; ", steps);

@@ -192,6 +192,15 @@ public final class Tab implements AutoCloseable {
     says(code.equals("REVISION_CONFLICT") ? "Changed since you looked" : "Request id");
   }
 
+  /** Confirms the dialog, and requires that it is accepted, or refused because of a change. */
+  void submitAcceptedOrOutdated() {
+    expecting("400").expecting("404").expecting("409");
+    Response response = submit();
+    if (!response.ok()) {
+      assertThat(response.text()).containsPattern("REVISION_CONFLICT|NOT_FOUND|through");
+    }
+  }
+
   /** A preview has no key. */
   private Response submit() {
     return page.waitForResponse(
