@@ -166,7 +166,11 @@ record PathsAndQueriesIT(TestDomain domain) {
                     .path(route.template())
                     .path(route.method().toLowerCase(Locale.ROOT))
                     .path("responses")
-                    .has("204"));
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(status -> status.startsWith("2"))
+                    .toList()
+                    .equals(List.of("204")));
   }
 
   @ParameterizedTest
