@@ -22,7 +22,7 @@ final class FilterTrial {
         (change, error) -> error.ifPresent(detail -> errors.add(change.wanted(), detail)));
   }
 
-  /** A node of release 8 refuses the field, and checks the filter only when it is written. */
+  /** Ignores other refusals, because the plan may still create the domain or the grant. */
   private static Optional<String> check(Change change, Api api) {
     JsonObject body =
         Json.object(
@@ -31,10 +31,7 @@ final class FilterTrial {
       api.call(change.address().put(body).withoutKey());
       return Optional.empty();
     } catch (RequestRejectedException refused) {
-      return Optional.of(refused.detail())
-          .filter(
-              detail ->
-                  refused.code() == ErrorCode.VALIDATION_FAILED && detail.startsWith("filter."));
+      return Optional.of(refused.detail()).filter(_ -> refused.code() == ErrorCode.VALIDATION_FAILED);
     }
   }
 }

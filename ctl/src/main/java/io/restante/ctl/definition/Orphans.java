@@ -65,16 +65,7 @@ final class Orphans {
   }
 
   private static JsonObject ofDomain(String domain, Api api) {
-    try {
-      return api.find(Request.get("/domains/{}/dependents", domain).query("orphaned", true))
-          .orElse(JsonObject.EMPTY);
-    } catch (RequestRejectedException refused) {
-      // A node of release 8 refuses the parameter.
-      if (refused.code() != ErrorCode.VALIDATION_FAILED) {
-        throw refused;
-      }
-      return JsonObject.EMPTY;
-    }
+    return api.find(Request.get("/domains/{}/dependents", domain).query("orphaned", true)).orElse(JsonObject.EMPTY);
   }
 
   private static void add(

@@ -43,23 +43,9 @@ final class Requests {
       // The ETag replaces the revision, if the server has one.
       api.call(seen.guard(address.put(body(change)).ifRevision(revision)));
     } else if (Losses.endsLatestEvents(change)) {
-      endLatestEvents(change, seen, api);
+      api.callAndWarn(seen.guard(address.put(body(change).with("maxLostEvents", seen.count("latestEvents")))));
     } else {
       api.callAndWarn(seen.guard(address.put(body(change))));
-    }
-  }
-
-  private static void endLatestEvents(Change change, SeenResource seen, Api api) {
-    JsonObject body = body(change);
-    try {
-      api.callAndWarn(
-          seen.guard(change.address().put(body.with("maxLostEvents", seen.count("latestEvents")))));
-    } catch (RequestRejectedException refused) {
-      // A node of release 8 refuses the field. Another wrong field is refused again.
-      if (refused.code() != ErrorCode.VALIDATION_FAILED) {
-        throw refused;
-      }
-      api.callAndWarn(seen.guard(change.address().put(body)));
     }
   }
 
