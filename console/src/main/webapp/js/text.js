@@ -730,6 +730,7 @@ export const T = {
   // components/refusal.js
   refusedSince: "{code} since {since}",
   senderLostGrant: "The sender has lost a grant.",
+  senderUsedShare: "A sender has used its share of the queue. Add consumers, or redrive or cancel its dead letters.",
   targetIsFull: "The target is full.",
   targetIsGone: "The target does not exist, or the sender has no grant on it.",
   targetIsPaused: "The target is paused.",

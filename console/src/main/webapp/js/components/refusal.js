@@ -28,6 +28,7 @@ export function causeOf(code) {
 const CAUSES = {
   RESOURCE_EXHAUSTED: T.targetIsFull,
   MAILBOX_FULL: T.targetIsFull,
+  SHARE_EXHAUSTED: T.senderUsedShare,
   NOT_FOUND: T.targetIsGone,
   FORBIDDEN: T.senderLostGrant,
   NOT_PERMITTED: T.senderLostGrant,
