@@ -114,6 +114,7 @@ final class NodeSettings {
     // After this error, threads may be missing. A new process is the only safe state.
     options.add("-XX:+ExitOnOutOfMemoryError");
     options.addAll(JavaOptions.longLived());
+    options.addAll(JavaOptions.collector(variables));
     options.add("-Djdk.serialFilter=" + SERIAL_FILTER);
     options.add("-Dorg.jboss.logmanager.nocolor=true");
     options.add("-Djava.net.preferIPv4Stack=" + listeners().stream().noneMatch(Listener::isIpv6));

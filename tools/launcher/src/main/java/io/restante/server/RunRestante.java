@@ -129,6 +129,7 @@ public final class RunRestante {
         WildFlyServer.in(WildFlyHome.of(options.distribution()), file("wildfly"))
             .ear(options.ear())
             .longLived()
+            .jvmOptions(JavaOptions.collector(System.getenv()))
             .jvmOptions(WildFlyHome.QUICK_START)
             .jvmOptions(JavaOptions.words(System.getenv().getOrDefault("RESTANTE_JAVA_OPTS", "")))
             .jvmOptions(options.properties())

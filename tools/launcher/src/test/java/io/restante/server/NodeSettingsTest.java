@@ -121,6 +121,21 @@ class NodeSettingsTest {
     assertThat(settings().listeners().get(0).port()).isEqualTo(8080);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "RESTANTE_JAVA_OPTS, -XX:ActiveProcessorCount=1 -XX:+UseGCOverheadLimit, true",
+    "RESTANTE_JAVA_OPTS, -Dmail=a@example.org -XX:+UseMaximumCompactionOnSystemGC, true",
+    "RESTANTE_JAVA_OPTS, -Xss1m -XX:+UseZGC, false",
+    "RESTANTE_JAVA_OPTS, @/etc/restante/jvm-options, false",
+    "JBOSS_JAVA_SIZING, -Xmx2g -XX:+UseParallelGC, false",
+    "JAVA_TOOL_OPTIONS, -XX:+UseSerialGC, false"
+  })
+  void collectorIsG1UnlessTheOperatorChooses(String variable, String options, boolean g1) {
+    variables.put(variable, options);
+
+    assertThat(settings().javaOptions().contains("-XX:+UseG1GC")).isEqualTo(g1);
+  }
+
   private NodeSettings settings() {
     return new NodeSettings(variables, List.of());
   }
