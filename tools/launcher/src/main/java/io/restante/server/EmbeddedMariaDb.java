@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  *
  * <p>It has a database {@code restante} and a user with the same name. The user's password is
  * random, and is in a file that only its owner can read. Every commit is flushed to disk, so {@link
- * #kill()} loses no committed data. {@link #start()} recovers the data, and uses the same port
- * again. Not thread-safe.
+ * #kill()} loses no committed data. {@link #start()} {@linkplain RedoLogRepair repairs the redo
+ * log}, recovers the data, and uses the same port again. Not thread-safe.
  */
 public final class EmbeddedMariaDb implements AutoCloseable {
 
@@ -88,6 +88,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     }
     install();
     DataVersion.recordIfMissing(data, programs);
+    repairRedoLog();
     Directories.createPrivate(temporary());
     SecretFile.write(initFile(), initStatements());
     process = launch("MariaDB", log(), serverCommand());
@@ -227,6 +228,13 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     }
   }
 
+  private void repairRedoLog() {
+    RedoLogRepair.Result result = new RedoLogRepair(data, data).run();
+    if (result.repaired()) {
+      Output.say(result.message());
+    }
+  }
+
   /** Runs one of MariaDB's client programs as the user {@code restante}. */
   private void client(String program, String... arguments) {
     Path options = directory.resolve("client.cnf");
@@ -266,8 +274,8 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     command.add("--innodb-flush-log-at-trx-commit=1");
     // Has an effect only if an option switches the binary log on.
     command.add("--sync-binlog=1");
-    // With direct writes, crash recovery replays stale records far more often: see "Crash recovery"
-    // in docs/operations/database.md. MariaDB for macOS lacks the option.
+    // With direct writes, the redo log needs its repair far more often.
+    // MariaDB for macOS lacks the option.
     command.add("--loose-innodb-log-file-buffering=ON");
     command.add("--innodb-buffer-pool-size=" + bufferPool);
     command.add(redoLogArgument(redoLog));

@@ -15,7 +15,8 @@ import java.util.Set;
  * The main class of {@code bin/restante} in the server zip.
  *
  * <p>An {@link IllegalArgumentException} ends it with code 2: only a change of the options or the
- * environment helps, so systemd does not start it again. Other failures end it with code 1.
+ * environment helps, so systemd does not start it again. A redo log in doubt ends it with code 3,
+ * and other failures with code 1.
  */
 public final class Launcher {
 
@@ -26,6 +27,7 @@ public final class Launcher {
       Usage: restante dev [--port PORT | --port-offset N] [--data-dir DIRECTORY] [--demo] [-DNAME=VALUE]...
              restante run [--environment FILE] [-DNAME=VALUE]...
              restante keys FILE create|list|add|primary|remove
+             restante repair-redo-log DATA_DIRECTORY [LOG_DIRECTORY]
              restante version
 
       dev  Starts Restante with an embedded MariaDB, for development. Ctrl-C stops both.
@@ -47,7 +49,11 @@ public final class Launcher {
         restante keys /etc/restante/keys.json create
         restante keys /etc/restante/keys.json add encryption
 
-      Exit codes: 1 after a failure, 2 if an option or a variable must be corrected.""";
+      repair-redo-log  Keeps MariaDB's crash recovery from applying old records again. Run it before each
+        start of your MariaDB, as its user. The directories are its datadir and, if it is set,
+        innodb_log_group_home_dir. See docs/operations/crash-recovery.md.
+
+      Exit codes: 1 after a failure, 2 if an option or a variable must be corrected, 3 if a redo log is in doubt.""";
 
   private Launcher() {}
 
@@ -57,6 +63,8 @@ public final class Launcher {
       execute(List.of(arguments));
     } catch (IllegalArgumentException e) {
       fail(Output.reason(e), 2);
+    } catch (RedoLogRepair.InDoubtException e) {
+      fail(Output.reason(e), 3);
     } catch (IllegalStateException e) {
       fail(Output.reason(e), 1);
     } catch (UncheckedIOException e) {
@@ -80,6 +88,7 @@ public final class Launcher {
               properties);
       case "run" -> run(Options.parse(options, Set.of("--environment"), Set.of()), properties);
       case "keys" -> System.exit(KeysCommand.run(ear(Distribution.current()), rest));
+      case "repair-redo-log" -> repairRedoLog(rest);
       case "version", "--version", "-V" ->
           System.out.println("Restante " + Launcher.class.getPackage().getImplementationVersion());
       case "help", "--help", "-h" -> System.out.println(HELP);
@@ -112,6 +121,18 @@ public final class Launcher {
   private static void run(Map<String, String> options, List<String> properties) {
     NodeSettings settings = settings(options, properties);
     RunNode.run(Distribution.current(), settings);
+  }
+
+  private static void repairRedoLog(List<String> directories) {
+    if (directories.isEmpty()
+        || directories.size() > 2
+        || directories.stream().anyMatch(name -> name.isBlank() || name.startsWith("-"))) {
+      throw new IllegalArgumentException(
+          "Name MariaDB's datadir, as in: restante repair-redo-log /var/lib/mysql");
+    }
+    Path data = Path.of(directories.getFirst()).toAbsolutePath();
+    Path logs = Path.of(directories.getLast()).toAbsolutePath();
+    Output.say(new RedoLogRepair(data, logs).run().message());
   }
 
   private static NodeSettings settings(Map<String, String> options, List<String> properties) {
