@@ -29,7 +29,9 @@ services:
     stop_grace_period: 70s
     restart: unless-stopped
   mariadb:
-    image: docker.io/library/mariadb:11.4
+    build:
+      context: .
+      dockerfile: Containerfile.mariadb
     command: >-
       --character-set-server=utf8mb4 --max-connections=300 --max-prepared-stmt-count=120000
       --innodb-log-file-buffering=ON

@@ -127,10 +127,9 @@ class ContainerIT {
   void imagesHaveFullNames() throws IOException {
     assertThat(Files.readString(Release.PROJECT.resolve("release/src/main/zip/Containerfile")))
         .contains("BASE_IMAGE=docker.io/");
-    assertThat(Files.readAllLines(Release.PROJECT.resolve("release/src/main/zip/compose.yaml")))
-        .filteredOn(line -> line.contains("image:"))
-        .isNotEmpty()
-        .allMatch(line -> line.contains("image: docker.io/"));
+    assertThat(
+            Files.readString(Release.PROJECT.resolve("release/src/main/zip/Containerfile.mariadb")))
+        .contains("FROM docker.io/", "--from=docker.io/");
   }
 
   private static String buildah(String arguments) throws Exception {

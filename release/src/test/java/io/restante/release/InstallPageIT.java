@@ -44,6 +44,7 @@ class InstallPageIT {
     machine.run(page.script("Installation"));
     machine.run(page.script("1. Create the database"));
     assertThat(machine.run("mariadbd --print-defaults")).contains("innodb_log_file_buffering=ON");
+    checkTheRepairOfTheRedoLog();
     machine.run(page.script("2. Unpack the zip and create the server's user"));
     assertThat(machine.start("/opt/restante/bin/restante run").awaitExit(2))
         .contains("Set RESTANTE_DB_URL, RESTANTE_DB_PASSWORD, RESTANTE_NODE");
@@ -83,6 +84,19 @@ class InstallPageIT {
         .containsExactlyInAnyOrder(
             "0100007F:0CEA", "0100007F:1F90", "0100007F:2706", "00000000:20FB");
     node.terminate();
+  }
+
+  /** Runs the command of the drop-in, for which systemd takes only 255 as a failure. */
+  private void checkTheRepairOfTheRedoLog() throws Exception {
+    String condition =
+        Page.find(
+            "ExecCondition=\\+(.*)",
+            machine.run("cat /etc/systemd/system/mariadb.service.d/restante.conf"));
+
+    assertThat(machine.start("cd /; " + condition).awaitExit(255)).contains("MariaDB is running");
+    machine.run("service mariadb stop");
+    assertThat(machine.run("cd /; " + condition)).contains("ib_logfile0 is intact");
+    machine.run("service mariadb start");
   }
 
   /** Starts the node with one wrong variable. Returns its output from the launcher's error on. */
