@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -63,6 +64,11 @@ final class RedoLogRepair {
   Result run() {
     try {
       return hasRecords() ? runLocked() : new Result(false, "There is no redo log in " + data);
+    } catch (AccessDeniedException e) {
+      throw new IllegalStateException(
+          "The user %s may not use %s. Repair the redo log as MariaDB's user"
+              .formatted(System.getProperty("user.name"), e.getFile()),
+          e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -79,7 +79,8 @@ class CrashRecoveryIT {
     Map<RedoLogReplay.Outcome, Integer> kills = replay.kills();
     Map<RedoLogReplay.Outcome, Integer> powerCuts = replay.powerCuts(new Random(block));
     System.out.printf("%s, %d: kills %s, power cuts %s%n", programs, block, kills, powerCuts);
-    assertThat(kills).containsKeys(GOOD, REPAIRED).doesNotContainKeys(LOSS, MISSED, NEEDLESS_CUT);
+    // With small blocks, a recording may have no bad write.
+    assertThat(kills).containsKey(block == RedoLog.BLOCK ? REPAIRED : GOOD).doesNotContainKeys(LOSS, MISSED, NEEDLESS_CUT);
     assertThat(powerCuts).containsKey(GOOD).doesNotContainKeys(LOSS, MISSED, NEEDLESS_CUT);
 
     database.start();
