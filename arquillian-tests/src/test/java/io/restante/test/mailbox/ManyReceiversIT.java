@@ -291,10 +291,7 @@ class ManyReceiversIT {
 
     List<String> lines = log.lines();
     server.startMissing();
-    // The server itself logs WFLYEJB0467 if a timer fires just as it suspends the beans.
-    assertThat(lines)
-        .filteredOn(line -> !line.contains("WFLYEJB0467"))
-        .noneMatch(line -> line.contains("UT000131") || line.contains(" ERROR "));
+    assertThat(lines).noneMatch(line -> line.contains("UT000131") || line.contains(" ERROR "));
   }
 
   /**

@@ -83,8 +83,21 @@ public class MaintenanceTimers {
         new TimerConfig(name, false));
   }
 
+  /**
+   * Logs a failure, and lets the container try again. The logging script leaves out the container's
+   * own lines, because it logs the same errors if a stop refuses a timer.
+   */
   @Timeout
   void run(Timer timer) {
+    try {
+      runTaskOf(timer);
+    } catch (RuntimeException | Error failure) {
+      LOG.error("A maintenance task has failed", failure);
+      throw failure;
+    }
+  }
+
+  private void runTaskOf(Timer timer) {
     String name;
     try {
       name = (String) timer.getInfo();
@@ -96,9 +109,8 @@ public class MaintenanceTimers {
   }
 
   /**
-   * Runs a task. If the database fails, the next run tries again, and the log has one line. The
-   * container would try again at once and log two stack traces, with the text of the database,
-   * which may contain data. All other failures are left to the container.
+   * Runs a task. If the database fails, the next run tries again, and the log has one line. A stack
+   * trace would have the text of the database, which may contain data.
    */
   private void runUnlessPaused(TaskRuns runs) {
     MaintenanceTask task = runs.task();

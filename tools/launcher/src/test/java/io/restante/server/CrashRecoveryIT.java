@@ -80,7 +80,9 @@ class CrashRecoveryIT {
     Map<RedoLogReplay.Outcome, Integer> powerCuts = replay.powerCuts(new Random(block));
     System.out.printf("%s, %d: kills %s, power cuts %s%n", programs, block, kills, powerCuts);
     // With small blocks, a recording may have no bad write.
-    assertThat(kills).containsKey(block == RedoLog.BLOCK ? REPAIRED : GOOD).doesNotContainKeys(LOSS, MISSED, NEEDLESS_CUT);
+    assertThat(kills)
+        .containsKey(block == RedoLog.BLOCK ? REPAIRED : GOOD)
+        .doesNotContainKeys(LOSS, MISSED, NEEDLESS_CUT);
     assertThat(powerCuts).containsKey(GOOD).doesNotContainKeys(LOSS, MISSED, NEEDLESS_CUT);
 
     database.start();

@@ -166,7 +166,7 @@ class WrongClockIT {
                 "SELECT COUNT(*) FROM restante.outbox"
                     + " WHERE available_at > UTC_TIMESTAMP() + INTERVAL 7 DAY"))
         .isZero();
-    assertThat(log.lines()).noneMatch(line -> line.matches(".*WFLYEJB002[012].*"));
+    assertThat(log.lines()).noneMatch(line -> line.contains("A maintenance task has failed"));
   }
 
   @Test
