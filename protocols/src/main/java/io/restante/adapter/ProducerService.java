@@ -157,7 +157,8 @@ class ProducerService {
           publish -> PreparedTopicWrites.of(publish, item.hasDuplicateId()),
           item.event().key() != null);
     }
-    // Only the commit can tell whether a send with its own id is a duplicate, which no setting refuses.
+    // Only the commit can tell whether a send with its own id is a duplicate, which no setting
+    // refuses.
     if (send.awaitsCommit() && !item.hasDuplicateId()) {
       envelopes.requireAcceptable(caller, item.envelope());
     }

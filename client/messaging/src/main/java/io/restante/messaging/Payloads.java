@@ -51,6 +51,9 @@ class Payloads {
         Submission.DEFAULT_PROTOCOL_VERSION,
         payload instanceof String ? "text/plain; charset=utf-8" : "application/json",
         null,
+        null,
+        true,
+        null,
         null);
   }
 

@@ -31,7 +31,8 @@ final class FilterTrial {
       api.call(change.address().put(body).withoutKey());
       return Optional.empty();
     } catch (RequestRejectedException refused) {
-      return Optional.of(refused.detail()).filter(_ -> refused.code() == ErrorCode.VALIDATION_FAILED);
+      return Optional.of(refused.detail())
+          .filter(_ -> refused.code() == ErrorCode.VALIDATION_FAILED);
     }
   }
 }

@@ -1,13 +1,11 @@
 package io.restante.ctl.definition;
 
-import io.restante.client.error.RequestRejectedException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
 import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.terminal.Terminal;
-import io.restante.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +63,8 @@ final class Orphans {
   }
 
   private static JsonObject ofDomain(String domain, Api api) {
-    return api.find(Request.get("/domains/{}/dependents", domain).query("orphaned", true)).orElse(JsonObject.EMPTY);
+    return api.find(Request.get("/domains/{}/dependents", domain).query("orphaned", true))
+        .orElse(JsonObject.EMPTY);
   }
 
   private static void add(

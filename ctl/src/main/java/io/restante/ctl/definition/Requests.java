@@ -1,6 +1,5 @@
 package io.restante.ctl.definition;
 
-import io.restante.client.error.RequestRejectedException;
 import io.restante.client.http.Request;
 import io.restante.client.json.JsonObject;
 import io.restante.ctl.api.Address;
@@ -8,7 +7,6 @@ import io.restante.ctl.api.Api;
 import io.restante.ctl.api.Kind;
 import io.restante.ctl.api.SeenResource;
 import io.restante.ctl.terminal.Json;
-import io.restante.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +41,8 @@ final class Requests {
       // The ETag replaces the revision, if the server has one.
       api.call(seen.guard(address.put(body(change)).ifRevision(revision)));
     } else if (Losses.endsLatestEvents(change)) {
-      api.callAndWarn(seen.guard(address.put(body(change).with("maxLostEvents", seen.count("latestEvents")))));
+      api.callAndWarn(
+          seen.guard(address.put(body(change).with("maxLostEvents", seen.count("latestEvents")))));
     } else {
       api.callAndWarn(seen.guard(address.put(body(change))));
     }

@@ -256,7 +256,8 @@ abstract class OutboxContract extends UpgradeContract {
   }
 
   private static Submission living(RestMailbox mailbox, String id, long ttlSeconds) {
-    return new Submission(address(mailbox), id, new byte[1], 1, null, ttlSeconds, null);
+    return new Submission(
+        address(mailbox), id, new byte[1], 1, null, ttlSeconds, null, true, null, null);
   }
 
   private static long secondsToLive(RestMailbox mailbox) {
