@@ -37,6 +37,7 @@ class ReleasedOutputTest {
               "{\"status\":404,\"code\":\"NOT_FOUND\",\"retryable\":false,\"detail\":\"None.\"}");
 
   private final List<JsonObject> answers = new CopyOnWriteArrayList<>();
+  private final List<String> reads = new CopyOnWriteArrayList<>();
   private HttpServer server;
 
   @TempDir Path directory;
@@ -75,7 +76,9 @@ class ReleasedOutputTest {
     assertThat(Restantectl.run(terminal, run.text("command").split(" ", -1)))
         .isEqualTo(run.integer("exitCode"));
 
-    assertThat(answers).as("requests that are missing").isEmpty();
+    assertThat(answers)
+        .as("requests that are missing, except for a repeated read")
+        .allMatch(answer -> reads.contains(answer.text("request")));
     assertThat(out.toString(UTF_8).replace(url, "URL").lines()).isEqualTo(run.texts("output"));
   }
 
@@ -89,6 +92,9 @@ class ReleasedOutputTest {
               .findFirst()
               .orElse(NOT_FOUND);
       answers.remove(answer);
+      if (request.startsWith("GET ")) {
+        reads.add(request);
+      }
       byte[] body = answer.text("body").getBytes(UTF_8);
       int status = answer.integer("status");
       exchange

@@ -77,7 +77,7 @@ enum QueueTransaction {
   PURGE(
       new Beginning(
           "io.restante.queue.administration.MessageAdministration",
-          "purge(io.restante.queue.store.QueueEntry, io.restante.queue.administration.PurgeLimit, io.restante.queue.administration.PurgeBatch)",
+          "purge(io.restante.queue.store.QueueEntry, io.restante.queue.administration.PurgeLimit, boolean, io.restante.queue.administration.PurgeBatch)",
           "TRUE"),
       stock -> List.of(purge()),
       Map.of("next", "CANCELLED", "waiting", "CANCELLED", "scheduled", "CANCELLED")),
