@@ -204,6 +204,8 @@ CREATE TABLE `envelope` (
   `outcome_visible` tinyint(1) NOT NULL DEFAULT 0,
   `report_to` bigint(20) DEFAULT NULL,
   `replace_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `state_visible` tinyint(1) DEFAULT NULL,
+  `waiting_since` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`mailbox_id`,`sequence`),
   UNIQUE KEY `envelope_identity` (`mailbox_id`,`sender`,`message_id`),
   KEY `envelope_expires_at` (`expires_at`),
@@ -231,6 +233,15 @@ CREATE TABLE `flush_marker` (
   `id` bigint(20) NOT NULL,
   `number` bigint(20) unsigned NOT NULL,
   PRIMARY KEY (`id`)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
+
+CREATE TABLE `forwarded_message` (
+  `mailbox_id` bigint(20) NOT NULL,
+  `queue_id` bigint(20) NOT NULL,
+  `sender` varchar(36) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `message_id` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin NOT NULL,
+  `body_bytes` int(11) NOT NULL,
+  PRIMARY KEY (`mailbox_id`,`queue_id`,`sender`,`message_id`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
 
 CREATE TABLE `idempotency_record` (
@@ -375,6 +386,7 @@ CREATE TABLE `mailbox` (
   `woken_sequence` bigint(20) NOT NULL DEFAULT 0,
   `retired_sequence` bigint(20) NOT NULL DEFAULT 0,
   `forwarded` tinyint(1) NOT NULL DEFAULT 0,
+  `released_count` bigint(20) NOT NULL DEFAULT 0,
   PRIMARY KEY (`id`),
   UNIQUE KEY `mailbox_name` (`domain_id`,`name`),
   UNIQUE KEY `mailbox_opaque_id` (`opaque_id`),
@@ -449,6 +461,8 @@ CREATE TABLE `node` (
   `checked_at` datetime(3) DEFAULT NULL,
   `consumers` mediumtext DEFAULT NULL,
   `node_identifier` varchar(64) DEFAULT NULL,
+  `db_server` varchar(300) DEFAULT NULL,
+  `db_server_at` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`name`),
   KEY `this_build_is_too_old_for_the_database` (`schema_version`),
   CONSTRAINT `this_build_is_too_old_for_the_database` FOREIGN KEY (`schema_version`) REFERENCES `admitted_build` (`last_migration`) ON DELETE CASCADE
@@ -571,6 +585,8 @@ CREATE TABLE `quarantined_envelope` (
   `outcome_visible` tinyint(1) NOT NULL DEFAULT 0,
   `report_to` bigint(20) DEFAULT NULL,
   `replace_key` varchar(128) CHARACTER SET ascii COLLATE ascii_nopad_bin DEFAULT NULL,
+  `state_visible` tinyint(1) DEFAULT NULL,
+  `waiting_since` datetime(3) DEFAULT NULL,
   PRIMARY KEY (`mailbox_id`,`sequence`),
   UNIQUE KEY `quarantined_envelope_identity` (`mailbox_id`,`sender`,`message_id`),
   KEY `quarantined_envelope_expires_at` (`expires_at`),
@@ -1121,6 +1137,7 @@ CREATE TABLE `tombstone` (
   `expires_at` datetime(3) DEFAULT NULL,
   `finalized_at` datetime(3) NOT NULL,
   `outcome` tinyint(4) DEFAULT NULL,
+  `state_visible` tinyint(1) DEFAULT NULL,
   PRIMARY KEY (`mailbox_id`,`sender`,`message_id`),
   KEY `tombstone_finalized_at` (`finalized_at`),
   CONSTRAINT `tombstone_mailbox` FOREIGN KEY (`mailbox_id`) REFERENCES `mailbox` (`id`),
@@ -1359,5 +1376,6 @@ CREATE TABLE `xa_commit` (
   `transactionManagerID` varchar(64) DEFAULT NULL,
   `actionuid` varbinary(64) DEFAULT NULL,
   `probes` int(11) NOT NULL DEFAULT 0,
-  PRIMARY KEY (`xid`)
+  PRIMARY KEY (`xid`),
+  KEY `xa_commit_node` (`transactionManagerID`,`actionuid`)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_nopad_bin;
